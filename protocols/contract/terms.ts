@@ -34,6 +34,14 @@ export interface DotMeaning extends Pick<MessageSummary, 'shape' | 'heavy'> {
   readonly means: string;
 }
 
+/** A timer, for people who let it expire by hand. */
+export interface TimerMeaning {
+  /** What the replica does when it expires: `Stand for election`. */
+  readonly does: string;
+  /** Shorter timers that would have expired on all replicas by then, in this order. */
+  readonly after?: readonly string[];
+}
+
 export interface Terms {
   readonly roles: Readonly<Record<ReplicaSummary['role'], string>>;
   /** What a leader's number is called: `term`, `view`. */
@@ -92,6 +100,8 @@ export interface Terms {
   readonly legend: Readonly<Record<'leader' | 'candidate' | 'follower', string>>;
   /** The timers that the arc round a node shows: how long it waits for a leader. */
   readonly patience: readonly string[];
+  /** By name. Screens show other timers with their names. */
+  readonly timers: Readonly<Record<string, TimerMeaning>>;
   /**
    * Whether the commit index in a summary counts commands. If not, screens count only commands that they see execute.
    */
@@ -158,6 +168,7 @@ export const crashTerms: Terms = {
     follower: 'Follower; the arc is its election timer running down',
   },
   patience: ['election'],
+  timers: {},
   countsCommands: true,
 };
 

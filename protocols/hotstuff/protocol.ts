@@ -15,6 +15,7 @@ import { accountabilityOf } from './evidence.ts';
 import { type Chain, phased, threeChain, twoChain } from './certificates.ts';
 import { type HotStuffMessage, messageSchema } from './messages.ts';
 import { useOf } from './ordering.ts';
+import { timers } from './pacemaker.ts';
 import { createReplica } from './replica.ts';
 import type { Rules } from './rules.ts';
 import type { HotStuffState } from './state.ts';
@@ -137,7 +138,13 @@ const shared: Omit<Terms, 'letters'> = {
     candidate: 'Gave up the view: 2 of 5 have, the tick is the quorum',
     follower: 'Votes; the arc is the time left for the view',
   },
-  patience: ['view'],
+  patience: [timers.view],
+  timers: {
+    [timers.view]: { does: 'Give up the view' },
+    [timers.fetch]: { does: 'Ask again for a block' },
+    [timers.laggards]: { does: 'Ask who is behind' },
+    [timers.answers]: { does: 'Reset the answer quota' },
+  },
 };
 
 /** Where each block has one round of votes: chained, and Jolteon. */

@@ -11,6 +11,7 @@ import { pbftEvents, type PbftNote } from './events.ts';
 import { pbftAccountability } from './evidence.ts';
 import { messageSchema, type PbftMessage } from './messages.ts';
 import { useOf } from './ordering.ts';
+import { timers } from './pacemaker.ts';
 import { createReplica } from './replica.ts';
 import { reads, repliesNeeded, switches } from './setting.ts';
 import type { PbftState } from './state.ts';
@@ -101,7 +102,13 @@ const terms: Terms = {
     candidate: 'Asks for the next view: 2 of 5 do, the tick is the quorum',
     follower: 'Backup; the arc is its patience with the primary',
   },
-  patience: ['request', 'new view'],
+  patience: [timers.request, timers.newView],
+  timers: {
+    [timers.request]: { does: 'Suspect the primary' },
+    [timers.newView]: { does: 'Ask for the next view' },
+    [timers.status]: { does: 'Ask for what is missing' },
+    [timers.answers]: { does: 'Reset the answer quota' },
+  },
 };
 
 export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {

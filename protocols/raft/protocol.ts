@@ -9,13 +9,24 @@ import { codec, messageSchema, type RaftMessage, raftReads } from './messages.ts
 import { raftEvents, type RaftNote, turnOf } from './events.ts';
 import { counts, summarize, summarizeMessage } from './summary.ts';
 import { createReplica } from './replica.ts';
-import type { RaftState } from './state.ts';
+import { timers, type RaftState } from './state.ts';
 
 export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   name: 'raft',
   title: 'Raft',
   promise: 'For machines that crash, sleep or are cut off. All are trusted: one liar can break it.',
-  terms: crashTerms,
+  terms: {
+    ...crashTerms,
+    timers: {
+      [timers.election]: { does: 'Stand for election', after: [timers.lease, timers.leaderHeard] },
+      [timers.heartbeat]: { does: 'Send a heartbeat' },
+      [timers.commitNews]: { does: 'Announce the commit' },
+      [timers.leaderHeard]: { does: 'Allow an election', after: [timers.lease] },
+      [timers.checkQuorum]: { does: 'Check the majority' },
+      [timers.transfer]: { does: 'Give up the transfer' },
+      [timers.lease]: { does: 'End the lease' },
+    },
+  },
   version: 3,
   message: messageSchema,
   codec,

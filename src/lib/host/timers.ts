@@ -8,6 +8,13 @@ interface Timer {
   dueAt: Ticks | null;
 }
 
+export interface RunningTimer {
+  readonly name: string;
+  /** Its whole duration, and what is left of it. */
+  readonly ticks: Ticks;
+  readonly leftTicks: Ticks;
+}
+
 export class Timers {
   /** All timers that were ever set. They are few, and are set again with every message. */
   readonly #timers: Timer[] = [];
@@ -44,6 +51,23 @@ export class Timers {
   get nextName(): string {
     const at = this.next();
     return this.#timers.find(({ dueAt }) => dueAt !== null && dueAt === at)?.name ?? '';
+  }
+
+  /** The timers that run at `now`, the next one first. */
+  running(now: Ticks): readonly RunningTimer[] {
+    return this.#timers
+      .flatMap(({ name, setAt, dueAt }) =>
+        dueAt === null ? [] : { name, ticks: dueAt - setAt, leftTicks: Math.max(0, dueAt - now) },
+      )
+      .sort((a, b) => a.leftTicks - b.leftTicks);
+  }
+
+  /** Makes a running timer due at `now`, as if all of its time had passed. */
+  expire(name: string, now: Ticks): void {
+    const timer = this.#named(name);
+    if (!timer || timer.dueAt === null) return;
+    timer.setAt -= timer.dueAt - now;
+    timer.dueAt = now;
   }
 
   /** Removes and returns the timer that is due the longest, or `null`. Equal ones are ordered by name. */

@@ -3,9 +3,9 @@ import type { Evidence } from '#protocols/kit/evidence.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { wordsOf } from '../tab/message-words.ts';
-import type { ToldMessage } from '../tab/worker-messages.ts';
+import type { LieShown, ToldMessage } from '../tab/worker-messages.ts';
 import type { Fork, Side } from '../room/accountability/evidence-archive.ts';
-import type { EpochRun } from '../room/epoch/epoch-run.ts';
+import type { Genesis } from '../room/epoch/genesis.ts';
 import type { Declaration } from '../room/messages.ts';
 import type { RoomSession } from '../room/session.ts';
 import type {
@@ -21,23 +21,58 @@ import type {
 import { list } from '#protocols/contract/words.ts';
 import { nameOf } from './pictures.ts';
 
+/** An epoch as one member sees it: in a room, in a saved run or in a simulated cluster. */
+export interface Cast {
+  readonly genesis: Pick<Genesis, 'protocol' | 'roster'>;
+  /** `null`: the screen belongs to no member. */
+  readonly self: MemberId | null;
+  readonly name: (id: MemberId) => string;
+}
+
+/** What is declared and what is proved in an epoch. */
+export interface ConductFacts extends Cast {
+  /** The present voters. */
+  readonly voters: readonly MemberId[];
+  readonly declarationOf: (id: MemberId) => Declaration;
+  readonly convictions: readonly Evidence[];
+  readonly fork: Fork | null;
+  /** The lies that the own replica told, oldest first; `null` for an observer. */
+  readonly lies: readonly (LieShown & { readonly number: number })[] | null;
+  readonly isRunning: boolean;
+  readonly mayLie: boolean;
+}
+
 /** `null` before the first epoch. */
-export function conductOf(session: RoomSession): ConductView | null {
-  const { run, conduct } = session;
+export function conductIn(session: RoomSession): ConductView | null {
+  const { run, conduct, charter, machine } = session;
   if (!run) return null;
-  const { cases } = conduct;
+  return conductOf({
+    genesis: run.genesis,
+    self: session.id,
+    name: (id) => nameOf(session, id),
+    voters: run.membership.voters,
+    declarationOf: (id) => conduct.declarationOf(id),
+    convictions: conduct.cases?.convictions ?? [],
+    fork: conduct.cases?.fork ?? null,
+    lies: run.seated ? conduct.lies : null,
+    isRunning: machine?.condition === 'running',
+    mayLie: charter?.lies ?? true,
+  });
+}
+
+export function conductOf(facts: ConductFacts): ConductView {
   return {
-    budget: budgetOf(session, run),
-    convictions: (cases?.convictions ?? []).map((one) => convictionOf(session, run, one)),
-    fork: cases?.fork ? forkOf(session, cases.fork) : null,
-    traitor: run.seated ? traitorOf(session, run) : null,
-    exports: cases !== null,
+    budget: budgetOf(facts),
+    convictions: facts.convictions.map((evidence) => convictionOf(evidence, facts)),
+    fork: facts.fork && forkOf(facts.fork, facts),
+    traitor: traitorOf(facts),
+    exports: protocolNamed(facts.genesis.protocol).accountability !== null,
   };
 }
 
-/** How many liars the protocol of `run` tolerates: one fewer than the equal answers that a client needs. */
-function tolerated({ setting, membership }: EpochRun): number {
-  return protocolNamed(setting.protocol).repliesNeeded(membership.voters.length, []) - 1;
+/** How many liars the protocol tolerates: one fewer than the equal answers that a client needs. */
+function tolerated({ genesis, voters }: ConductFacts): number {
+  return protocolNamed(genesis.protocol).repliesNeeded(voters.length, []) - 1;
 }
 
 /** `lies (PB1, PB5)` or `lost its disk`; empty for an honest replica. */
@@ -49,14 +84,14 @@ export function declaredWords({ behaviours, lostDisk }: Declaration): string {
   return words.length === 0 ? '' : list(words);
 }
 
-function budgetOf(session: RoomSession, run: EpochRun): BudgetView {
-  const f = tolerated(run);
-  const { title, quorum } = protocolNamed(run.setting.protocol);
-  const { voters } = run.membership;
+function budgetOf(facts: ConductFacts): BudgetView {
+  const { genesis, voters, name, declarationOf } = facts;
+  const f = tolerated(facts);
+  const { title, quorum } = protocolNamed(genesis.protocol);
   const declared = voters.flatMap((id) => {
-    const declaration = session.conduct.declarationOf(id);
+    const declaration = declarationOf(id);
     const what = declaredWords(f > 0 ? declaration : { ...declaration, lostDisk: false });
-    return what === '' ? [] : [{ id, name: nameOf(session, id), what }];
+    return what === '' ? [] : [{ id, name: name(id), what }];
   });
   const warning =
     declared.length > f ? `More than ${title} tolerates: errors are now expected.` : '';
@@ -73,15 +108,15 @@ export function declaredText(
   return f === 0 ? `none declared, and ${title} tolerates none` : `${count} of f = ${f} declared`;
 }
 
-function convictionOf(session: RoomSession, run: EpochRun, evidence: Evidence): ConvictionView {
+export function convictionOf(evidence: Evidence, { genesis, self, name }: Cast): ConvictionView {
   const { kind, accused, claim, parts } = evidence;
-  const kinds = protocolNamed(run.setting.protocol).accountability?.kinds ?? [];
-  const seat = run.genesis.roster.find(({ id }) => id === accused);
+  const kinds = protocolNamed(genesis.protocol).accountability?.kinds ?? [];
+  const seat = genesis.roster.find(({ id }) => id === accused);
   return {
     id: `${accused} ${kind}`,
     accused,
-    name: nameOf(session, accused),
-    mine: accused === session.id,
+    name: name(accused),
+    mine: accused === self,
     kind,
     title: kinds.find(({ id }) => id === kind)?.title ?? kind,
     claim,
@@ -94,41 +129,41 @@ function convictionOf(session: RoomSession, run: EpochRun, evidence: Evidence): 
   };
 }
 
-function forkOf(session: RoomSession, { what, sides, verdict }: Fork): ForkView {
-  const named = (ids: readonly MemberId[]): string[] => ids.map((id) => nameOf(session, id));
+export function forkOf({ what, sides, verdict }: Fork, { name }: Cast): ForkView {
   const accused = [...new Set(verdict.evidence.map((evidence) => evidence.accused))];
   const [first, second] = sides;
   return {
     what,
-    ledgers: [ledgerOf(session, first), ledgerOf(session, second)],
-    liars: verdict.verdict === 'liars' ? named(accused) : [],
+    ledgers: [ledgerOf(first, name), ledgerOf(second, name)],
+    liars: verdict.verdict === 'liars' ? accused.map(name) : [],
     because: verdict.because,
   };
 }
 
-function ledgerOf(session: RoomSession, { replica, votes }: Side): LedgerView {
+function ledgerOf({ replica, votes }: Side, name: Cast['name']): LedgerView {
   return {
-    holder: nameOf(session, replica),
+    holder: name(replica),
     signed: votes.some(({ signer }) => signer === replica),
     decided: votes[0] ? wordsOf(votes[0].body) : '',
-    signers: votes.map(({ signer: id }) => ({ id, name: nameOf(session, id) })),
+    signers: votes.map(({ signer: id }) => ({ id, name: name(id) })),
   };
 }
 
-function traitorOf(session: RoomSession, run: EpochRun): TraitorView {
-  const { conduct, id: self } = session;
-  const { voters } = run.setting;
-  const lies = (id: MemberId): boolean => conduct.declarationOf(id).behaviours.length > 0;
+function traitorOf(facts: ConductFacts): TraitorView | null {
+  const { genesis, self, name, declarationOf } = facts;
+  if (self === null || facts.lies === null) return null;
+  const voters = genesis.roster.map(({ id }) => id);
+  const lies = (id: MemberId): boolean => declarationOf(id).behaviours.length > 0;
   const others = voters.map((id, place) => ({ id, place })).filter(({ id }) => id !== self);
   const told = (sends: readonly ToldMessage[]): readonly ToldView[] =>
-    sends.map(({ with: members, name, text }) => ({
-      with: list(members.map((id) => nameOf(session, id))),
-      message: text === '' ? name : `${name}: ${text}`,
+    sends.map(({ with: members, name: kind, text }) => ({
+      with: list(members.map(name)),
+      message: text === '' ? kind : `${kind}: ${text}`,
     }));
   return {
-    disabledBecause: whyNotLie(session),
-    lying: conduct.declarationOf(self).behaviours,
-    lies: conduct.lies
+    disabledBecause: whyNotLie(facts),
+    lying: declarationOf(self).behaviours,
+    lies: facts.lies
       .map(({ number, what, ...lie }) => {
         const said = { instead: told(lie.instead), sent: told(lie.sent) };
         return { number, what, ...said, heard: told(lie.heard), taken: told(lie.taken) };
@@ -136,16 +171,16 @@ function traitorOf(session: RoomSession, run: EpochRun): TraitorView {
       .reverse(),
     others: others.map(({ id, place }) => ({
       place,
-      name: nameOf(session, id),
+      name: name(id),
       lies: lies(id),
     })),
     n: voters.length,
-    f: tolerated(run),
+    f: tolerated(facts),
     otherLiars: others.filter(({ id }) => lies(id)).length,
   };
 }
 
-function whyNotLie({ charter, machine }: RoomSession): string | null {
-  if (charter && !charter.lies) return 'The facilitator does not allow lies.';
-  return machine?.condition === 'running' ? null : 'Your replica is not running.';
+function whyNotLie({ mayLie, isRunning }: ConductFacts): string | null {
+  if (!mayLie) return 'The facilitator does not allow lies.';
+  return isRunning ? null : 'Your replica is not running.';
 }

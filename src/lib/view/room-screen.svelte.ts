@@ -16,7 +16,7 @@ import { botsOf } from './bots.ts';
 import { CommandBook, withoutWay } from './story/commands.ts';
 import { CausalOrder, patienceOf } from './story/causal-order.ts';
 import { ClusterFold } from './cluster-fold.ts';
-import { conductOf } from './conduct.ts';
+import { conductIn } from './conduct.ts';
 import { EventBook } from './story/event-book.ts';
 import { facilitationOf } from './facilitation.ts';
 import { Measured } from './measured.ts';
@@ -263,7 +263,7 @@ export class RoomScreen {
       members: lobbyMembersOf(session),
       counts: this.#measured.counts(folds, seats.length, now),
       inquiry: this.#measured.inquiry,
-      conduct: conductOf(session),
+      conduct: conductIn(session),
       vitals: vitalsOf(session, folds, this.#storage),
       startDisabledBecause: whyNotStart(session),
       split: splitOf(session, this.#signaling),

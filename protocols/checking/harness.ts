@@ -26,6 +26,12 @@ export interface Bug<M, S, N> {
   readonly scripts: readonly Script[];
 }
 
+export type Variant<M, S, N> = Pick<Bug<M, S, N>, 'name' | 'title' | 'create'>;
+
+/** The bug or variant of this name, if there is one. */
+export const variantNamed = ({ bugs, variants }: AnyHarness, name: string | null) =>
+  [...bugs, ...variants].find((one) => one.name === name);
+
 /** A harness whose messages, state and notes are opaque. */
 export type AnyHarness = TestHarness<unknown, unknown, unknown>;
 
@@ -38,6 +44,8 @@ export interface TestHarness<M, S, N> {
   /** The names of requests for missing data. A timer may repeat them, an answer must not. */
   readonly questions: readonly string[];
   readonly bugs: readonly Bug<M, S, N>[];
+  /** Replaced rules that break nothing. A script names one like a bug. */
+  readonly variants: readonly Variant<M, S, N>[];
   readonly scenarios: readonly Scenario[];
   /** The menu of lies. */
   readonly behaviours: readonly BehaviourKind<M, S, N>[];
@@ -83,6 +91,7 @@ export function harnessOf<M, S, N>(
     messageNames: typesIn(protocol.message),
     questions: [],
     bugs: [],
+    variants: [],
     scenarios: [],
     behaviours: [],
     plots: [],

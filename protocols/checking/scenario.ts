@@ -1,9 +1,13 @@
 /** Scripts with captions, for people who watch them. They stop where there is something to see. */
 import type { Ticks } from '../contract/replica.ts';
-import type { Script } from './schedule.ts';
+import type { Script, Step } from './schedule.ts';
 
 export interface Stop {
   readonly at: Ticks;
+  /** A few words for its button. */
+  readonly title: string;
+  /** All steps of another ending to which this stop belongs; absent: it belongs to the script itself. */
+  readonly steps?: readonly Step[];
   /** What there is to see at this moment, in a sentence or two. */
   readonly text: string;
 }
@@ -24,5 +28,7 @@ export interface Scenario {
   /** What it is about, in a few words. */
   readonly title: string;
   readonly script: Script;
+  /** For a scenario that people play themselves: what to do, in order. */
+  readonly tasks?: readonly string[];
   readonly versions: readonly Version[];
 }

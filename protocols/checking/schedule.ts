@@ -4,15 +4,28 @@
  * of the roster, clients from 0; in network addresses, clients come after the machines.
  */
 import * as v from 'valibot';
-import { commandSchema, readModes } from '../contract/client.ts';
+import { commandSchema, readModes, replicaIdSchema } from '../contract/client.ts';
 import { behaviourSchema } from './behaviour.ts';
 import { limits } from '../contract/limits.ts';
+import { serviceSnapshotSchema } from '../contract/service.ts';
+import { paceSchema } from '../contract/timing.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(limits.integerMax));
 const signed = v.pipe(v.number(), v.safeInteger());
 const machine = v.pipe(count, v.maxValue(2 * limits.votersMax));
 const machines = v.pipe(v.array(machine), v.maxLength(2 * limits.votersMax));
 const at = count;
+const perMille = v.pipe(count, v.maxValue(1_000));
+
+/** Faults of one direction of a link: delays in ticks, and how many of 1,000 packets the others hit. */
+const pathFaults = {
+  delay: count,
+  jitter: count,
+  loss: perMille,
+  duplicate: perMille,
+  reorder: perMille,
+};
+export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
 
 /**
  * - `request`: client `client` sends `command`
@@ -34,9 +47,16 @@ const at = count;
  * - `filter`: drops messages of one name between two machines; `null` stands for all (F9)
  * - `unfilter`: removes all filters
  * - `calm`: from now on the network loses, duplicates and delays nothing unusual
- * - `hold`: all clocks stand still, and packets between machines wait at their receivers for the next three steps
- * - `deliver`, `drop`: a waiting packet is delivered or lost. They are numbered from 1 in the order of their arrival
- * - `ring`: the next timer of the machine expires
+ * - `link`: replaces the cuts between `machine` and `peer`, and the faults of what `machine` sends there. As in a room,
+ *   this also hits the clients of both: client i belongs to machine i
+ * - `freeze`, `unfreeze`: in between, all clocks stand still and packets between machines wait; disks still write
+ * - `deliver`, `drop`, `repeat`: one packet on its way arrives now, is lost, or gets a copy. It is the `nth` from one
+ *   machine to the other, counted from 0 in the order of sending
+ * - `hold`, `release`: in between, that packet does not arrive by itself
+ * - `deliverAll`: during a freeze, packets that are not held arrive until the next step, and so do the answers
+ * - `dropAll`: all packets between machines that are not held are lost
+ * - `ring`: a running timer of the machine expires now
+ * - `retry`: the client repeats its unanswered requests now
  * - `heal`: all faults end for good in the `core`, which must come to rest (I17, F26). With `writeEvery`, the clients
  *   take turns to write every so many ticks until the core is level; it needs to rest only then
  */
@@ -101,10 +121,24 @@ export const stepSchema = v.variant('type', [
   }),
   v.strictObject({ type: v.literal('unfilter'), at }),
   v.strictObject({ type: v.literal('calm'), at }),
-  v.strictObject({ type: v.literal('hold'), at }),
-  v.strictObject({ type: v.literal('deliver'), at, packet: count }),
-  v.strictObject({ type: v.literal('drop'), at, packet: count }),
-  v.strictObject({ type: v.literal('ring'), at, machine }),
+  v.strictObject({
+    type: v.literal('link'),
+    at,
+    machine,
+    peer: machine,
+    cut: v.nullable(v.picklist(['both', 'out', 'in'])),
+    faults: v.nullable(v.strictObject(pathFaults)),
+  }),
+  v.strictObject({ type: v.picklist(['freeze', 'unfreeze', 'deliverAll', 'dropAll']), at }),
+  v.strictObject({
+    type: v.picklist(['deliver', 'drop', 'repeat', 'hold', 'release']),
+    at,
+    from: machine,
+    to: machine,
+    nth: count,
+  }),
+  v.strictObject({ type: v.literal('ring'), at, machine, timer: v.string() }),
+  v.strictObject({ type: v.literal('retry'), at, client: count }),
   v.strictObject({
     type: v.literal('heal'),
     at,
@@ -114,7 +148,29 @@ export const stepSchema = v.variant('type', [
 ]);
 export type Step = v.InferOutput<typeof stepSchema>;
 
-const perMille = v.pipe(count, v.maxValue(1_000));
+/** A step without its time. */
+export type Action = Step extends infer S ? (S extends Step ? Omit<S, 'at'> : never) : never;
+
+/** `actions` as steps at tick `at`. */
+export const stepsAt = (at: number, ...actions: readonly Action[]): Step[] =>
+  actions.map((action) => ({ ...action, at }));
+
+/** What one replica of a real room had done before the simulation begins. */
+const pastLifeSchema = v.strictObject({
+  id: replicaIdSchema,
+  /** How often it had started. */
+  incarnation: count,
+  /** Since its last start: the events of its core as JSON, and each change of its lies. */
+  inputs: v.array(
+    v.union([
+      v.strictObject({ event: v.looseObject({ type: v.string() }) }),
+      v.strictObject({ lies: v.array(behaviourSchema) }),
+    ]),
+  ),
+  /** Its messages that were still on their way. */
+  sent: v.array(v.strictObject({ to: replicaIdSchema, message: v.unknown() })),
+});
+export type PastLife = v.InferOutput<typeof pastLifeSchema>;
 
 /** The simulated world of a schedule. Everything random is drawn from the seed. */
 export const worldSchema = v.strictObject({
@@ -154,6 +210,14 @@ export const worldSchema = v.strictObject({
   clientRepeatPerMille: perMille,
   /** The protocol's switches that are on, by name. */
   switches: v.optional(v.array(v.string()), []),
+  /** The timeouts, and the extra delay between machines; `fast` by default. */
+  pace: v.exactOptional(paceSchema),
+  /** What screens call the machines; `S1`, `S2` … by default. */
+  names: v.exactOptional(v.array(v.pipe(v.string(), v.maxLength(256)))),
+  /** The world continues a real room: the initial state of its epoch, and one life for each machine. */
+  past: v.exactOptional(
+    v.strictObject({ base: v.nullable(serviceSnapshotSchema), lives: v.array(pastLifeSchema) }),
+  ),
 });
 export type World = v.InferOutput<typeof worldSchema>;
 

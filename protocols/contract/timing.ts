@@ -1,4 +1,5 @@
 /** Timing of a cluster, chosen in the lobby and part of the genesis, so that all replicas agree on it. */
+import * as v from 'valibot';
 import type { Ticks } from './replica.ts';
 
 export type ProfileName = 'lecture' | 'wifi' | 'fast';
@@ -60,6 +61,13 @@ export type PaceChoice = ProfileName | MeasuredPace;
 
 /** A cluster with slower round trips than this is useless. */
 export const tripMsMax = 5_000;
+
+export const paceSchema = v.union([
+  v.picklist(['lecture', 'wifi', 'fast']),
+  v.strictObject({
+    tripMs: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(tripMsMax)),
+  }),
+]);
 
 /** A disk write plus delays of a busy page, in ms: what a broadcast takes in addition to the network. */
 const machineMs = 20;

@@ -16,7 +16,7 @@
     // For tests, and for people who look at it in the browser's console.
     Object.assign(globalThis, { synod: opened });
     opened.onEntered = (code, hash) => {
-      if (!page.url.hash.startsWith('#/alone') && page.params.code !== code) void goto(hash);
+      if (page.params.code !== code) void goto(hash);
     };
     const learning = opened.rendezvous.learn();
     // A page opened as localhost must ask the server for an address that others can open.

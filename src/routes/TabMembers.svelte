@@ -1,5 +1,5 @@
 <script lang="ts">
-  import MemberPicker from '#lib/components/lobby/MemberPicker.svelte';
+  import Choice from '#lib/components/parts/Choice.svelte';
   import type { TabScreens } from '#lib/view/page/tab-screens.svelte.ts';
 
   /** Chooses among the members that this tab holds, if there is a choice. */
@@ -10,9 +10,25 @@
 </script>
 
 {#if screens.all.length > 1}
-  <MemberPicker
-    names={screens.all.map(({ session }) => session.options.seat.name)}
-    chosen={screens.chosen}
-    onChoose={(index) => screens.choose(index)}
-  />
+  <div>
+    <span class="soft small">Choose one of {screens.all.length} screens:</span>
+    <Choice
+      label="Whose screen"
+      options={screens.all.map(({ session }) => session.options.seat.name)}
+      chosen={screens.chosen}
+      onChoose={(index) => screens.choose(index)}
+    />
+  </div>
 {/if}
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--s2);
+    align-items: center;
+    padding: var(--s1) var(--s3);
+    background: var(--surface);
+    border-bottom: 1px solid var(--line);
+  }
+</style>

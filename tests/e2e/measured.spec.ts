@@ -130,7 +130,7 @@ test('a stale local read is a violation only if local reads are checked, too', a
 
   const sheet = await check(leading.page);
   await expect(sheet).toContainText('OK. One order explains every answer', { timeout: patienceMs });
-  await expect(sheet).toContainText('by 4 tabs');
+  await expect(sheet).toContainText('by 4 clients');
   await leading.page.keyboard.press('Escape');
 
   const strict = await check(leading.page, true);
@@ -164,7 +164,7 @@ test('answers under load are linearizable, with reads by read index; the record 
   const sheet = await check(ana.page);
   await expect(sheet).toContainText('OK. One order explains every answer', { timeout: 60_000 });
   const [, judged] =
-    /Judged: (\d+) operations on 4 keys by 4 tabs/.exec(await sheet.innerText()) ?? [];
+    /Judged: (\d+) operations on 4 keys by 4 clients/.exec(await sheet.innerText()) ?? [];
   expect(Number(judged)).toBeGreaterThan(100);
   await ana.page.keyboard.press('Escape');
 

@@ -57,7 +57,12 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
   const visit: Visit = {
     code,
     session,
-    facilitator: new Facilitator(session, null),
+    facilitator: new Facilitator(session, {
+      lock() {},
+      remove() {},
+      takeOver() {},
+      codeFor: () => '',
+    }),
     group: null,
     home: null,
     bots,

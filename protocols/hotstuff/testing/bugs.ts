@@ -1,7 +1,7 @@
 /** The classic mistakes. Each is the honest protocol with a rule or two replaced: the checkers must notice. */
 import * as honest from '../chained.ts';
 import * as basic from '../basic.ts';
-import type { Bug } from '../../checking/harness.ts';
+import type { Bug, Variant } from '../../checking/harness.ts';
 import type { Json, Replica, Write } from '../../contract/replica.ts';
 import { saidIn, signersOf, genesisDigest } from '../certificates.ts';
 import type { HotStuffNote } from '../events.ts';
@@ -436,3 +436,11 @@ export const bugs: readonly HotStuffBug[] = [
 
 /** Those of basic HotStuff that the chained form cannot make. */
 export const basicBugs: readonly HotStuffBug[] = phases;
+
+/** Chained HotStuff as in the paper, where only the lock protects a commit. */
+export const onlyTheLock: Variant<HotStuffMessage, HotStuffState, HotStuffNote> = {
+  name: 'paper-pacemaker',
+  title: 'Timeouts prove no certificate, as in the paper.',
+  create: (context, snapshots) =>
+    createReplica(context, { ...honest, ...paperPacemaker }, checkpointing(snapshots)),
+};

@@ -2,7 +2,7 @@
 import { harnessOf, type Milestone, type TestHarness } from '../../checking/harness.ts';
 import { faultsTolerated } from '../../contract/quorum.ts';
 import * as basicRules from '../basic.ts';
-import { basicBugs, bugs, type HotStuffBug } from './bugs.ts';
+import { basicBugs, bugs, type HotStuffBug, onlyTheLock } from './bugs.ts';
 import { type FirstVote, hotStuffBehaviours, hotStuffPlots } from './byzantine.ts';
 import { saidIn } from '../certificates.ts';
 import * as chainedRules from '../chained.ts';
@@ -54,6 +54,7 @@ function harnessWith(
     create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
     questions: ['FETCH', 'FETCH-STATE'],
     bugs,
+    variants: protocol === hotStuff ? [onlyTheLock] : [],
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),
     behaviours: hotStuffBehaviours(firstVote),
     plots: hotStuffPlots,

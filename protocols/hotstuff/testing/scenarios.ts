@@ -9,7 +9,74 @@ const paint = (at: number, value: string): Step => ({
   command: { op: 'put', key: 'colour', value },
 });
 
+const oneCommit = {
+  at: 60,
+  title: 'One has committed',
+  text: 'Only S1 has the third certificate, so only S1 commits “teal”. Then it crashes. S3 and S4 have seen two certificates: they are locked on the block with “teal”.',
+};
+
 export const scenarios: readonly Scenario[] = [
+  {
+    name: 'lock',
+    title: 'The lock saves a decision',
+    script: {
+      ...{
+        title: 'a leader leaves out a block that one replica has committed',
+        protocol: 'hotstuff',
+      },
+      ...{ bug: 'paper-pacemaker', world: { ...quietWorld, nodes: 4, clients: 4 }, until: 4_200 },
+      steps: [
+        { type: 'filter', at: 0, from: 3, to: 1, message: 'PROPOSAL' },
+        paint(10, 'teal'),
+        { type: 'cut', at: 32, from: [0], to: [1, 2, 3], bothWays: true },
+        { type: 'crash', at: 40, machine: 0, write: 'kept' },
+        { type: 'unfilter', at: 40 },
+        {
+          type: 'turn',
+          at: 70,
+          machine: 1,
+          behaviour: { what: 'HB4', to: [1, 2, 3], with: [], when: { from: 0, until: 5 } },
+        },
+        paint(70, 'plum'),
+      ],
+    },
+    versions: [
+      {
+        title: 'With the lock',
+        bug: 'paper-pacemaker',
+        stops: [
+          oneCommit,
+          {
+            at: 915,
+            title: 'A lying leader',
+            text: 'S2 lies: its block leaves out “teal”. S3 and S4 are locked, and refuse to vote. Here, as in the paper, only the lock stops this block. In a room, the timeouts would expose it too.',
+          },
+          {
+            at: 4_200,
+            title: 'The end',
+            text: 'An honest leader has continued from the locked block. “teal” is the first command of every replica, and “plum” follows.',
+          },
+        ],
+      },
+      {
+        title: 'Without it',
+        bug: 'lock-not-checked',
+        stops: [
+          oneCommit,
+          {
+            at: 915,
+            title: 'A lying leader',
+            text: 'S2 lies: its block leaves out “teal”. S3 and S4 ignore their locks, and vote for it.',
+          },
+          {
+            at: 4_200,
+            title: 'The end',
+            text: 'The others have committed “plum” in the place where S1 has “teal”.',
+          },
+        ],
+      },
+    ],
+  },
   {
     name: 'next-leader',
     title: 'A leader crashes, and the next one goes on',
@@ -29,13 +96,19 @@ export const scenarios: readonly Scenario[] = [
         stops: [
           {
             at: 100,
+            title: 'Leaders take turns',
             text: 'Leaders take turns: S2, S3, S4 and S1 have proposed one block each. Three certificates in a row committed “teal”.',
           },
           {
             at: 1_000,
+            title: 'A lost view',
             text: 'S4 has crashed. Votes that were sent to it are lost, and it proposes nothing in its view. The others give up such a view after a while.',
           },
-          { at: 1_600, text: 'Three leaders that work are enough: “plum” is committed.' },
+          {
+            at: 1_600,
+            title: 'Committed',
+            text: 'Three leaders that work are enough: “plum” is committed.',
+          },
         ],
       },
     ],

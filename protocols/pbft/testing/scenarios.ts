@@ -1,17 +1,41 @@
 /** Moments of PBFT that people ask about. `tests/view/scenarios.test.ts` checks what the captions say. */
 import type { Scenario } from '../../checking/scenario.ts';
-import { quietWorld, type Script, type Step } from '../../checking/schedule.ts';
+import {
+  quietWorld,
+  stepsAt,
+  type Action,
+  type Script,
+  type Step,
+} from '../../checking/schedule.ts';
 
-const paint = (at: number, value: string): Step => ({
+const paint = (at: number, value: string, client = 1): Step => ({
   type: 'request',
   at,
-  client: 1,
+  client,
   command: { op: 'put', key: 'colour', value },
 });
 
 const scriptOf = (title: string, steps: readonly Step[]): Script => ({
-  ...{ title, protocol: 'pbft', bug: null, steps: [...steps], until: 2_000 },
+  ...{ title, protocol: 'pbft', bug: null, steps: [...steps], until: 1_200 },
   world: { ...quietWorld, nodes: 4, clients: 4 },
+});
+
+const lies = (
+  machine: number,
+  what: string,
+  to: number[] | null,
+  accomplices: number[] = [],
+): Action => ({
+  type: 'turn',
+  machine,
+  behaviour: { what, to, with: accomplices, when: null },
+});
+
+const cut = (machine: number, to: number[]): Action => ({
+  type: 'cut',
+  from: [machine],
+  to,
+  bothWays: true,
 });
 
 export const scenarios: readonly Scenario[] = [
@@ -19,12 +43,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'two-proposals',
     title: 'A primary proposes two different commands for one slot',
     script: scriptOf('a primary tells two halves different proposals', [
-      {
-        type: 'turn',
-        at: 0,
-        machine: 0,
-        behaviour: { what: 'PB1', to: null, with: [], when: null },
-      },
+      ...stepsAt(0, lies(0, 'PB1', null)),
       paint(10, 'teal'),
     ]),
     versions: [
@@ -34,14 +53,17 @@ export const scenarios: readonly Scenario[] = [
         stops: [
           {
             at: 25,
+            title: 'Two proposals',
             text: 'The primary S1 lies. It proposes “teal” to S3, and an empty batch to S2 and S4. With the vote of S1, three agree on the empty batch. S3 is alone with “teal”.',
           },
           {
             at: 300,
+            title: 'No commit',
             text: 'S2 and S4 need one more commit, which S1 does not send them. Nothing is executed, so the replicas wait.',
           },
           {
             at: 600,
+            title: 'A new view',
             text: 'They asked for view 1, with S2 as the primary. It proposed the empty batch again, because somebody might have executed it, and “teal” in the next slot. All four have the same.',
           },
         ],
@@ -50,25 +72,70 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'view-change',
-    title: 'The primary crashes',
-    script: scriptOf('the primary crashes between two commands', [
+    title: 'A view change after only one replica has executed',
+    script: scriptOf('only the primary gets the commits, and then it crashes', [
+      ...stepsAt(
+        0,
+        ...[1, 2, 3].map((to): Action => ({ type: 'filter', from: null, to, message: 'COMMIT' })),
+      ),
       paint(10, 'teal'),
-      { type: 'crash', at: 200, machine: 0, write: 'kept' },
-      paint(210, 'plum'),
+      { type: 'crash', at: 50, machine: 0, write: 'kept' },
+      paint(60, 'plum'),
+      { type: 'unfilter', at: 510 },
     ]),
     versions: [
       {
         title: '',
         bug: null,
         stops: [
-          { at: 100, text: 'The primary S1 proposed “teal”, and all four replicas executed it.' },
           {
-            at: 1_000,
-            text: 'S1 has crashed. The others wait for “plum”: only the primary can propose it.',
+            at: 40,
+            title: 'One has executed',
+            text: 'All four have prepared “teal” in slot 1. The network lost the commits for S2, S3 and S4, so only S1 has executed it.',
           },
           {
-            at: 1_300,
-            text: 'The others asked for view 1, with S2 as the primary. It proposed “teal” again, which nobody executes twice, and then “plum”.',
+            at: 513,
+            title: 'The new view',
+            text: 'S1 has crashed, and nobody knows what it executed. But the view changes prove that “teal” was prepared. So the new primary S2 must propose it for slot 1 again.',
+          },
+          {
+            at: 560,
+            title: 'The same order',
+            text: 'The other three have executed “teal” in slot 1, as S1 did, and “plum” after it.',
+          },
+        ],
+      },
+    ],
+  },
+  {
+    name: 'fork',
+    title: 'Two liars of four: a fork across views',
+    script: scriptOf('two liars let each honest replica execute another command', [
+      ...stepsAt(
+        0,
+        lies(1, 'PB5', null, [0]),
+        lies(0, 'PB5', null, [1]),
+        lies(0, 'PB2', [1, 3]),
+        cut(2, [3]),
+      ),
+      paint(10, 'teal', 2),
+      ...stepsAt(40, cut(2, [0, 1]), { type: 'vanish', client: 2 }),
+      paint(50, 'plum', 3),
+    ]),
+    versions: [
+      {
+        title: '',
+        bug: null,
+        stops: [
+          {
+            at: 35,
+            title: 'View 0',
+            text: 'S1 and S2 lie together: one liar more than four replicas tolerate. With their votes, S3 executes “teal” in slot 1. S4 never gets that proposal.',
+          },
+          {
+            at: 1_048,
+            title: 'The fork',
+            text: 'S3 is cut off. In the view change, the liars hide their votes for “teal”, so S4 executes “plum” in slot 1. Their own signatures prove that S1 and S2 lied.',
           },
         ],
       },

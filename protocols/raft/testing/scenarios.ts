@@ -1,7 +1,13 @@
 /** Moments of Raft that people ask about. `tests/view/scenarios.test.ts` checks what the captions say. */
-import type { Scenario } from '../../checking/scenario.ts';
-import { quietWorld, type Script, type Step } from '../../checking/schedule.ts';
-import { figureEight, first, hurries, inOrder } from './schedules.ts';
+import type { Scenario, Stop } from '../../checking/scenario.ts';
+import {
+  quietWorld,
+  stepsAt,
+  type Action,
+  type Script,
+  type Step,
+} from '../../checking/schedule.ts';
+import { timers } from '../state.ts';
 
 const scriptOf = (
   title: string,
@@ -12,93 +18,217 @@ const scriptOf = (
   protocol: 'raft',
   bug: null,
   world: { ...quietWorld, ...world },
-  steps: inOrder(steps),
+  steps: [...steps],
   until,
 });
 
-const paint = (at: number, client: number, value: string): Step => ({
+const five = { nodes: 5, clients: 5 };
+const [S1, S2, S3, S4, S5] = [0, 1, 2, 3, 4];
+
+const write = (client: number, value: string): Action => ({
   type: 'request',
-  at,
   client,
-  command: { op: 'put', key: 'colour', value },
+  command: { op: 'put', key: 'x', value },
+});
+const crash = (machine: number): Action => ({ type: 'crash', machine, write: 'lost' });
+const restart = (machine: number): Action => ({ type: 'restart', machine });
+const deliverAll: Action = { type: 'deliverAll' };
+const dropAll: Action = { type: 'dropAll' };
+
+/** So much time has passed that nobody relies on a leader, and the election timer of `machine` expires first. */
+const stands = (machine: number): Action[] => [
+  ...[timers.lease, timers.leaderHeard].flatMap((timer) =>
+    [S1, S2, S3, S4, S5].map((machine): Action => ({ type: 'ring', machine, timer })),
+  ),
+  { type: 'ring', machine, timer: timers.election },
+];
+
+/** One step of a person every 100 ticks, from tick `from` on. */
+const byHand = (from: number, ...moves: readonly (Action | Action[])[]): Step[] =>
+  moves.flatMap((move, i) => stepsAt(from + 100 * i, ...[move].flat()));
+
+/** After a restart, a replica learns the newer term from the refusals, and wins when it stands again. */
+const comesBack = (machine: number) => [
+  restart(machine),
+  stands(machine),
+  deliverAll,
+  stands(machine),
+  deliverAll,
+];
+
+const heartbeat = (machine: number): Action[] => [
+  { type: 'ring', machine, timer: timers.heartbeat },
+  deliverAll,
+];
+
+const toC: readonly Step[] = [
+  ...byHand(0, { type: 'freeze' }, stands(S1), deliverAll, write(S1, 'red'), {
+    type: 'deliver',
+    from: S1,
+    to: S2,
+    nth: 0,
+  }),
+  ...byHand(500, crash(S1), dropAll, stands(S5), deliverAll, write(S5, 'blue')),
+  ...byHand(
+    1_000,
+    crash(S5),
+    dropAll,
+    { type: 'link', machine: S1, peer: S4, cut: 'both', faults: null },
+    ...comesBack(S1),
+    ...heartbeat(S1),
+  ),
+];
+const toD = [...toC, ...byHand(2_000, crash(S1), ...comesBack(S5), ...heartbeat(S5))];
+const toE = [...toC, ...byHand(2_000, write(S1, 'green'), deliverAll, crash(S1), ...comesBack(S5))];
+
+const letters = (c: string, d: string): readonly Stop[] => [
+  {
+    at: 450,
+    title: '(a)',
+    text: '(a) S1 leads term 1. Its entry “red” is on S1 and S2, two of five.',
+  },
+  {
+    at: 950,
+    title: '(b)',
+    text: '(b) S1 has crashed. S5 leads term 2, and has “blue” at the same place of the log.',
+  },
+  {
+    at: 1_950,
+    title: '(c)',
+    text: `(c) S5 has crashed. S1 leads term 3, and has copied “red” to S3: three of five. ${c}`,
+  },
+  {
+    at: 2_750,
+    title: '(d)',
+    text: `(d) S1 has crashed. S5 leads term 4, because its last entry has the newest term. ${d}`,
+  },
+  {
+    ...{ at: 2_750, title: '(e)', steps: toE },
+    text: '(e) Another ending after (c): S1 commits “green” of its own term before it crashes. Now S2 and S3 refuse to vote for S5, so “red” is safe.',
+  },
+];
+
+/** Letter (c) exists only if a new leader writes no no-op. So neither version does; they differ in rule R17 alone. */
+const figureVersions: Scenario['versions'] = [
+  {
+    title: 'Without the rule',
+    bug: 'old-term-committed-by-counting',
+    stops: letters(
+      'S1 counts the copies, and commits this entry of an older term.',
+      'It overwrites “red”, which S1 had committed.',
+    ),
+  },
+  {
+    title: 'With the rule',
+    bug: 'no-entry-of-its-own',
+    stops: letters(
+      'But S1 does not commit it: a leader counts the copies only for entries of its own term.',
+      'It overwrites “red”. Nothing is lost: “red” was never committed.',
+    ),
+  },
+];
+
+const minority = { from: [S1, S5], to: [S2, S3, S4] };
+
+/** S1 commits “grey”. Then S1 and S5 are cut off, and the others elect S2. */
+const deposed = (meanwhile: readonly Step[]): Step[] => [
+  ...stepsAt(10, ...stands(S1)),
+  ...stepsAt(50, write(S1, 'grey')),
+  ...stepsAt(100, { type: 'cut', ...minority, bothWays: true }),
+  ...meanwhile,
+  ...stepsAt(380, ...stands(S2)),
+  ...stepsAt(410, write(S2, 'blue')),
+];
+
+const lostWrite = scriptOf('a leader is cut off and takes a write that is lost', five, {
+  steps: [
+    ...deposed(stepsAt(110, write(S1, 'red'))),
+    ...stepsAt(500, { type: 'mend', ...minority }),
+  ],
+  until: 1_000,
 });
 
-const lostWrite = scriptOf(
-  'a leader is cut off and takes a write that is lost',
-  { nodes: 5, clients: 5 },
-  {
-    steps: [
-      ...first(0),
-      paint(900, 0, 'grey'),
-      { type: 'cut', at: 1_000, from: [0, 4], to: [1, 2, 3], bothWays: true },
-      paint(1_010, 0, 'red'),
-      ...hurries(1, 1_020, 1_400),
-      paint(1_410, 1, 'blue'),
-      { type: 'mend', at: 1_600, from: [0, 4], to: [1, 2, 3] },
-    ],
-    until: 1_800,
-  },
-);
+const staleRead = scriptOf('a leader that is cut off answers a local read', five, {
+  steps: [
+    ...deposed([]),
+    ...stepsAt(450, { type: 'query', client: S1, key: 'x', read: 'local' }),
+    ...stepsAt(480, { type: 'query', client: S1, key: 'x', read: 'index' }),
+    ...stepsAt(560, { type: 'mend', ...minority }),
+  ],
+  until: 1_300,
+});
 
 const splitVote = scriptOf(
   'two replicas stand for election at the same moment',
-  { nodes: 4, seed: 2 },
+  { nodes: 4, clients: 4 },
   {
     steps: [
-      ...hurries(0, 0, 60),
-      ...hurries(1, 0, 60),
-      { type: 'filter', at: 0, from: 0, to: 3, message: 'RequestVote' },
-      { type: 'filter', at: 0, from: 1, to: 2, message: 'RequestVote' },
-      { type: 'unfilter', at: 100 },
+      ...stepsAt(
+        10,
+        { type: 'clog', from: S1, to: S4, ticks: 20 },
+        { type: 'clog', from: S2, to: S3, ticks: 20 },
+        ...stands(S1),
+        ...stands(S2),
+      ),
     ],
-    until: 1_000,
+    until: 700,
   },
 );
-
-const twoMajorities = [
-  {
-    at: 1_015,
-    text: '(a) S1 leads term 1. Its new entry is on S1 and S2, two of five.',
-  },
-  {
-    at: 1_430,
-    text: '(b) S1 has crashed. S5 leads term 2, and has another entry at the same place.',
-  },
-];
 
 export const scenarios: readonly Scenario[] = [
   {
     name: 'figure-8',
-    title: 'On a majority, and still not safe: Figure 8 of the paper',
-    script: figureEight,
+    title: 'Figure 8: on a majority, and still not safe',
+    script: {
+      ...scriptOf('Figure 8 of the paper', five, { steps: toD, until: 2_750 }),
+      bug: 'old-term-committed-by-counting',
+    },
+    versions: figureVersions,
+  },
+  {
+    name: 'figure-8-by-hand',
+    title: 'Set up Figure 8 yourself',
+    script: {
+      ...scriptOf('five replicas wait', five, { steps: stepsAt(0, { type: 'freeze' }), until: 0 }),
+      bug: 'old-term-committed-by-counting',
+    },
+    tasks: [
+      '(a) Let S1 stand for election, and deliver all. Write at S1, and deliver that only to S2.',
+      '(b) Crash S1, and drop all. Elect S5, and write there. Deliver that to nobody.',
+      '(c) Crash S5, and drop all. Restart S1, and elect it. It must stand twice: the first time, it only learns the newer term. Then let it send a heartbeat, and deliver all.',
+      '(d) Crash S1. Restart S5, and do the same with it.',
+      'Then choose “With the rule”: a leader counts copies only for entries of its own term. As in the paper’s figure, a new leader writes no no-op here.',
+    ],
+    versions: figureVersions.map((version) => ({ ...version, stops: [] })),
+  },
+  {
+    name: 'stale-read',
+    title: 'An old leader gives a stale answer',
+    script: staleRead,
     versions: [
       {
-        title: 'Without the rule',
-        bug: 'old-term-committed-by-counting',
+        title: '',
+        bug: null,
         stops: [
-          ...twoMajorities,
           {
-            at: 1_780,
-            text: '(c) S5 has crashed. S1 leads term 3 and copies its old entry to a majority. It counts the copies, and commits the entry.',
+            at: 440,
+            title: 'Two leaders',
+            text: 'S1 and S5 are cut off. The others have elected S2, and changed x from “grey” to “blue”. S1 still believes it leads.',
           },
           {
-            at: 2_290,
-            text: '(d) S1 has crashed. S5 leads term 4, and lacks the committed entry. Replicas that executed it stop voting: a command that was answered is lost.',
-          },
-        ],
-      },
-      {
-        title: 'With the rule',
-        bug: 'no-entry-of-its-own',
-        stops: [
-          ...twoMajorities,
-          {
-            at: 1_780,
-            text: '(c) S5 has crashed. S1 leads term 3 and copies its old entry to a majority. But the entry is of term 1, so S1 does not commit it: a leader counts copies only of entries of its own term.',
+            at: 470,
+            title: 'A local read',
+            text: 'A client reads x from S1’s own copy. It gets “grey” at once, although “blue” is committed.',
           },
           {
-            at: 2_340,
-            text: '(d) S1 has crashed. S5 leads term 4 and overwrites the entry. Nothing is lost: it was never committed, and no client got an answer.',
+            at: 550,
+            title: 'A read by index',
+            text: 'The client reads again, by index. Now a majority must confirm that S1 still leads. It cannot, so the read waits.',
+          },
+          {
+            at: 1_300,
+            title: 'The answer',
+            text: 'The links work again, and the read gets “blue”.',
           },
         ],
       },
@@ -114,15 +244,18 @@ export const scenarios: readonly Scenario[] = [
         bug: null,
         stops: [
           {
-            at: 1_030,
+            at: 130,
+            title: 'Cut off',
             text: 'S1 and S5 are cut off. S1 still leads, and takes the write “red”. Two of five are no majority, so its client gets no answer.',
           },
           {
-            at: 1_430,
+            at: 440,
+            title: 'Two leaders',
             text: 'The other three have elected S2 in term 2. They commit “blue”.',
           },
           {
-            at: 1_800,
+            at: 1_000,
+            title: 'Healed',
             text: 'The links work again. S1 and S5 follow S2, and “red” is removed from their logs. Its client asks again, so now “red” comes after “blue”.',
           },
         ],
@@ -140,10 +273,12 @@ export const scenarios: readonly Scenario[] = [
         stops: [
           {
             at: 60,
+            title: 'Two votes each',
             text: 'S1 and S2 stood for election at the same moment. Each has two of four votes, and three are needed. So term 1 has no leader.',
           },
           {
-            at: 1_000,
+            at: 700,
+            title: 'The next term',
             text: 'Each replica waits for another random time. So one of them stands first, and wins.',
           },
         ],

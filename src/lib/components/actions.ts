@@ -13,7 +13,7 @@ export interface HomeActions {
   start(name: string): void;
   /** `code` as typed; spaces, dashes and case do not matter. */
   join(code: string, name: string): void;
-  /** Opens a room with all its replicas in this page. */
+  /** Opens a simulated cluster. */
   alone(protocol: ProtocolName): void;
   /** `offer` is the id of a `SeatOffer`. */
   resume(offer: MemberId): void;
@@ -37,17 +37,21 @@ export interface LobbyActions extends Orders {
   leave(): void;
 }
 
-export interface RoomActions extends Orders {
+/** On one replica and its client. */
+export interface ControlActions {
   pull(lever: LeverId): void;
   /** Asks this tab's replica, which leads, to hand over or to change who votes. */
   operate(operation: Operation): void;
   /** Replaces all faults of this tab's link to `fault.peer`. */
   setFault(fault: LinkFaultView): void;
   send(command: ClientCommand): void;
-  /** Checks whether one order explains what clients saw; `local`: checks local reads too. */
-  inquire(local: boolean): void;
   /** Makes this tab's replica lie in all of these ways; with an empty list it is honest again. */
   behave(behaviours: readonly Behaviour[]): void;
+}
+
+export interface RoomActions extends Orders, ControlActions {
+  /** Checks whether one order explains what clients saw; `local`: checks local reads too. */
+  inquire(local: boolean): void;
   /** Saves everything that was signed in this epoch as a file. */
   saveTranscript(): void;
   /** What the replica of a point in the diagram knew at that step, from its recording. */

@@ -47,12 +47,6 @@ export class Timers {
     return next;
   }
 
-  /** The name of the timer that is due next; empty if none runs. */
-  get nextName(): string {
-    const at = this.next();
-    return this.#timers.find(({ dueAt }) => dueAt !== null && dueAt === at)?.name ?? '';
-  }
-
   /** The timers that run at `now`, the next one first. */
   running(now: Ticks): readonly RunningTimer[] {
     return this.#timers

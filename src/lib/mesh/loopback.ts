@@ -1,5 +1,5 @@
 /**
- * Channels between members in one page, for "try alone" and tests. Bytes arrive in order and in a later task, as from a
+ * Channels between members in one page, for bots and tests. Bytes arrive in order and in a later task, as from a
  * network. They are handed over, not copied.
  */
 import type { MemberId } from '#protocols/contract/ids.ts';

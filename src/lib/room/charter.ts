@@ -7,6 +7,7 @@
 import { isAcceptableKey, memberIdOf } from '#protocols/contract/keys.ts';
 import type { Signer } from '../mesh/hello.ts';
 import * as v from 'valibot';
+import { paceSchema } from '#protocols/contract/timing.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { sha256Hex } from '#protocols/kit/digest.ts';
 import { canonical } from '#protocols/kit/encoding.ts';
@@ -25,7 +26,6 @@ import {
   codeSchema,
   genesisSchema,
   genesisText,
-  paceSchema,
   protocolSchema,
   type RosterSeat,
   switchesSchema,

@@ -50,13 +50,13 @@ const stopRetriesMax = 4;
 
 export class Facilitator {
   readonly #session: RoomSession;
-  readonly #signaling: SignalingOrders | null;
+  readonly #signaling: SignalingOrders;
   /** Whether this tab has ordered relays. */
   #relays = false;
   /** The last step that was shown to the signaling server. */
   #shown = '';
 
-  constructor(session: RoomSession, signaling: SignalingOrders | null) {
+  constructor(session: RoomSession, signaling: SignalingOrders) {
     this.#session = session;
     this.#signaling = signaling;
     session.listen((news) => {
@@ -66,9 +66,9 @@ export class Facilitator {
     });
   }
 
-  /** Whether this tab may give orders. If the whole room is in one page, every member may. */
+  /** Whether this tab may give orders. */
   get isOpen(): boolean {
-    return this.#signaling === null || this.#session.isFacilitator;
+    return this.#session.isFacilitator;
   }
 
   /** The facilitator is gone, and this tab's person runs the room from now on. */
@@ -121,22 +121,20 @@ export class Facilitator {
   }
 
   async lock(locked: boolean): Promise<void> {
-    this.#signaling?.lock(locked);
+    this.#signaling.lock(locked);
     await this.#order(() => ({ locked }));
   }
 
   async remove(member: MemberId): Promise<void> {
-    this.#signaling?.remove(member);
+    this.#signaling.remove(member);
     await this.#order(({ removed }) => ({ removed: [...new Set([...removed, member])] }));
   }
 
   /** Sends all drawn members to the rooms of their groups. The first member of each group runs its room. */
   async split(groups: readonly (readonly Drawn[])[]): Promise<void> {
-    const signaling = this.#signaling;
-    if (!signaling) return;
     const drawn = groups.flatMap((members) =>
       members[0]
-        ? [{ code: signaling.codeFor(members[0].id as MemberId), members: [...members] }]
+        ? [{ code: this.#signaling.codeFor(members[0].id as MemberId), members: [...members] }]
         : [],
     );
     await this.#order(() => ({ split: { groups: drawn } }));
@@ -198,7 +196,7 @@ export class Facilitator {
     // The signaling server already knows who opened the room.
     if (step === '1.0' || step === this.#shown) return;
     this.#shown = step;
-    this.#signaling?.takeOver(succession);
+    this.#signaling.takeOver(succession);
   }
 
   /**

@@ -12,6 +12,6 @@ export const lookBackSchema = v.strictObject({
   /** How long ago the moment was: clocks of devices differ. `null`: the tour is over. */
   agoMs: v.nullable(integerSchema),
   /** How fast it is played; 0: it stands still. */
-  percent: v.picklist([0, 10, 25, 50, 100, 200]),
+  percent: v.pipe(integerSchema, v.maxValue(1_000)),
 });
 export type LookBackOrder = v.InferOutput<typeof lookBackSchema>;

@@ -35,6 +35,12 @@ export class Membership {
     return this.#configuration.learners;
   }
 
+  /** `leaving`: it is in neither list, but counts until a change is done. */
+  standingOf(id: ReplicaId): 'voter' | 'learner' | 'leaving' {
+    if (this.learners.includes(id)) return 'learner';
+    return this.voters.includes(id) ? 'voter' : 'leaving';
+  }
+
   /** All members of the cluster, voters first. */
   get members(): readonly ReplicaId[] {
     const { voters, votersOld, learners } = this.#configuration;

@@ -1,7 +1,7 @@
 /** Parses the command lines of `npm run simulate` and `npm run bugs`. */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { AnyHarness, Bug } from '#protocols/checking/harness.ts';
+import type { AnyHarness, Bug, Variant } from '#protocols/checking/harness.ts';
 import type { Script } from '#protocols/checking/schedule.ts';
 import { switchesProblem } from '#protocols/contract/switches.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
@@ -14,7 +14,7 @@ type AnyBug = Bug<unknown, unknown, unknown>;
 
 export interface SimulateArguments {
   readonly harness: AnyHarness;
-  readonly bug: AnyBug | null;
+  readonly bug: Variant<unknown, unknown, unknown> | null;
   readonly plan: Plan;
   /** `null`: on, unless there are more liars than the protocol tolerates. */
   readonly checkers: 'on' | 'off' | null;
@@ -119,13 +119,15 @@ function bugOf(
   { bug: name }: SimulateOptions,
   script: Script | null,
   plan: Plan,
-): AnyBug | null {
+): SimulateArguments['bug'] {
   const recorded = script?.bug ?? null;
   if (name !== undefined && recorded !== null && name !== recorded) {
     throw new BadArguments(`The script is for the bug ${recorded}, not for ${name}.`);
   }
   const planted = name ?? recorded;
   if (planted === null) return null;
+  const variant = harness.variants.find((one) => one.name === planted);
+  if (variant) return variant;
   const bug = bugNamed(harness, planted);
   const on = script?.world.switches ?? plan.switches;
   const missing = (bug.switches ?? []).filter((needed) => !on.includes(needed));

@@ -1,5 +1,5 @@
 /** The clients of a simulated cluster: pure cores that send requests, retry, repeat requests and vanish (F21). */
-import { Client, type Operation } from '#protocols/client/core.ts';
+import { Client, timersPerRetry, type Operation } from '#protocols/client/core.ts';
 import type {
   ClientEffect,
   ClientMessage,
@@ -51,6 +51,8 @@ interface Seat {
   /** Unanswered requests by number, and unanswered queries. */
   readonly asked: Map<number, Asked>;
   readonly queried: Map<number, Asked>;
+  /** Counts its timers. Only the newest one expires. */
+  timer: number;
 }
 
 /** With more unanswered requests, a client waits, so that an outage does not fill the log with old requests. */
@@ -68,6 +70,8 @@ export class Clients {
   readonly #members: readonly MemberId[];
   readonly #seats: Seat[] = [];
   #born = 0;
+  /** During a freeze: the timers that would have expired. */
+  #overdue: (() => boolean)[] | null = null;
 
   constructor(context: ClientsContext) {
     this.#context = context;
@@ -120,6 +124,21 @@ export class Clients {
     if (!this.#seats[i]) return;
     this.#context.counts.F21++;
     this.#seats[i] = this.#newSeat(i);
+  }
+
+  /** For client `i`, as much time passes as it waits for an answer. */
+  retry(i: number): void {
+    const seat = this.#seats[i];
+    for (let k = 0; seat && k < timersPerRetry; k++) this.#perform(i, seat, seat.core.onTimer());
+  }
+
+  freeze(): void {
+    this.#overdue ??= [];
+  }
+
+  unfreeze(): void {
+    for (const expire of this.#overdue ?? []) this.#context.queue.after(1, expire);
+    this.#overdue = null;
   }
 
   hear(i: number, from: ReplicaId, to: string, replies: readonly ClientReply[]): boolean {
@@ -177,20 +196,15 @@ export class Clients {
     const preferred = replicas.map((_, k) => replicas[(i + k) % replicas.length] as ReplicaId);
     const core = new Client({ self, replicas: preferred, repliesNeeded, quorum, retryTicks });
     const signing = signerOf && new RequestSigning(signerOf(member));
-    return { id: self, core, signing, asked: new Map(), queried: new Map() };
+    return { id: self, core, signing, asked: new Map(), queried: new Map(), timer: 0 };
   }
 
   #perform(i: number, seat: Seat, effects: readonly ClientEffect[]): void {
     const { queue } = this.#context;
     for (const effect of effects) {
       if (effect.type === 'send') this.#send(i, seat, effect);
-      else if (effect.type === 'setTimer') {
-        queue.after(effect.ticks, () => {
-          if (this.#seats[i] !== seat) return false;
-          this.#perform(i, seat, seat.core.onTimer());
-          return true;
-        });
-      } else {
+      else if (effect.type === 'setTimer') this.#setTimer(i, seat, effect.ticks);
+      else {
         const [open, number] =
           effect.type === 'settled' ? [seat.asked, effect.seq] : [seat.queried, effect.query];
         const asked = open.get(number);
@@ -203,6 +217,17 @@ export class Clients {
         if (effect.type === 'answered') asked.served = effect.served;
       }
     }
+  }
+
+  #setTimer(i: number, seat: Seat, ticks: Ticks): void {
+    const timer = ++seat.timer;
+    const expire = (): boolean => {
+      if (this.#seats[i] !== seat || seat.timer !== timer) return false;
+      if (this.#overdue) this.#overdue.push(expire);
+      else this.#perform(i, seat, seat.core.onTimer());
+      return this.#overdue === null;
+    };
+    this.#context.queue.after(ticks, expire);
   }
 
   #send(i: number, { signing }: Seat, { to, requests }: Extract<ClientEffect, { type: 'send' }>) {

@@ -5,17 +5,16 @@ import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
 import type { Step } from '#protocols/checking/schedule.ts';
 import { Load } from './load.ts';
-import { timing, type Simulation } from './simulation.ts';
-import { replicaNumbered } from './machine.ts';
+import type { Simulation } from './simulation.ts';
 
-/** Time limit for convergence: 60 election timeouts. */
-export const boundTicks = 60 * timing.electionTicksMax;
+/** Time limit for convergence. All limits are counted in longest election timeouts. */
+const boundTimeouts = 60;
 /**
  * Time limit to catch up while clients write. The slowest of 3,000 runs took half of it; a liar led every fifth view.
  */
-const levelTicks = 50 * timing.electionTicksMax;
+const levelTimeouts = 50;
 /** How long it must stay converged: no leader may lose its place without a reason. */
-const stableTicks = 4 * timing.electionTicksMax;
+const stableTimeouts = 4;
 const lookEvery = 100;
 
 export class Convergence {
@@ -35,7 +34,7 @@ export class Convergence {
     this.#core = core;
     this.#load = writeEvery === undefined ? null : new Load(simulation, writeEvery);
     this.#looksAt = simulation.queue.now;
-    this.#deadline = simulation.queue.now + (this.#load ? levelTicks : boundTicks);
+    this.#deadline = simulation.queue.now + this.#ticks(this.#load ? levelTimeouts : boundTimeouts);
     this.#planLook();
   }
 
@@ -48,9 +47,14 @@ export class Convergence {
     const { leader, missing } = this.#look();
     if (missing !== null) this.#rest = null;
     else if (this.#rest?.leader !== leader) this.#rest = { leader, since: now };
-    else if (now >= this.#rest.since + stableTicks) return this.#sameState() ?? 'reached';
+    else if (now >= this.#rest.since + this.#ticks(stableTimeouts))
+      return this.#sameState() ?? 'reached';
     if (now < this.#deadline) return 'waiting';
     return { id: 'I17', text: missing ?? 'leaders come and go although nothing is wrong' };
+  }
+
+  #ticks(timeouts: number): Ticks {
+    return timeouts * this.#simulation.timing.electionTicksMax;
   }
 
   /** Plans regular looks, so that time passes even if nothing else happens. */
@@ -68,7 +72,7 @@ export class Convergence {
     if (text !== null) return now < this.#deadline ? 'waiting' : { id: 'I17', text };
     load.calm();
     this.#load = null;
-    this.#deadline = now + boundTicks;
+    this.#deadline = now + this.#ticks(boundTimeouts);
     return 'waiting';
   }
 
@@ -84,11 +88,11 @@ export class Convergence {
 
   /** The leader, and what is still missing. Replicas outside the leader's configuration do not count. */
   #look(): { leader: string; missing: string | null } {
-    const { machines, convergence, quorum, liars } = this.#simulation;
+    const { machines, convergence, quorum, liars, idOf } = this.#simulation;
     const all = machines.map((_, i) => this.#simulation.summary(i));
     const summaries = this.#core.flatMap((i) => all[i] ?? []);
     const { name: leader, following } = mostFollowed(
-      convergence === 'all' ? summaries : all.filter((_, i) => !liars.has(replicaNumbered(i))),
+      convergence === 'all' ? summaries : all.filter((_, i) => !liars.has(idOf(i))),
     );
     const lacks = (missing: string) => ({ leader, missing });
     if (summaries.length < this.#core.length) return lacks('a machine of the core is down');
@@ -120,7 +124,7 @@ export class Convergence {
   }
 
   #isMember(i: number): boolean {
-    return this.#members.has(replicaNumbered(i));
+    return this.#members.has(this.#simulation.idOf(i));
   }
 
   #sameState(): Violation | null {

@@ -42,6 +42,15 @@ export class SimulatedDisk {
     return this.#claimed;
   }
 
+  get isBusy(): boolean {
+    return this.#underWay !== null;
+  }
+
+  /** Takes writes that were durable before the world began. */
+  load(writes: readonly Write[]): void {
+    applyWrites(this.#claimed, writes);
+  }
+
   /** Allows one write at a time; the host never starts a second. */
   persist(writes: readonly Write[], done: () => void): void {
     if (this.#underWay) throw new Error('the host writes again before the disk has answered');

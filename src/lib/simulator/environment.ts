@@ -47,11 +47,6 @@ export class SimulatorEnvironment implements Environment<unknown, unknown> {
     this.setAlarm(this.#alarmAt);
   }
 
-  /** How long until the next alarm, on the machine's clock; `null`: none is set. */
-  get alarmTicks(): Ticks | null {
-    return this.#alarmAt === null ? null : this.#alarmAt - this.now();
-  }
-
   now(): Ticks {
     return this.#world.clock.at(this.#world.queue.now);
   }

@@ -17,7 +17,7 @@ import type { Signed } from '#protocols/kit/signed.ts';
 import { StatementArchive } from '#protocols/kit/statement-archive.ts';
 
 interface Decision {
-  readonly by: ReplicaId;
+  readonly replica: ReplicaId;
   readonly votes: Certificate;
 }
 
@@ -26,6 +26,7 @@ export interface Fork {
   readonly what: string;
   /** Whether the two decisions were made in different views. */
   readonly isAcross: boolean;
+  readonly sides: readonly [Decision, Decision];
   readonly verdict: Verdict;
 }
 
@@ -64,7 +65,12 @@ export function recordOf(forensics: Forensics | null): ForensicRecord | null {
     evidence,
     convicted: convicted.length,
     framed,
-    fork: fork && { ...fork, verdict: fork.verdict.verdict, because: fork.verdict.because },
+    fork: fork && {
+      what: fork.what,
+      isAcross: fork.isAcross,
+      verdict: fork.verdict.verdict,
+      because: fork.verdict.because,
+    },
   };
 }
 
@@ -153,7 +159,7 @@ export class Forensics {
     same.set(statement.signer, statement);
     const certificate = [...same.values()];
     if (this.#rules.certificateProblem(certificate, this.#verification) !== null) return;
-    if (!this.#decisions.has(key)) this.#decide(key, { by: self, votes: certificate });
+    if (!this.#decisions.has(key)) this.#decide(key, { replica: self, votes: certificate });
   }
 
   #decide(key: string, decision: Decision): void {
@@ -162,7 +168,12 @@ export class Forensics {
       const what = this.#rules.conflictOf(earlier.votes, decision.votes);
       if (what === null) continue;
       const isAcross = viewOf(earlier.votes) !== viewOf(decision.votes);
-      this.fork = { what, isAcross, verdict: this.#judge(earlier, decision) };
+      this.fork = {
+        what,
+        isAcross,
+        sides: [earlier, decision],
+        verdict: this.#judge(earlier, decision),
+      };
     }
     this.#decisions.set(key, decision);
   }

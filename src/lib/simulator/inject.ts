@@ -2,14 +2,14 @@
 import type { Operation } from '#protocols/contract/replica.ts';
 import type { Step } from '#protocols/checking/schedule.ts';
 import { type Simulation } from './simulation.ts';
-import { replicaNumbered } from './machine.ts';
 
 /** Millionths by which a clock must run slower to stand still for hours. */
-const standsStill = -1_000_000;
+export const standsStill = -1_000_000;
 
 /** A step for a missing machine or client has no effect. */
 export function inject(simulation: Simulation, step: Step): void {
-  const { network, clients, texts, counts } = simulation;
+  const { network, clients, texts, counts, idOf } = simulation;
+  network.isFlowing = false;
   switch (step.type) {
     case 'request':
       return clients.ask(step.client, texts.commandOf(step.command));
@@ -22,13 +22,13 @@ export function inject(simulation: Simulation, step: Step): void {
     case 'transfer':
       return operate(simulation, step.machine, {
         type: 'transferLeadership',
-        to: replicaNumbered(step.to),
+        to: idOf(step.to),
       });
     case 'membership':
       return operate(simulation, step.machine, {
         type: 'changeMembership',
-        voters: step.voters.map(replicaNumbered),
-        learners: step.learners.map(replicaNumbered),
+        voters: step.voters.map(idOf),
+        learners: step.learners.map(idOf),
       });
     case 'turn':
       return turn(simulation, step);
@@ -51,16 +51,20 @@ export function inject(simulation: Simulation, step: Step): void {
       return network.unfilter();
     case 'calm':
       return network.calm();
-    case 'hold':
-      network.hold(simulation.machines.length);
-      return simulation.machines.forEach((machine) => machine.drift(standsStill));
-    case 'deliver':
-    case 'drop':
-      return network.release(step.packet, step.type);
+    case 'link':
+      return link(simulation, step);
+    case 'freeze':
+    case 'unfreeze':
+      return freeze(simulation, step.type);
+    case 'deliverAll':
+    case 'dropAll':
+      return network[step.type]();
+    case 'retry':
+      return clients.retry(step.client);
     case 'heal':
       return heal(simulation, step.core);
     default:
-      return onMachine(simulation, step);
+      return 'nth' in step ? network.handle(step) : onMachine(simulation, step);
   }
 }
 
@@ -97,15 +101,40 @@ function onMachine({ machines, watch, counts }: Simulation, step: OnMachine): vo
       counts.F14++;
       return machine.jump(step.ticks);
     case 'ring':
-      return machine.jump(machine.nextTimer?.ticks ?? 0);
+      return machine.ring(step.timer);
     case 'drift':
       if (step.millionths !== 0) counts.F14++;
       return machine.drift(step.millionths);
   }
 }
 
-function operate({ machines, counts }: Simulation, machine: number, operation: Operation): void {
-  const self = replicaNumbered(machine);
+function freeze(
+  { network, machines, clients, queue }: Simulation,
+  what: 'freeze' | 'unfreeze',
+): void {
+  if (what === 'freeze') network.frozenAt ??= queue.now;
+  else network.unfreeze();
+  for (const machine of machines) machine.drift(what === 'freeze' ? standsStill : 0);
+  clients[what]();
+}
+
+function link(
+  { network, machines }: Simulation,
+  { machine, peer, cut, faults }: Extract<Step, { type: 'link' }>,
+): void {
+  const here = [machine, machines.length + machine];
+  const there = [peer, machines.length + peer];
+  network[cut === 'both' || cut === 'out' ? 'cut' : 'mend'](here, there);
+  network[cut === 'both' || cut === 'in' ? 'cut' : 'mend'](there, here);
+  network.setFaults(here, there, faults);
+}
+
+function operate(
+  { machines, counts, idOf }: Simulation,
+  machine: number,
+  operation: Operation,
+): void {
+  const self = idOf(machine);
   if (machines[machine]?.receive(self, { type: 'operation', operation })) counts.F19++;
 }
 
@@ -127,6 +156,7 @@ function heal({ machines, network, clients }: Simulation, core: readonly number[
   network.unfilter();
   network.mend(all, all);
   network.unclog(all, all);
+  network.setFaults(all, all, null);
   for (const i of core) {
     const machine = machines[i];
     if (!machine) continue;

@@ -1,5 +1,5 @@
 /** The lying machines and their behaviours, which survive restarts. */
-import { byzantine } from '#protocols/byzantine/liar.ts';
+import { byzantine, type LieTold } from '#protocols/byzantine/liar.ts';
 import type { Behaviour, LiarContext } from '#protocols/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Effect, Event, Replica } from '#protocols/contract/replica.ts';
@@ -7,6 +7,9 @@ import type { AnyHarness } from '#protocols/checking/harness.ts';
 
 type AnyReplica = Replica<unknown, unknown, unknown>;
 type Tools = Omit<LiarContext<unknown, unknown, unknown>, 'state'>;
+
+/** Gets each lie of `self`, with the id of its kind. */
+export type Lied = (self: ReplicaId, what: string, lie: LieTold<unknown, unknown>) => void;
 
 interface Life {
   readonly honest: AnyReplica;
@@ -21,14 +24,21 @@ export class Liars {
   readonly #harness: AnyHarness;
   readonly #told = new Map<ReplicaId, Behaviour[]>();
   readonly #lives = new Map<ReplicaId, Life>();
+  readonly #lied: Lied | undefined;
 
-  constructor(harness: AnyHarness) {
+  constructor(harness: AnyHarness, lied?: Lied) {
+    this.#lied = lied;
     this.#harness = harness;
   }
 
   /** Whether it has ever lied. If so, its messages and its state prove nothing. */
   has(id: ReplicaId): boolean {
     return this.#told.has(id);
+  }
+
+  /** The ways in which it lies now. */
+  of(id: ReplicaId): readonly Behaviour[] {
+    return [...(this.#told.get(id) ?? [])];
   }
 
   get size(): number {
@@ -68,8 +78,9 @@ export class Liars {
       behaviour,
       context: life.tools,
       viewOf: (state) => protocol.summarize(state).term,
-      tell: ({ instead, sent }) => {
-        const told = Math.max(instead.length, sent.length);
+      tell: (lie) => {
+        this.#lied?.(life.tools.self, kind.id, lie);
+        const told = Math.max(lie.instead.length, lie.sent.length);
         this.lies[kind.id] = (this.lies[kind.id] ?? 0) + told;
       },
     });

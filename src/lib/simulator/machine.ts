@@ -11,6 +11,7 @@ import { Host } from '#lib/host/host.ts';
 import { Intake } from '#lib/host/intake.ts';
 import type { Signer, Verifier } from '#lib/host/signer.ts';
 import { inKeyOrder } from '#lib/host/storage.ts';
+import type { RunningTimer } from '#lib/host/timers.ts';
 import type { TraceEvent } from '#lib/host/trace.ts';
 import type { SkewedClock } from './clock.ts';
 import type { SimulatedDisk, WriteFate } from './disk.ts';
@@ -23,6 +24,8 @@ export interface MachineContext {
   /** All machines, including newcomers. */
   readonly roster: readonly ReplicaId[];
   readonly cluster: string;
+  /** How often it had started before this world began. */
+  readonly lives: number;
   readonly timing: Timing;
   readonly queue: EventQueue;
   readonly clock: SkewedClock;
@@ -57,12 +60,13 @@ export class Machine {
   paused = false;
   readonly #context: MachineContext;
   #life: Life | null = null;
-  #lives = 0;
+  #lives: number;
   #lateTicks: Ticks = 0;
 
   constructor(context: MachineContext) {
     this.self = context.self;
     this.#context = context;
+    this.#lives = context.lives;
   }
 
   get isUp(): boolean {
@@ -161,11 +165,21 @@ export class Machine {
     this.#life?.environment.clockChanged();
   }
 
-  /** The timer that expires next, and in how many ticks of its clock. */
-  get nextTimer(): { readonly name: string; readonly ticks: Ticks } | null {
-    const { host, environment } = this.#life ?? {};
-    const ticks = environment?.alarmTicks ?? null;
-    return host && ticks !== null ? { name: host.timers.nextName, ticks } : null;
+  /** The timers that run, in ticks of its clock. */
+  get timers(): readonly RunningTimer[] {
+    return this.#life?.host.timers.running(this.#life.environment.now()) ?? [];
+  }
+
+  /** Whether its disk is writing. */
+  get isBusy(): boolean {
+    return this.#context.disk.isBusy;
+  }
+
+  ring(timer: string): void {
+    if (!this.#life || this.paused) return;
+    const { host, environment } = this.#life;
+    host.timers.expire(timer, environment.now());
+    host.alarm();
   }
 
   drift(millionths: number): void {

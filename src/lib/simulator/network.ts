@@ -3,7 +3,8 @@
  * so traffic on one path does not change another.
  */
 import type { ClientMessage, ClientReply } from '#protocols/contract/client.ts';
-import type { World } from '#protocols/checking/schedule.ts';
+import type { PathFaults, Step, World } from '#protocols/checking/schedule.ts';
+import type { Ticks } from '#protocols/contract/replica.ts';
 import type { Envelope } from '#lib/host/environment.ts';
 import type { FaultCounts } from './counts.ts';
 import type { EventQueue } from './queue.ts';
@@ -32,18 +33,28 @@ interface Path {
   readonly random: Random;
   cut: boolean;
   cloggedUntil: number;
-  inFlight: number;
+  faults: PathFaults | null;
+  /** In the order of sending. */
+  readonly transit: Transit[];
   /** The latest arrival so far. A packet that arrives earlier has overtaken another. */
   lastArrival: number;
 }
 
-/** A packet that waits at its receiver until a step names it. */
-export interface Held {
+/** A packet on its way. It never changes: another object with the same `id` replaces it. */
+export interface Transit {
   readonly id: number;
   readonly from: number;
   readonly to: number;
   readonly packet: Packet;
+  readonly sentAt: Ticks;
+  /** How long its way takes, and when it ends unless the packet has to wait. */
+  readonly ticks: Ticks;
+  readonly dueAt: Ticks;
+  readonly isHeld: boolean;
 }
+
+/** A reordered packet is up to this late, as in a room. */
+const reorderTicks = 120;
 
 interface Filter {
   readonly from: number | null;
@@ -56,8 +67,11 @@ export interface NetworkContext {
   readonly counts: FaultCounts;
   readonly seed: number;
   readonly endpoints: number;
+  /** The first so many endpoints are machines. Packets between them take `flightTicks` longer. */
+  readonly machines: number;
+  readonly flightTicks: Ticks;
   readonly nameOf: (message: unknown) => string;
-  readonly deliver: (from: number, to: number, packet: Packet) => boolean;
+  readonly deliver: (transit: Transit) => boolean;
 }
 
 export class Network {
@@ -65,10 +79,11 @@ export class Network {
   readonly #context: NetworkContext;
   readonly #paths: Path[];
   #filters: Filter[] = [];
-  /** `null`: packets are not held. */
-  #held: Held[] | null = null;
-  #lastHeld = 0;
-  #heldBelow = 0;
+  /** Since when packets between machines wait; `null`: they do not. */
+  frozenAt: Ticks | null = null;
+  /** Whether they arrive in spite of the freeze, each after one tick. */
+  isFlowing = false;
+  #sent = 0;
 
   constructor(options: NetworkOptions, context: NetworkContext) {
     this.options = options;
@@ -77,7 +92,16 @@ export class Network {
     this.#paths = Array.from({ length: endpoints * endpoints }, (_, i) => {
       const [from, to] = [Math.floor(i / endpoints), i % endpoints];
       const random = new Random(seed, `network/${from}/${to}`);
-      return { from, to, random, cut: false, cloggedUntil: 0, inFlight: 0, lastArrival: 0 };
+      return {
+        from,
+        to,
+        random,
+        cut: false,
+        cloggedUntil: 0,
+        faults: null,
+        transit: [],
+        lastArrival: 0,
+      };
     });
   }
 
@@ -87,12 +111,12 @@ export class Network {
     const path = this.#path(from, to);
     const passed = this.#filters.length > 0 ? this.#filtered(path, packet) : packet;
     if (!passed) return;
-    if (path.random.chance(lossPerMille)) {
+    if (path.random.chance(lossPerMille + (path.faults?.loss ?? 0))) {
       counts.F2++;
       return;
     }
     this.#carry(path, passed);
-    if (path.random.chance(repeatPerMille)) {
+    if (path.random.chance(repeatPerMille + (path.faults?.duplicate ?? 0))) {
       counts.F3++;
       this.#carry(path, passed);
     }
@@ -117,21 +141,54 @@ export class Network {
     for (const path of this.#between(from, to)) path.cloggedUntil = 0;
   }
 
-  get held(): readonly Held[] {
-    return this.#held ?? [];
+  setFaults(from: readonly number[], to: readonly number[], faults: PathFaults | null): void {
+    for (const path of this.#between(from, to)) path.faults = faults;
   }
 
-  /** From now on, packets between the first `machines` endpoints wait. */
-  hold(machines: number): void {
-    this.#held ??= [];
-    this.#heldBelow = machines;
+  faultsOf(from: number, to: number): Readonly<Pick<Path, 'cut' | 'faults'>> {
+    return this.#path(from, to);
   }
 
-  /** Ends the wait of a packet. */
-  release(id: number, how: 'deliver' | 'drop'): void {
-    const found = this.#held?.find((one) => one.id === id);
-    this.#held = this.#held?.filter((one) => one !== found) ?? null;
-    if (found && how === 'deliver') this.#context.deliver(found.from, found.to, found.packet);
+  /** The packets between machines, path by path. */
+  get transit(): readonly Transit[] {
+    const all: Transit[] = [];
+    for (const path of this.#paths) if (this.#isInner(path)) all.push(...path.transit);
+    return all;
+  }
+
+  /** Whether some packet will arrive by itself. */
+  get isBusy(): boolean {
+    return this.#paths.some(({ transit }) => transit.some((one) => !this.#waits(one)));
+  }
+
+  /** Each packet continues from where it stood. */
+  unfreeze(): void {
+    const { now } = this.#context.queue;
+    const since = this.frozenAt ?? now;
+    this.frozenAt = null;
+    for (const one of this.transit) {
+      this.#replace(one, { dueAt: now + Math.max(1, one.dueAt - Math.max(since, one.sentAt)) });
+    }
+  }
+
+  deliverAll(): void {
+    this.isFlowing = true;
+    for (const one of this.transit) this.#replace(one, { dueAt: this.#context.queue.now });
+  }
+
+  dropAll(): void {
+    for (const one of this.transit) if (!one.isHeld) this.#remove(one);
+  }
+
+  /** Decides what happens to one packet, if it exists. */
+  handle({ type, from, to, nth }: Extract<Step, { nth: number }>): void {
+    const [path] = this.#between([from], [to]);
+    const one = path?.transit[nth];
+    if (!path || !one) return;
+    if (type === 'repeat') this.#launch(path, { ...one, id: ++this.#sent });
+    else if (type === 'drop') this.#remove(one);
+    else if (type === 'deliver') this.#land(path, one);
+    else this.#replace(one, { isHeld: type === 'hold' });
   }
 
   filter(filter: Filter): void {
@@ -159,39 +216,75 @@ export class Network {
     );
   }
 
+  #isInner({ from, to }: Path | Transit): boolean {
+    return Math.max(from, to) < this.#context.machines;
+  }
+
+  #waits(one: Transit): boolean {
+    return one.isHeld || (this.frozenAt !== null && !this.isFlowing && this.#isInner(one));
+  }
+
   #carry(path: Path, packet: Packet): void {
     const { queue, counts } = this.#context;
-    const { delayMin, delayMean, pathCapacity } = this.options;
-    if (pathCapacity > 0 && path.inFlight >= pathCapacity) {
+    const { pathCapacity } = this.options;
+    if (pathCapacity > 0 && path.transit.length >= pathCapacity) {
       counts.F6++;
       return;
     }
-    const delay = delayMin + path.random.exponential(delayMean);
-    const arrival = queue.now + delay;
-    if (delay > 1) counts.F1++;
-    if (arrival < path.lastArrival) counts.F4++;
-    else path.lastArrival = arrival;
-    path.inFlight++;
-    queue.at(arrival, () => this.#arrive(path, packet));
+    // A person who delivers by hand is not offered packets that cannot arrive.
+    if (path.cut && this.frozenAt !== null) return;
+    const ticks = this.#delay(path);
+    const dueAt = queue.now + ticks;
+    if (ticks > 1) counts.F1++;
+    if (dueAt < path.lastArrival) counts.F4++;
+    else path.lastArrival = dueAt;
+    const { from, to } = path;
+    const id = ++this.#sent;
+    this.#launch(path, { id, from, to, packet, sentAt: queue.now, ticks, dueAt, isHeld: false });
   }
 
-  #arrive(path: Path, packet: Packet): boolean {
-    const { queue, counts, deliver } = this.#context;
-    if (path.cloggedUntil > queue.now) {
-      counts.F10++;
-      queue.at(path.cloggedUntil, () => this.#arrive(path, packet));
-      return false;
-    }
-    path.inFlight--;
-    if (path.cut) {
-      counts.cut++;
-      return false;
-    }
-    if (this.#held && Math.max(path.from, path.to) < this.#heldBelow) {
-      this.#held.push({ id: ++this.#lastHeld, from: path.from, to: path.to, packet });
-      return false;
-    }
-    return deliver(path.from, path.to, packet);
+  #delay(path: Path): Ticks {
+    const isInner = this.#isInner(path);
+    if (this.frozenAt !== null && (this.isFlowing || !isInner)) return 1;
+    const { random, faults } = path;
+    const { delayMin, delayMean } = this.options;
+    const usual =
+      delayMin + random.exponential(delayMean) + (isInner ? this.#context.flightTicks : 0);
+    if (!faults) return usual;
+    const late = random.chance(faults.reorder) ? reorderTicks : 0;
+    return usual + faults.delay + random.between(0, faults.jitter + late);
+  }
+
+  #launch(path: Path, one: Transit, place = path.transit.length): void {
+    const { queue } = this.#context;
+    path.transit[place] = one;
+    queue.at(Math.max(queue.now, one.dueAt), () => this.#arrive(path, one));
+  }
+
+  #replace(one: Transit, change: Partial<Transit>): void {
+    const path = this.#path(one.from, one.to);
+    this.#launch(path, { ...one, ...change }, path.transit.indexOf(one));
+  }
+
+  #remove(one: Transit): void {
+    const { transit } = this.#path(one.from, one.to);
+    if (transit[0] === one) transit.shift();
+    else transit.splice(transit.indexOf(one), 1);
+  }
+
+  #arrive(path: Path, one: Transit): boolean {
+    const { queue, counts } = this.#context;
+    if (this.#waits(one) || !path.transit.includes(one)) return false;
+    if (path.cloggedUntil <= queue.now) return this.#land(path, one);
+    counts.F10++;
+    queue.at(path.cloggedUntil, () => this.#arrive(path, one));
+    return false;
+  }
+
+  #land(path: Path, one: Transit): boolean {
+    this.#remove(one);
+    if (path.cut) this.#context.counts.cut++;
+    return !path.cut && this.#context.deliver(one);
   }
 
   /** The packet without filtered messages; `null` if nothing is left. */

@@ -2,7 +2,7 @@
 import type { SimulateArguments } from './arguments.ts';
 import { modeOf } from './campaign.ts';
 import { faultTitles, type FaultId } from './counts.ts';
-import { codeOf } from './script-link.ts';
+import { linkTo } from './script-link.ts';
 import { shortIds } from './story.ts';
 import type { Failure, Summary } from './summary.ts';
 
@@ -117,9 +117,10 @@ function failureLines(
   }
   lines.push(`The shortest script found, ${script.steps.length} steps:`, JSON.stringify(script));
   lines.push(`What happens in it, the last ${trace.length} events:`, ...trace.map((l) => `  ${l}`));
-  const link = `#/scenarios/script/${codeOf(script)}/0`;
+  const link = linkTo(script);
   lines.push(`Again: ${replayCommand(told, nodes, seed)}`);
-  return [...lines, `To watch it, run "npm start" and add this to the address: ${link}`, ''];
+  if (link) lines.push(`To watch it, run "npm start" and add this to the address: ${link}`);
+  return [...lines, ''];
 }
 
 function replayCommand(

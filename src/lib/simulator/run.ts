@@ -5,12 +5,12 @@ import type { Script, Step, World } from '#protocols/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/checking/harness.ts';
 import { Chaos } from './chaos.ts';
 import { drawConspiracy } from './conspiracy.ts';
-import { Convergence } from './convergence.ts';
 import type { FaultCounts } from './counts.ts';
-import { Forensics, recordOf, type ForensicRecord } from './forensics.ts';
-import { Healing, type Outsiders, type Source } from './healing.ts';
+import { recordOf, type ForensicRecord } from './forensics.ts';
+import { Healing, type Outsiders } from './healing.ts';
 import { judgeHistory, staleReads } from './history.ts';
-import { Simulation, type SimulationOptions } from './simulation.ts';
+import { Playback, sourceOf, type PlaybackOptions } from './playback.ts';
+import type { Simulation, SimulationOptions } from './simulation.ts';
 import {
   busy,
   drawSwarm,
@@ -40,10 +40,7 @@ export interface SeedOptions {
   readonly switches?: readonly string[];
 }
 
-export interface RunOptions extends Omit<SimulationOptions, 'world'> {
-  /** Called with the cluster as it is at the end. */
-  readonly ended?: (simulation: Simulation) => void;
-}
+export type RunOptions = Omit<SimulationOptions, 'world'>;
 
 export interface Outcome {
   readonly violation: Violation | null;
@@ -82,58 +79,30 @@ export function runSeed(options: RunOptions, told: SeedOptions): Outcome {
   const { harness } = options;
   const { liars, turns } = drawConspiracy(harness, { seed, nodes, count });
   const swarm = swarmFor(harness, told);
-  const cluster = clusterOf(options, swarm.world, turns);
-  const { simulation } = cluster;
-  const view = {
-    leader: () => simulation.leader(),
-    mayAsk: (client: number) => simulation.clients.mayAsk(client),
-  };
   const faultsMax = harness.faultsTolerated(nodes);
   const mayLose = Math.max(0, faultsMax - liars.length);
   const names = harness.messageNames;
-  const chaos = new Chaos(swarm, view, { names, faultsMax: mayLose, turns });
   const { convergence } = harness;
   const healing = { outsiders, faultsMax, convergence, liars, isBusy: mode === 'busy' };
-  const source = mode === 'safety' ? chaos : new Healing(chaos, swarm.world, healing);
-  return play(cluster, swarm.world, source, { eventsMax, until: Infinity });
-}
-
-interface Cluster {
-  readonly simulation: Simulation;
-  readonly forensics: Forensics | null;
-  readonly liarsTolerated: number;
-}
-
-/** Creates the cluster. With liars and signatures, it also records statements for forensics. */
-function clusterOf(options: RunOptions, world: World, steps: readonly Step[]): Cluster {
-  const { harness } = options;
-  const rules = harness.protocol.accountability;
-  const liars = new Set(steps.flatMap((step) => (step.type === 'turn' ? step.machine : [])));
-  const liarsTolerated = harness.liarsTolerated(world.nodes);
-  if (!rules || liars.size === 0) {
-    return { simulation: new Simulation({ ...options, world }), forensics: null, liarsTolerated };
-  }
-  let forensics: Forensics | null = null;
-  const simulation: Simulation = new Simulation({
-    // With too many liars a protocol guarantees nothing. Then we only check who is convicted.
-    checkers: liars.size <= liarsTolerated ? 'on' : 'off',
-    ...options,
-    world,
-    hears: (self, statement, standing) => {
-      const { verification, liars } = simulation;
-      if (verification) forensics ??= new Forensics(rules, verification, (id) => liars.has(id));
-      if (standing === 'verified') forensics?.hear(self, statement);
-      else if (standing === 'unverified') forensics?.hold(self, statement);
-      else forensics?.refuseShare(self, statement);
-    },
-  });
-  return {
-    simulation,
-    liarsTolerated,
-    get forensics() {
-      return forensics;
-    },
+  const sourceFor = (simulation: Simulation) => {
+    const view = {
+      leader: () => simulation.leader(),
+      mayAsk: (client: number) => simulation.clients.mayAsk(client),
+    };
+    const chaos = new Chaos(swarm, view, { names, faultsMax: mayLose, turns });
+    return mode === 'safety' ? chaos : new Healing(chaos, swarm.world, healing);
   };
+  const all = optionsFor(options, swarm.world, turns);
+  return play(new Playback(all, sourceFor), all, { eventsMax, until: Infinity });
+}
+
+/** With too many liars, a protocol with signatures guarantees nothing. Then we only check who is convicted. */
+function optionsFor(options: RunOptions, world: World, steps: readonly Step[]): PlaybackOptions {
+  const { harness } = options;
+  const liars = new Set(steps.flatMap((step) => (step.type === 'turn' ? step.machine : [])));
+  const hasForensics = harness.protocol.accountability !== null && liars.size > 0;
+  const isBeyond = hasForensics && liars.size > harness.liarsTolerated(world.nodes);
+  return { checkers: isBeyond ? 'off' : 'on', ...options, world, hasForensics };
 }
 
 /** Removes faults and orders that the protocol does not support. */
@@ -155,54 +124,36 @@ function swarmFor(
 /** Plays a script, with the protocol or the bug of `options`. */
 export function runScript(options: RunOptions, script: Script): Outcome {
   const { world, steps, until } = script;
-  const cluster = clusterOf(options, world, steps);
-  let place = 0;
-  const source: Source = {
-    get next() {
-      return steps[place]?.at ?? Infinity;
-    },
-    take: () => steps[place++] ?? null,
-    endStorm: () => false,
-  };
-  const outcome = play(cluster, world, source, { eventsMax: Infinity, until });
-  options.ended?.(cluster.simulation);
-  return outcome;
+  const all = optionsFor(options, world, steps);
+  return play(new Playback(all, () => sourceOf(steps)), all, { eventsMax: Infinity, until });
 }
 
 function play(
-  cluster: Cluster,
-  world: World,
-  source: Source,
+  playback: Playback,
+  { world, harness }: PlaybackOptions,
   end: { readonly eventsMax: number; readonly until: Ticks },
 ): Outcome {
-  const { simulation } = cluster;
-  const { queue } = simulation;
+  const { simulation, source } = playback;
+  const { queue, watch, clients, liars } = simulation;
   const steps: Step[] = [];
-  let violation = simulation.start();
-  let convergence: Convergence | null = null;
-  while (violation === null && !cluster.forensics?.fork) {
-    const isOver = convergence === null && simulation.events >= end.eventsMax;
-    if (isOver && !source.endStorm(queue.now)) break;
-    const at = Math.min(source.next, queue.next);
-    if (convergence === null && at > end.until) break;
-    if (at === Infinity) break;
-    if (source.next <= queue.next) {
-      const step = source.take();
-      if (!step) continue;
-      steps.push(step);
-      violation = simulation.inject(step);
-      if (step.type === 'heal') convergence = new Convergence(simulation, step);
-    } else violation = simulation.runNext();
-    const rest = violation === null ? convergence?.look() : undefined;
-    if (rest === 'reached') break;
-    if (rest !== undefined && rest !== 'waiting') violation = rest;
+  simulation.start();
+  while (watch.violation === null && !playback.forensics?.fork) {
+    const isHealed = playback.convergence !== null;
+    if (!isHealed && simulation.events >= end.eventsMax && !source.endStorm(queue.now)) break;
+    const at = playback.next;
+    if (at === Infinity || (!isHealed && at > end.until)) break;
+    const step = playback.runNext();
+    if (step) steps.push(step);
+    if (isHealed && playback.convergence === null) break;
   }
-  const { watch, clients } = simulation;
+  let { violation } = watch;
   const judged = violation === null && simulation.isChecked;
   const history = judged ? judgeHistory(clients.history, watch.applied) : 'open';
   if (typeof history === 'object') violation = history;
-  const forensics = recordOf(cluster.forensics);
-  violation = (forensics && injusticeOf(forensics, cluster)) ?? violation;
+  const forensics = recordOf(playback.forensics);
+  violation =
+    (forensics && injusticeOf(forensics, liars.size, harness.liarsTolerated(world.nodes))) ??
+    violation;
   return {
     violation,
     world,
@@ -230,12 +181,13 @@ function play(
  */
 function injusticeOf(
   { framed, fork }: ForensicRecord,
-  { simulation: { liars }, liarsTolerated }: Cluster,
+  liars: number,
+  liarsTolerated: number,
 ): Violation | null {
   if (framed.length > 0) {
     return { id: 'B.4', text: `${framed.join(', ')} is convicted but never lied` };
   }
-  const isOwed = fork?.verdict === 'cannot tell' && liars.size <= 2 * liarsTolerated;
+  const isOwed = fork?.verdict === 'cannot tell' && liars <= 2 * liarsTolerated;
   if (!isOwed) return null;
   return {
     id: 'B.4.1',

@@ -1,42 +1,62 @@
 /** Puts a script into an address, so that a page can play it anywhere. */
+import { gunzipSync, gzipSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
 import { scriptSchema, type Script } from '#protocols/checking/schedule.ts';
 import { switchesProblem } from '#protocols/contract/switches.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { packText, unpack } from '../host/packing.ts';
 
-/** Characters of the longest script. */
-const charactersMax = 1_048_576;
+/** The length of the longest link, and of its script as JSON, in bytes. */
+const lettersMax = 100_000;
+const textMax = 4_194_304;
+/** Grows whenever the simulator plays the same script in another way. */
+const simulatorVersion = 2;
 
-const linkedSchema = v.strictTuple([v.number(), scriptSchema]);
+const versionFor = ({ protocol }: Script): string =>
+  `${simulatorVersion}.${protocolNamed(protocol as ProtocolName).version}`;
 
-/** The version of the protocol, and the script, in letters that an address may contain. */
-export function codeOf(script: Script): string {
-  const { version } = protocolNamed(script.protocol as ProtocolName);
-  const bytes = packText(JSON.stringify([version, script]));
-  const letters = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-  return btoa(letters).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+/**
+ * The address of `script` within the page; `null` if it would be too long. It names the versions of the simulator and
+ * of the protocol.
+ */
+export function linkTo(script: Script): string | null {
+  const text = strToU8(JSON.stringify(script));
+  if (text.length > textMax) return null;
+  const letters = btoa(strFromU8(gzipSync(text, { mtime: 0 }), true));
+  const code = letters.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return code.length > lettersMax ? null : `#/run/${versionFor(script)}/${code}`;
 }
 
 export interface LinkedScript {
   readonly script: Script;
-  /** Whether it was made with another version of the protocol: the run may differ. */
-  readonly isOther: boolean;
+  /** A sentence if the link needs another version; else empty. */
+  readonly warning: string;
 }
 
-/** @throws an error that says why `code` is no script */
-export function scriptIn(code: string): LinkedScript {
-  const letters = atob(code.replaceAll('-', '+').replaceAll('_', '/'));
-  const unpacked = unpack(
-    Uint8Array.from(letters, (letter) => letter.charCodeAt(0)),
-    charactersMax,
-  );
-  if (!unpacked.ok) throw new Error(`The link is ${unpacked.error}.`);
-  const value: unknown = JSON.parse(new TextDecoder().decode(unpacked.plain));
-  const [version, script] = v.parse(linkedSchema, value);
+/** @throws an error that says why the link cannot be played */
+export function scriptIn(version: string, code: string): LinkedScript {
+  const parsed = v.safeParse(scriptSchema, valueIn(code));
+  if (!parsed.success) {
+    throw new Error(
+      `The link is incomplete or damaged, or this page cannot play version ${version}.`,
+    );
+  }
+  const script = parsed.output;
   const problem = scriptProblem(script);
-  if (problem !== null) throw new Error(`The script cannot be played: ${problem}`);
-  return { script, isOther: version !== protocolNamed(script.protocol as ProtocolName).version };
+  if (problem !== null) throw new Error(`The link cannot be played: ${problem}`);
+  const own = versionFor(script);
+  const warning = `This link needs version ${version}, and this page has ${own}. The run may differ.`;
+  return { script, warning: version === own ? '' : warning };
+}
+
+/** `null` if `code` is damaged. */
+function valueIn(code: string): unknown {
+  try {
+    const letters = atob(code.slice(0, lettersMax).replaceAll('-', '+').replaceAll('_', '/'));
+    const out = new Uint8Array(textMax);
+    return JSON.parse(strFromU8(gunzipSync(strToU8(letters, true), { out })));
+  } catch {
+    return null;
+  }
 }
 
 /** Why `script` cannot be played, in words; `null` if it can. */

@@ -2,12 +2,12 @@
 import type { Violation } from '#protocols/checking/checker.ts';
 import type { VerificationContext } from '#protocols/kit/evidence.ts';
 import { ownerOf, type ReplicaId } from '#protocols/contract/ids.ts';
-import type { Bug, AnyHarness } from '#protocols/checking/harness.ts';
+import type { AnyHarness, Variant } from '#protocols/checking/harness.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import type { Signed, SigningDomain, Standing } from '#protocols/kit/signed.ts';
 import type { Step, World } from '#protocols/checking/schedule.ts';
 import { Service } from '#protocols/contract/service.ts';
-import { profiles } from '#protocols/contract/timing.ts';
+import { timingOf, type Timing } from '#protocols/contract/timing.ts';
 import { falseSharesAmong } from '#lib/host/aggregating.ts';
 import type { Outgoing } from '#lib/host/environment.ts';
 import type { TraceEvent } from '#lib/host/trace.ts';
@@ -18,9 +18,10 @@ import { noFaults } from './counts.ts';
 import { Crossing } from './crossing.ts';
 import { SimulatedDisk } from './disk.ts';
 import { inject } from './inject.ts';
-import { Liars } from './liars.ts';
+import { Liars, type Lied } from './liars.ts';
 import { Machine, replicaNumbered } from './machine.ts';
-import { Network, type Packet } from './network.ts';
+import { Network, type Transit } from './network.ts';
+import { continued, RealSignatures } from './past.ts';
 import { EventQueue } from './queue.ts';
 import { Random } from './random.ts';
 import { SymbolicKeys } from './symbolic.ts';
@@ -31,15 +32,17 @@ export interface SimulationOptions {
   readonly harness: AnyHarness;
   readonly world: World;
   /** A planted bug to run instead of the honest protocol. */
-  readonly bug?: Bug<unknown, unknown, unknown> | null;
+  readonly bug?: Variant<unknown, unknown, unknown> | null;
   /** `off` only measures the speed of the rest. */
   readonly checkers?: 'on' | 'off';
   readonly trace?: (event: TraceEvent<unknown, unknown>) => void;
   /** Gets every statement that a replica signed or accepted. */
   readonly hears?: (self: ReplicaId, statement: Signed, standing: Standing | 'falseShare') => void;
+  readonly lied?: Lied;
+  /** Gets every packet that reaches its receiver. */
+  readonly arrived?: (transit: Transit) => void;
 }
 
-export const timing = profiles.fast;
 const genesis = '5ca1ab1e'.repeat(8);
 export const cluster = genesis.slice(0, 16);
 
@@ -52,6 +55,7 @@ export class Simulation {
   readonly clients: Clients;
   readonly liars: Liars;
   readonly texts: Texts;
+  readonly timing: Timing;
   /** Number of events so far: delivered packets, alarms, finished writes, injected steps. */
   events = 0;
   readonly #options: SimulationOptions;
@@ -64,12 +68,15 @@ export class Simulation {
   constructor(options: SimulationOptions) {
     this.#options = options;
     const { harness, world } = options;
-    const { seed, nodes, clients: count, network } = world;
+    const { seed, nodes, clients: count, network, past } = world;
+    const timing = (this.timing = timingOf(world.pace ?? 'fast'));
     const { protocol } = harness;
     const { queue, counts } = this;
     this.#crossing = new Crossing(protocol, (text) => this.watch.found([{ id: 'wire', text }]));
-    const endpoints = nodes + count;
-    const replicas = Array.from({ length: nodes }, (_, i) => replicaNumbered(i));
+    const replicas = Array.from(
+      { length: nodes },
+      (_, i) => past?.lives[i]?.id ?? replicaNumbered(i),
+    );
     this.#replicas = replicas;
     const domain = (this.#domain = {
       protocol: protocol.name,
@@ -77,19 +84,22 @@ export class Simulation {
       cluster: genesis,
       epoch: 1,
     });
-    this.#keys = protocol.signed ? new SymbolicKeys(seed, domain, replicas) : null;
+    const real = past && new RealSignatures(past.lives);
+    this.#keys = protocol.signed ? new SymbolicKeys(seed, domain, replicas, real) : null;
     const diskOf = (id: ReplicaId) => (disks[replicas.indexOf(id)] as SimulatedDisk).records;
-    const checker = options.checkers === 'off' ? null : harness.createChecker(diskOf);
+    const checker = this.isChecked ? harness.createChecker(diskOf) : null;
     this.watch = new Watch(checker, harness);
-    this.liars = new Liars(harness);
+    this.liars = new Liars(harness, options.lied);
     this.texts = new Texts(world);
     this.network = new Network(network, {
       queue,
       counts,
       seed,
-      endpoints,
+      endpoints: nodes + count,
+      machines: nodes,
+      flightTicks: timing.flightTicks,
       nameOf: (message) => protocol.summarizeMessage(message).name,
-      deliver: (from, to, packet) => this.#deliver(from, to, packet),
+      deliver: (transit) => this.#deliver(transit),
     });
     const disks = replicas.map((_, i) => {
       return new SimulatedDisk(world.disk, {
@@ -117,8 +127,9 @@ export class Simulation {
     });
   }
 
+  /** Checkers follow a cluster from its start, so they cannot judge one that continues a room. */
   get isChecked(): boolean {
-    return this.#options.checkers !== 'off';
+    return this.#options.checkers !== 'off' && !this.#options.world.past;
   }
 
   /** Which replicas of a healed core must follow one leader. */
@@ -190,23 +201,23 @@ export class Simulation {
     return this.watch.violation;
   }
 
-  /** Returns the same string object each time, because a new one would be hashed again at every look-up. */
-  #replica(i: number): ReplicaId {
-    return this.#replicas[i] as ReplicaId;
-  }
+  /** The id of machine `i`: the same string object each time, because a new one would be hashed again. */
+  readonly idOf = (i: number): ReplicaId => this.#replicas[i] ?? replicaNumbered(i);
 
   #createMachine(i: number, disk: SimulatedDisk): Machine {
     const { harness, world, bug = null, trace = null, hears } = this.#options;
-    const { seed } = world;
-    const self = this.#replica(i);
+    const { seed, past, snapshots, switches } = world;
+    const { timing } = this;
+    const life = past?.lives[i];
+    const self = this.idOf(i);
     const voters = this.#replicas.slice(0, world.nodes - world.newcomers);
     const { create } = bug ?? harness;
-    const { snapshots, switches } = world;
     const clock = new SkewedClock(new Random(seed, `clock/${i}`).between(0, 1_000_000));
     return new Machine({
       self,
       roster: this.#replicas,
       cluster,
+      lives: (life?.incarnation ?? 1) - 1,
       timing,
       queue: this.queue,
       clock,
@@ -214,11 +225,18 @@ export class Simulation {
       random: new Random(seed, `timers/${i}`),
       create: (service) => {
         const born = { self, voters, timing, switches };
+        if (past?.base) service.restore(past.base);
         const honest = create({ ...born, service }, snapshots);
         const another = () => create({ ...born, service: new Service() }, snapshots);
         const durable = () => inKeyOrder(disk.records);
         const tools = { self, voters, timing, another, durable };
-        return this.watch.over(self, this.liars.over(honest, tools));
+        const replica = this.watch.over(self, this.liars.over(honest, tools));
+        if (!life) return replica;
+        return continued(replica, life, {
+          disk,
+          turn: (behaviour) => this.liars.turn(self, behaviour),
+          hears: (statement) => hears?.(self, statement, 'verified'),
+        });
       },
       send: (outgoing) => this.#send(i, outgoing),
       trace,
@@ -230,7 +248,7 @@ export class Simulation {
   }
 
   #send(from: number, outgoing: Outgoing<unknown>): void {
-    const self = this.#replica(from);
+    const self = this.idOf(from);
     this.watch.released(self, outgoing);
     const { nodes } = this.#options.world;
     const lies = this.liars.has(self);
@@ -255,12 +273,14 @@ export class Simulation {
     }
   }
 
-  #deliver(from: number, to: number, packet: Packet): boolean {
+  #deliver(transit: Transit): boolean {
+    const { from, to, packet } = transit;
+    this.#options.arrived?.(transit);
     const machine = this.machines[to];
     switch (packet.type) {
       case 'envelope': {
         const { envelope } = packet;
-        const self = this.#replica(from);
+        const self = this.idOf(from);
         return machine?.receive(self, { type: 'envelope', from: self, envelope }) ?? false;
       }
       case 'requests': {
@@ -269,7 +289,7 @@ export class Simulation {
       }
       case 'replies': {
         const seat = to - this.#options.world.nodes;
-        return this.clients.hear(seat, this.#replica(from), packet.to, packet.replies);
+        return this.clients.hear(seat, this.idOf(from), packet.to, packet.replies);
       }
     }
   }

@@ -5,6 +5,7 @@ import type { Answer, Job } from '#protocols/contract/replica.ts';
 import type { Statement } from '#protocols/kit/signed.ts';
 import { putTogether, type AggregateScheme } from '#lib/host/aggregating.ts';
 import type { Aggregates } from '#lib/host/signer.ts';
+import type { RealSignatures } from './past.ts';
 
 const shareDigits = 96;
 /** The digits of a share that form its number. */
@@ -30,14 +31,20 @@ export class SymbolicAggregates implements Aggregates, AggregateScheme {
   readonly #shareOf: (signer: MemberId, body: Statement) => string;
   /** Good aggregates, by object identity. */
   readonly #good = new WeakSet<Aggregate>();
+  readonly #real: RealSignatures | undefined;
 
-  constructor(voters: readonly MemberId[], shareOf: (signer: MemberId, body: Statement) => string) {
+  constructor(
+    voters: readonly MemberId[],
+    shareOf: (signer: MemberId, body: Statement) => string,
+    real?: RealSignatures,
+  ) {
+    this.#real = real;
     this.voters = voters;
     this.#shareOf = shareOf;
   }
 
   readonly verify = (aggregate: Aggregate): boolean => {
-    if (this.#good.has(aggregate)) return true;
+    if (this.#good.has(aggregate) || this.#real?.has(aggregate)) return true;
     const { body, signers } = aggregate;
     if (!isBitmap(signers, this.voters)) return false;
     const shares = namedBy(signers, this.voters).map((signer) => this.#shareOf(signer, body));

@@ -15,6 +15,7 @@ import {
   type Statement,
 } from '#protocols/kit/signed.ts';
 import type { Signer, Verifier } from '#lib/host/signer.ts';
+import type { RealSignatures } from './past.ts';
 import { Random } from './random.ts';
 import { shareFrom, shows, SymbolicAggregates } from './symbolic-aggregates.ts';
 
@@ -69,12 +70,20 @@ export class SymbolicKeys implements Verifier {
   readonly aggregates: SymbolicAggregates;
   /** 32 bits for each member. */
   readonly #keys = new Map<MemberId, number>();
+  readonly #real: RealSignatures | undefined;
 
-  constructor(seed: number, domain: SigningDomain, voters: readonly MemberId[]) {
+  /** @param real signatures from before the world began, which stay valid */
+  constructor(
+    seed: number,
+    domain: SigningDomain,
+    voters: readonly MemberId[],
+    real?: RealSignatures,
+  ) {
+    this.#real = real;
     this.#seed = seed;
     this.#domain = domainText(domain);
     this.#voters = new Set(voters);
-    this.aggregates = new SymbolicAggregates(voters, this.#share.bind(this));
+    this.aggregates = new SymbolicAggregates(voters, this.#share.bind(this), real);
   }
 
   signerOf(self: MemberId): Signer {
@@ -96,14 +105,14 @@ export class SymbolicKeys implements Verifier {
   verify(statement: Signed): boolean {
     const { body, signer, signature, share } = statement;
     if (!this.#voters.has(signer)) return false;
-    if (SymbolicStatement.isOf(this, statement)) return true;
+    if (SymbolicStatement.isOf(this, statement) || this.#real?.has(statement)) return true;
     const aggregate = aggregateOf(statement);
     if (aggregate) return shows(aggregate, signer, this.aggregates);
     return signature === this.#signature(signer, signedJson(body, share));
   }
 
   verifyRequest(request: SignedRequest): boolean {
-    if (SymbolicRequest.isOf(this, request)) return true;
+    if (SymbolicRequest.isOf(this, request) || this.#real?.has(request)) return true;
     const { client, proof } = request;
     const owner = ownerOf(client);
     return (
@@ -112,7 +121,8 @@ export class SymbolicKeys implements Verifier {
   }
 
   #share(signer: MemberId, body: Statement): string {
-    return shareFrom(this.#signature(signer, ['share', body as unknown as Json]));
+    const real = this.#real?.shareOf(signer, body);
+    return real ?? shareFrom(this.#signature(signer, ['share', body as unknown as Json]));
   }
 
   #signature(signer: MemberId, body: Json): string {

@@ -60,7 +60,7 @@ export class Watch {
         this.steps++;
         if (this.#liars.has(self)) return effects;
         for (const effect of effects) this.#note(effect);
-        if (!this.#checker) return effects;
+        if (!this.#checker || this.violation) return effects;
         this.found(this.#checker.check(state, effects, event));
         this.violation ??= this.#questions.look(self, event, effects);
         return effects;
@@ -70,7 +70,7 @@ export class Watch {
 
   /** Checks messages before they leave a machine. */
   released(self: ReplicaId, { messages }: Outgoing<unknown>): void {
-    if (!this.#checker || this.#liars.has(self)) return;
+    if (!this.#checker || this.violation || this.#liars.has(self)) return;
     for (const { to, envelope } of messages) {
       for (const message of envelope.messages) {
         this.found(this.#checker.checkSent(self, { type: 'send', to, message }));

@@ -34,16 +34,20 @@ export async function turned(
       behaviour,
       context: tools,
       viewOf: (state) => protocol.summarize(state).term,
-      tell: (told) =>
-        tell({
-          what: kind.id,
-          instead: told.instead.slice(0, liesShownMax).map((said) => saidWords(protocol, said)),
-          sent: told.sent.slice(0, liesShownMax).map((said) => saidWords(protocol, said)),
-          heard: told.heard.map((heard) => heardWords(protocol, heard)),
-          taken: told.taken.slice(0, liesShownMax).map((taken) => heardWords(protocol, taken)),
-        }),
+      tell: (told) => tell(shownLie(protocol, kind.id, told)),
     });
   }, honest);
+}
+
+/** A lie of the kind `what`, in words. */
+export function shownLie(protocol: AnyProtocol, what: string, told: Told): LieShown {
+  return {
+    what,
+    instead: told.instead.slice(0, liesShownMax).map((said) => saidWords(protocol, said)),
+    sent: told.sent.slice(0, liesShownMax).map((said) => saidWords(protocol, said)),
+    heard: told.heard.map((heard) => heardWords(protocol, heard)),
+    taken: told.taken.slice(0, liesShownMax).map((taken) => heardWords(protocol, taken)),
+  };
 }
 
 function saidWords(protocol: AnyProtocol, said: Told['sent'][number]): ToldMessage {

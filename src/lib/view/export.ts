@@ -18,7 +18,7 @@ export async function saveRun(session: RoomSession, options: SaveOptions): Promi
   download(file, `synod-${session.options.code}.run.gz`);
 }
 
-function download(file: Blob, name: string): void {
+export function download(file: Blob, name: string): void {
   const url = URL.createObjectURL(file);
   const link = document.createElement('a');
   link.href = url;

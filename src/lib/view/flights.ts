@@ -17,7 +17,7 @@ export interface FlightView {
 }
 
 /** Dots at once: more are confusing, and slow on a phone. */
-const flightsMax = 40;
+export const flightsMax = 40;
 /** Without a real flight time, heartbeats and their answers are shown for only this part of each period, in ms. */
 const lightShownMs = 1_000;
 const lightPeriodMs = 8_000;

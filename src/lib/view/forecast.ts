@@ -10,7 +10,7 @@ export interface Prospect {
   readonly quorum: number;
   /** Voters that this screen has no reason to believe away, including its own. */
   readonly alive: number;
-  readonly machine: MachineState | null;
+  readonly machine: MachineState | { readonly condition: 'running' | 'paused' | 'crashed' } | null;
   readonly leads: boolean;
   /** Whether the own links have faults. */
   readonly faulty: boolean;
@@ -26,9 +26,7 @@ export function diskKeptBecause(session: RoomSession): string | null {
   if (session.charter?.bots.some(({ id }) => id === session.id)) {
     return 'Remove this bot and add another instead.';
   }
-  return session.options.facts === null
-    ? 'Reload the page instead: all replicas start afresh.'
-    : null;
+  return null;
 }
 
 /** "4 left, 3 needed: the room goes on." */

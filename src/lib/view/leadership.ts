@@ -1,44 +1,43 @@
 /** What the person of the leading replica can do with the cluster's members, with forecasts. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Operation } from '#protocols/contract/replica.ts';
-import { protocols } from '#protocols/registry.ts';
+import { protocolNamed, type AnyProtocol } from '#protocols/registry.ts';
 import { botWords, giveSeat, givingBot } from './bots.ts';
 import type { Membership } from '../room/membership.ts';
 import type { RoomSession } from '../room/session.ts';
 import type { OfficeAct, LeadershipMember, SeatView } from './types.ts';
 
 /** Somebody in the room with a ready replica that is not a member of the cluster. */
-interface Newcomer {
-  readonly id: MemberId;
-  readonly name: string;
-}
+type Newcomer = Pick<SeatView, 'id' | 'name' | 'bot'>;
 
 interface OfficeOptions {
   readonly seats: readonly SeatView[];
   readonly newcomers: readonly Newcomer[];
   readonly membership: Membership;
-  readonly quorum: (voters: number) => number;
+  readonly protocol: AnyProtocol;
 }
 
-/** Everybody here whose replica is not a member. */
-function newcomersOf({ run, gossip, id }: RoomSession): readonly Newcomer[] {
-  const members = run?.membership.members ?? [];
-  const waiting = gossip.members.present().filter((other) => other.wantsSeat && other.id !== id);
-  return waiting.filter((other) => !members.includes(other.id));
-}
-
-/** `null` if the own replica does not lead, or if the protocol has no operations for a leader. */
-export function leadershipOf(
+/** {@link leadershipOf} in a room. */
+export function leadershipIn(
   session: RoomSession,
   seats: readonly SeatView[],
 ): readonly LeadershipMember[] | null {
-  const { run } = session;
+  const { run, gossip } = session;
   if (!run) return null;
-  const { quorum, operations } = protocols[run.setting.protocol];
-  if (operations.length === 0) return null;
-  const { membership } = run;
-  const newcomers = newcomersOf(session);
-  const options = { seats, newcomers, membership, quorum };
+  const { membership, setting } = run;
+  const newcomers = gossip.members
+    .present()
+    .filter(
+      ({ id, wantsSeat }) => wantsSeat && id !== session.id && !membership.members.includes(id),
+    )
+    .map(({ id, name }) => ({ id, name, bot: botWords(session, id) }));
+  return leadershipOf({ seats, newcomers, membership, protocol: protocolNamed(setting.protocol) });
+}
+
+/** `null` if the own replica does not lead, or if the protocol has no operations for a leader. */
+export function leadershipOf(options: OfficeOptions): readonly LeadershipMember[] | null {
+  const { seats, newcomers, membership, protocol } = options;
+  if (protocol.operations.length === 0) return null;
   const own = seats.find(({ mine }) => mine);
   if (own?.condition !== 'running' || own.summary?.role !== 'leader') return null;
   const changing = membership.votersOld.length > 0 ? 'A change is under way.' : null;
@@ -50,17 +49,16 @@ export function leadershipOf(
       standing,
       acts: actsFor(id, name, options).map((act) => ({ ...act, disabledBecause: changing })),
     }));
-  const outside = newcomers.map(({ id, name }) => ({
+  const outside = newcomers.map(({ id, name, bot }) => ({
     id,
     name,
     standing: 'outside' as const,
-    acts: [
-      admit(id, name, options),
-      ...(botWords(session, id) === '' ? takeOver(id, name, options) : []),
-    ].map((act) => ({
-      ...act,
-      disabledBecause: changing,
-    })),
+    acts: [admit(id, name, options), ...(bot === '' ? takeOver(id, name, options) : [])].map(
+      (act) => ({
+        ...act,
+        disabledBecause: changing,
+      }),
+    ),
   }));
   return [...outside, ...members];
 }
@@ -116,5 +114,5 @@ const change = (voters: readonly MemberId[], learners: readonly MemberId[]): Ope
   learners,
 });
 
-const needed = (voters: number, { quorum }: OfficeOptions): string =>
-  `Then ${voters} vote, and ${quorum(voters)} are needed.`;
+const needed = (voters: number, { protocol }: OfficeOptions): string =>
+  `Then ${voters} vote, and ${protocol.quorum(voters)} are needed.`;

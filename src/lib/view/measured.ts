@@ -9,7 +9,7 @@ import type { Finding, Inquiry, Progress } from '../room/epoch/inquiry.ts';
 import type { EpochSetting } from '../tab/worker-messages.ts';
 import { doubtsOf, scopeOf } from './inquiry-words.ts';
 import { Meter } from './meter.ts';
-import type { SeatFolds } from './seat-fold.ts';
+import type { SeatFold, SeatFolds } from './seat-fold.ts';
 import type { CountsView, InquiryView, WitnessView } from './measured-types.ts';
 
 /** Reads that promise the newest value. */
@@ -31,7 +31,7 @@ export class Measured {
   #inquiries = 0;
 
   /** Starts again for a new epoch. */
-  begin({ protocol, timing }: EpochSetting): void {
+  begin({ protocol, timing }: Pick<EpochSetting, 'protocol' | 'timing'>): void {
     const { counts } = protocolNamed(protocol);
     this.#protocol = protocol;
     this.#decided = counts?.decided ?? (() => 0);
@@ -41,7 +41,11 @@ export class Measured {
   }
 
   /** For `n` members; `null` if the protocol counts nothing. */
-  counts(seats: SeatFolds, n: number, now: number): CountsView | null {
+  counts(
+    seats: { all(): readonly Pick<SeatFold, 'summary'>[]; readonly sent: SeatFolds['sent'] },
+    n: number,
+    now: number,
+  ): CountsView | null {
     if (!this.#meter) return null;
     const folds = seats.all();
     const decisions = folds.map(({ summary }) => (summary ? this.#decided(summary) : 0));
@@ -49,7 +53,10 @@ export class Measured {
     return { ...this.#meter.view(n), elsewhere: elsewhere(this.#protocol, n) };
   }
 
-  async inquire(inquiry: Inquiry | null, { local, told, name }: InquiryOptions): Promise<void> {
+  async inquire(
+    inquiry: Pick<Inquiry, 'ask'> | null,
+    { local, told, name }: InquiryOptions,
+  ): Promise<void> {
     if (!inquiry || this.inquiry.state === 'working') return;
     const mine = ++this.#inquiries;
     const show = (view: InquiryView): void => {

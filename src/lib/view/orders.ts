@@ -80,16 +80,16 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
         switches: session.charter?.switches ?? [],
       }),
     async remove(member) {
-      if (!(await visit.bots?.remove(member))) await facilitator.remove(member);
+      if (!(await visit.bots.remove(member))) await facilitator.remove(member);
     },
     async addBots(more) {
-      say((await visit.bots?.add(more)) ?? '');
+      say((await visit.bots.add(more)) ?? '');
     },
     async giveSeat({ person, bot, by }) {
       const { run } = session;
       if (!run) return;
       const change = { person: person.id, bot: bot.id };
-      const leader = visit.bots?.sessions.find(({ id }) => id === by);
+      const leader = visit.bots.sessions.find(({ id }) => id === by);
       if (leader) return leader.run?.machine?.operate(giveSeat(run.membership, change));
       const { protocol, profile, bug, switches } = run.genesis;
       const seats = run.membership.voters.map((id) => (id === bot.id ? person.id : id));

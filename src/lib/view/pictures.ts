@@ -39,11 +39,7 @@ export function seatsOf(session: RoomSession, folds: SeatFolds, now: number): re
       id,
       name: nameOf(session, id),
       index,
-      membership: membership.learners.includes(id)
-        ? 'learner'
-        : membership.voters.includes(id)
-          ? 'voter'
-          : 'leaving',
+      membership: membership.standingOf(id),
       mine,
       bot: botWords(session, id),
       condition: conditionOf(session, id, fold),

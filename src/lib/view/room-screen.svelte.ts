@@ -21,7 +21,7 @@ import { EventBook } from './story/event-book.ts';
 import { facilitationOf } from './facilitation.ts';
 import { Measured } from './measured.ts';
 import { type Orders, ordersOf } from './orders.ts';
-import { leadershipOf } from './leadership.ts';
+import { leadershipIn } from './leadership.ts';
 import { headerOf, lobbyMembersOf, nameOf, seatsOf, vitalsOf, whyNotStart } from './pictures.ts';
 import { diskKeptBecause, leversOf } from './forecast.ts';
 import { Redraw } from './redraw.ts';
@@ -216,7 +216,7 @@ export class RoomScreen {
   #begin({ setting, genesis }: EpochRun): void {
     this.#order = new CausalOrder(this.session.id, patienceOf(setting.voters.length));
     const isOurs = (id: MemberId): boolean =>
-      [this.session, ...(this.#visit.bots?.sessions ?? [])].some((session) => session.id === id);
+      [this.session, ...this.#visit.bots.sessions].some((session) => session.id === id);
     const asked = new Asked(isOurs, (id) => this.#name(id));
     this.#cluster = new ClusterFold(setting, { eventWriter: this.#eventWriter, asked });
     this.#measured.begin(setting);
@@ -257,7 +257,7 @@ export class RoomScreen {
       commands: this.#commands.lines,
       store: storeOf(session, this.#cluster?.store ?? null),
       levers: this.#levers(header),
-      leadership: leadershipOf(session, seats),
+      leadership: leadershipIn(session, seats),
       asked: this.#cluster?.asked.text ?? '',
       faults: folds.of(session.id).faults,
       members: lobbyMembersOf(session),

@@ -72,7 +72,7 @@ export interface SeatView {
   readonly summary: ReplicaSummary | null;
   /** The running election timer: when it was set here, and how long it runs. `null` for leaders and stopped clocks. */
   readonly timer: { readonly setAt: number; readonly ticks: number } | null;
-  /** The tab-to-tab link from this tab; `null` for the own seat and in a room of one tab. */
+  /** The tab-to-tab link from this tab; `null` for the own seat and outside a room. */
   readonly link: LinkStatus | null;
   /** Faults that its person set on its links. */
   readonly faults: readonly LinkFaultView[];
@@ -286,4 +286,15 @@ export interface RoomView {
   readonly bots: BotsView;
   /** Bots' seats for latecomers; empty on the screens of guests. */
   readonly gifts: readonly SeatGift[];
+}
+
+/** What the controls of one replica show, in a room and in a simulated cluster. */
+export interface ControlsView extends Pick<
+  RoomView,
+  'seats' | 'commands' | 'levers' | 'leadership' | 'asked' | 'faults' | 'conduct'
+> {
+  readonly header: Pick<
+    RoomHeader,
+    'epoch' | 'protocol' | 'ways' | 'voters' | 'unseatedBecause' | 'tabUrl'
+  >;
 }

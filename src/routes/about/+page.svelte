@@ -55,22 +55,22 @@
       > show in a simulated cluster what goes wrong, and the rule that prevents it.
     </li>
     <li>
-      A whole cluster in one tab, for you alone: five replicas of Raft, or four of PBFT or HotStuff.
+      A simulated cluster for you alone. You can slow it down, go back, deliver single messages and
+      carry on differently. Every such run is a link.
     </li>
   </ul>
   <h2>What is still missing</h2>
   <ul>
     <li>
-      “Try alone” runs in real time. To slow down, to go back or to deliver single messages, use the
-      scenarios.
+      Lessons that guide a room, and the other protocols of the field, such as Paxos and Tendermint.
     </li>
   </ul>
   <h2>What is real</h2>
   <p>
-    Nothing on the screen is faked. A crash ends the replica’s program. A cut link drops its
-    messages. A committed entry was written to as many disks as the screen says. A vote that is
-    counted was received and verified. You see the others as they reported themselves to this tab.
-    When their reports stop, they are shown as stale.
+    Nothing in a room is faked. A crash ends the replica’s program. A cut link drops its messages. A
+    committed entry was written to as many disks as the screen says. A vote that is counted was
+    received and verified. You see the others as they reported themselves to this tab. When their
+    reports stop, they are shown as stale.
   </p>
   <p>
     Your key never leaves this browser. Names and commands go to the people in your room. The server

@@ -96,8 +96,8 @@
   >
     <h2>Try alone</h2>
     <p class="soft small">
-      {family ? `${family.alone} replicas of ${family.title}` : 'A whole cluster'} in one tab. Crash them,
-      cut them off or make them lie. You need no network and no name.
+      {family ? `${family.alone} replicas of ${family.title}` : 'A whole cluster'}, simulated in
+      this tab. Crash them, slow down time, go back, or deliver each message by hand.
     </p>
     <fieldset>
       <legend>Protocol</legend>

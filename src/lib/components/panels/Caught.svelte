@@ -13,17 +13,23 @@
   {#each convictions as { id, name, mine, kind, title, claim, statements, publicKey } (id)}
     <li>
       <p><strong>{name}{mine ? ' (you)' : ''}</strong> {claim}</p>
-      <p class="small soft">{kind}, {title}. Anyone can verify it:</p>
+      <p class="small soft">
+        {kind}, {title}. {publicKey === ''
+          ? 'These signatures are simulated:'
+          : 'Anyone can verify it:'}
+      </p>
       {#each statements as statement (statement.signature)}
         <p class="statement small mono">
           {statement.kind}: {statement.text}
           <span class="soft" title={statement.signature}>
-            signed {statement.signature.slice(0, 16)}…
+            signed {statement.signature.replace(/^0{16,}/, '').slice(0, 16)}…
           </span>
         </p>
       {/each}
       <MomentLink has={(picture) => picture.convictions.some((one) => one.id === id)} />
-      <p class="small soft mono" title={publicKey}>key {publicKey.slice(0, 16)}…</p>
+      {#if publicKey !== ''}<p class="small soft mono" title={publicKey}>
+          key {publicKey.slice(0, 16)}…
+        </p>{/if}
     </li>
   {/each}
 </ul>

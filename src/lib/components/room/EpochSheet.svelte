@@ -1,12 +1,9 @@
 <script lang="ts">
   import type { MemberId } from '#protocols/contract/ids.ts';
-  import { withSwitch } from '#protocols/contract/switches.ts';
   import { protocolNamed } from '#protocols/registry.ts';
   import type { EpochPlan, LobbyMember, RoomHeader, SeatView } from '../../view/types.ts';
   import { withoutAtFirst } from '../../view/bots.ts';
-  import LabPicker from '../lobby/LabPicker.svelte';
-  import ProfilePicker from '../lobby/ProfilePicker.svelte';
-  import ProtocolPicker from '../lobby/ProtocolPicker.svelte';
+  import RulesPicker from '../lobby/RulesPicker.svelte';
   import Sheet from '../parts/Sheet.svelte';
   import { count } from '../amounts.ts';
 
@@ -30,12 +27,12 @@
     bug: null,
     switches: header.switches,
   });
-  const plan = $state(first());
+  let plan = $state(first());
   const notAsked = () => withoutAtFirst(members, voting);
   let without = $state(notAsked());
 
   const chosen = $derived(members.map((member) => member.id).filter((id) => !without.includes(id)));
-  const { votersMin, title, switches: offered } = $derived(protocolNamed(plan.protocol));
+  const { votersMin, title } = $derived(protocolNamed(plan.protocol));
   const stuck = $derived(header.alive + header.unheard < header.quorum);
 
   function toggle(id: MemberId) {
@@ -75,23 +72,7 @@
     </p>
   </fieldset>
 
-  <ProtocolPicker
-    chosen={plan.protocol}
-    seats={chosen.length}
-    onChoose={(protocol) => {
-      plan.protocol = protocol;
-      plan.bug = null;
-      plan.switches = [];
-    }}
-    switches={plan.switches}
-    onTurn={(name, on) => (plan.switches = withSwitch(plan.switches, name, on, offered))}
-  />
-
-  <ProfilePicker
-    protocol={plan.protocol}
-    chosen={plan.profile}
-    onChoose={(profile) => (plan.profile = profile)}
-  />
+  <RulesPicker bind:rules={plan} seats={chosen.length} />
 
   <fieldset>
     <legend>State</legend>
@@ -114,17 +95,6 @@
       <span>Started empty</span>
     </label>
   </fieldset>
-
-  {#key plan.protocol}
-    <LabPicker
-      protocol={plan.protocol}
-      chosen={plan.bug}
-      onChoose={(bug, needs) => {
-        plan.bug = bug;
-        plan.switches = [...new Set([...plan.switches, ...needs])];
-      }}
-    />
-  {/key}
 
   {#if stuck && plan.state === 'carried'}
     <p class="force stuck">

@@ -11,7 +11,6 @@
   import { getLookBack } from '../time/context.ts';
   import { lyingOf } from '../budget.ts';
   import { outlook, vitalsSentence } from '../words.ts';
-  import Wordmark from '../parts/Wordmark.svelte';
 
   /** The bar at the top: the room, the epoch, and whether it can still commit. */
   interface Props {
@@ -33,18 +32,14 @@
 </script>
 
 <header>
-  {#if header.signaling.state === 'none'}
-    <span class="alone"><Wordmark /></span>
-  {:else}
-    <button
-      class="code mono"
-      type="button"
-      onclick={() => onSheet('invite')}
-      aria-label="Room {header.code}: show code and QR"
-    >
-      <Icon name="qr" />{header.code}
-    </button>
-  {/if}
+  <button
+    class="code mono"
+    type="button"
+    onclick={() => onSheet('invite')}
+    aria-label="Room {header.code}: show code and QR"
+  >
+    <Icon name="qr" />{header.code}
+  </button>
   <div class="what">
     <p class="vitals number">
       {lookBack().picture ? 'Now: ' : ''}{vitalsSentence(header)}:
@@ -76,10 +71,6 @@
     font-size: var(--t-l);
     font-weight: 700;
     letter-spacing: 0.06em;
-  }
-
-  .alone {
-    font-size: var(--t-l);
   }
 
   .what {

@@ -7,8 +7,10 @@
   interface Props {
     readonly onSheet: (kind: SheetKind) => void;
     readonly onLeave: () => void;
+    /** A sheet that this screen does not have. */
+    readonly without?: SheetKind;
   }
-  const { onSheet, onLeave }: Props = $props();
+  const { onSheet, onLeave, without }: Props = $props();
 
   interface Item {
     readonly kind: SheetKind;
@@ -35,7 +37,7 @@
 </script>
 
 <nav aria-label="Room">
-  {#each items as { kind, icon, label, title, key } (kind)}
+  {#each items.filter(({ kind }) => kind !== without) as { kind, icon, label, title, key } (kind)}
     <button
       class="icon quiet"
       type="button"

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  export type TabId = 'mine' | 'write' | 'log' | 'state' | 'events' | 'room';
+  export type TabId = 'mine' | 'write' | 'log' | 'state' | 'events' | 'room' | 'run';
 </script>
 
 <script lang="ts">
@@ -8,11 +8,10 @@
   /** On a phone: chooses the panel below the ring. */
   interface Props {
     readonly chosen: TabId;
-    /** Whether this person can do something in the room panel. */
-    readonly room: boolean;
+    readonly without: readonly TabId[];
     readonly onChoose: (tab: TabId) => void;
   }
-  const { chosen, room, onChoose }: Props = $props();
+  const { chosen, without, onChoose }: Props = $props();
   const { screen } = roomProtocol();
   const all: readonly { id: TabId; label: string }[] = $derived([
     { id: 'mine', label: 'Mine' },
@@ -21,8 +20,9 @@
     { id: 'state', label: 'State' },
     { id: 'events', label: 'Events' },
     { id: 'room', label: 'Room' },
+    { id: 'run', label: 'Run' },
   ]);
-  const tabs = $derived(all.filter((tab) => tab.id !== 'room' || room));
+  const tabs = $derived(all.filter((tab) => !without.includes(tab.id)));
 </script>
 
 <nav aria-label="Panels">

@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { Point, StepsView } from '../../view/space-time/chart.ts';
   import { between, rowHeight, timesWidth } from '../../view/space-time/layout.ts';
+  import { wallClockOf } from '../../view/time/clock.ts';
+  import { getLookBack } from '../time/context.ts';
   import { clock } from '../words.ts';
   import { foldWords, sentencesOf, type Scene } from './words.ts';
 
@@ -25,7 +27,8 @@
       .filter(({ row }, i) => row !== points[i - 1]?.row)
       .map(({ row, at }) => ({ row, time: wall(at), all: between(points, row, row) })),
   );
-  const wall = (at: number) => clock(Date.now() - performance.now() + at);
+  const lookBack = getLookBack();
+  const wall = (at: number) => clock(wallClockOf(lookBack().run, at));
 </script>
 
 <ol>

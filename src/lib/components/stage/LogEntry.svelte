@@ -3,6 +3,8 @@
   import { eraColour } from '../../view/colours.ts';
   import { cellText, type LogCell } from './logs.ts';
   import { roomProtocol } from '../protocol.ts';
+  import { firstWith, holds } from '../../view/time/run.ts';
+  import { getLookBack } from '../time/context.ts';
   import { duration } from '../words.ts';
 
   /** One entry of one log: its term, its text, and a border that is solid once this replica committed it. */
@@ -10,12 +12,17 @@
     readonly cell: LogCell;
     /** In the past: after how many ms the replica removed it, if it did. */
     readonly removedAfterMs?: number | undefined;
-    /** Shows the moment when the entry came up. */
-    readonly onShow: (entry: EntrySummary) => void;
   }
-  const { cell, removedAfterMs, onShow }: Props = $props();
+  const { cell, removedAfterMs }: Props = $props();
   const room = roomProtocol();
   const words = $derived(room.screen.terms);
+  const lookBack = getLookBack();
+
+  /** Shows the moment when the entry came up. */
+  function show(entry: EntrySummary) {
+    const moment = firstWith(lookBack().run, holds(entry));
+    if (moment !== null) lookBack().show(moment);
+  }
 </script>
 
 {#if cell.kind === 'entry'}
@@ -28,7 +35,7 @@
     type="button"
     tabindex="-1"
     onmousedown={(event) => event.preventDefault()}
-    onclick={() => onShow(cell.entry)}
+    onclick={() => show(cell.entry)}
   >
     <b class="number" style:background={eraColour(cell.entry.term, words.firstEra)}
       >{words.eraMark(cell.entry.term)}</b

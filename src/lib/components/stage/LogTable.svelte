@@ -1,13 +1,11 @@
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
-  import type { EntrySummary } from '#protocols/contract/summary.ts';
-  import { firstWith, holds, type Removed } from '../../view/time/run.ts';
+  import type { Removed } from '../../view/time/run.ts';
   import type { SeatView } from '../../view/types.ts';
   import Icon from '../parts/Icon.svelte';
   import LogEntry from './LogEntry.svelte';
   import { logRows, type LogCell } from './logs.ts';
   import { roomProtocol } from '../protocol.ts';
-  import { getLookBack } from '../time/context.ts';
   import { duration, isLeading } from '../words.ts';
 
   /** One column for each replica and one row for each index, newest at the bottom. Committed entries are solid. */
@@ -19,7 +17,6 @@
   }
   const { seats, removed, rowsMax = 24 }: Props = $props();
 
-  const lookBack = getLookBack();
   const room = roomProtocol();
   const words = $derived(room.screen.terms);
   const rows = $derived(logRows(seats, rowsMax));
@@ -31,11 +28,6 @@
     if (cell.kind === 'older')
       return `${seat.name}, ${words.entry} ${index}, ${state}, no longer shown`;
     return `${seat.name}, ${words.entry} ${index}, ${words.era} ${cell.entry.term}, ${state}: ${cell.entry.text || words.noop}`;
-  }
-
-  function show(entry: EntrySummary) {
-    const moment = firstWith(lookBack().run, holds(entry));
-    if (moment !== null) lookBack().show(moment);
   }
 
   /** Scrolls to the newest row, unless somebody scrolled up to read. */
@@ -82,11 +74,7 @@
               class:stale={seat.stale}
               title={title(seat, row.index, cell)}
             >
-              <LogEntry
-                {cell}
-                removedAfterMs={removed?.get(seat.id)?.get(row.index)}
-                onShow={(entry) => show(entry)}
-              />
+              <LogEntry {cell} removedAfterMs={removed?.get(seat.id)?.get(row.index)} />
             </td>
           {/each}
         </tr>

@@ -69,13 +69,12 @@ export function runDown(
     if (reduced()) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const draw = (): void => {
-      const now = timeOn(clock);
-      const gone = now - startedAt;
-      const share = gone < restMs ? 0 : Math.min(1, gone / durationMs);
+      const gone = timeOn(clock) - startedAt;
+      const share = gone < restMs * clock.rate ? 0 : Math.min(1, gone / durationMs);
       // Setting the same value again would still cost a frame.
       if (Number(node.style.strokeDashoffset) !== share) node.style.strokeDashoffset = `${share}`;
       if (share === 1 || clock.rate === 0) return;
-      timer = setTimeout(draw, untilStep(now, restMs - gone) / clock.rate);
+      timer = setTimeout(draw, untilStep(performance.now(), restMs - gone / clock.rate));
     };
     draw();
     return () => clearTimeout(timer);

@@ -1,10 +1,12 @@
 <script lang="ts" module>
   import type { RoomHeader } from '../../view/types.ts';
 
-  export type TimeHeader = Pick<RoomHeader, 'facilitator' | 'facilitatorName' | 'signaling'>;
+  export type TimeHeader = Pick<RoomHeader, 'facilitator' | 'facilitatorName'>;
 </script>
 
 <script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { wallClockOf } from '../../view/time/clock.ts';
   import Icon from '../parts/Icon.svelte';
   import { ago, clock, duration } from '../words.ts';
   import { getLookBack } from './context.ts';
@@ -12,42 +14,48 @@
   import TimeStrip from './TimeStrip.svelte';
   import TimeWhole from './TimeWhole.svelte';
 
-  /** Looks back like a video player, while the room goes on. `header`: `null` for a saved run. */
+  /** Looks back like a video player, while the room goes on. `header`: `null` outside a room. */
   interface Props {
     readonly header: TimeHeader | null;
+    /** Says where a simulated cluster stands. */
+    readonly status?: Snippet | undefined;
   }
-  const { header }: Props = $props();
+  const { header, status }: Props = $props();
   const current = getLookBack();
   const lookBack = $derived(current());
 
   const past = $derived(lookBack.picture !== null);
   // Read anew with every drawing of the room.
-  const now = $derived(lookBack.run.moments.at(-1)?.at ?? 0);
+  const now = $derived(lookBack.run.end ?? lookBack.run.moments.at(-1)?.at ?? 0);
   const first = $derived(lookBack.run.moments[0]?.at ?? 0);
   /** The live slider moves on only this often, in ms: a picture that always moves would cost a phone its battery. */
-  const turnMs = 5_000;
-  const end = $derived(header ? Math.ceil(now / turnMs) * turnMs : now);
+  const turnMs = $derived(header || now > 5_000 ? 5_000 : 500);
+  const end = $derived(header || status ? Math.ceil((now + 1) / turnMs) * turnMs : now);
   /** The slider shows all of a young room, and the newest part of an old one. */
   const spanMs = $derived(Math.min(90_000, Math.max(header ? 15_000 : 1, end - first)));
   /** In the past the part shown stands still, and turns like a page. */
   const to = $derived.by(() => {
-    const { leftAt, position } = lookBack;
-    return past ? leftAt - Math.floor((leftAt - position) / spanMs) * spanMs : end;
+    const last = header ? lookBack.leftAt : end;
+    const pages = Math.ceil((last - lookBack.position) / spanMs) - 1;
+    return past ? last - (lookBack.position === last ? 0 : pages) * spanMs : end;
   });
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (after a click, Space plays, as in every player) -->
 <section
   class:past
+  class:simulated={status}
   class:away={past && header}
   class:dark={past && header}
   aria-label="Time bar"
-  onmousedown={(event) => event.preventDefault()}
+  onmousedown={(event) => event.target instanceof HTMLInputElement || event.preventDefault()}
 >
   <TimeControls {lookBack} />
   <p class="number">
-    {#if !header}
-      <b>{clock(Date.now() - performance.now() + lookBack.position)}</b>
+    {#if status}
+      {@render status()}
+    {:else if !header}
+      <b>{clock(wallClockOf(lookBack.run, lookBack.position))}</b>
       <span>{duration(lookBack.position - first)} of {duration(now - first)}</span>
     {:else if past}
       <b>{ago(now - lookBack.position)}</b>
@@ -63,7 +71,7 @@
   {#if past && now - first > spanMs}
     <div class="whole"><TimeWhole {lookBack} from={to - spanMs} {to} /></div>
   {/if}
-  {#if past && header?.facilitator && header.signaling.state !== 'none'}
+  {#if past && header?.facilitator}
     <button type="button" aria-pressed={lookBack.isShared} onclick={() => lookBack.share()}>
       <Icon name="screen" />{lookBack.isShared ? 'Everybody sees this' : 'Show this to everybody'}
     </button>
@@ -161,16 +169,12 @@
       background: var(--frame);
     }
 
-    section:not(.past) {
-      flex-wrap: nowrap;
+    .strip {
+      flex: 1 1 200px;
+    }
 
-      p {
-        display: none;
-      }
-
-      .strip {
-        flex: 1;
-      }
+    .past:not(.simulated) .strip {
+      flex-basis: 100%;
     }
 
     p span {
@@ -178,7 +182,10 @@
       font-size: var(--t-s);
     }
 
-    .whole {
+    .whole,
+    section:not(.past) p,
+    .simulated p,
+    .simulated :global(.scale) {
       display: none;
     }
   }

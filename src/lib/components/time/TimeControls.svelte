@@ -12,8 +12,8 @@
   const { lookBack }: Props = $props();
   const room = roomProtocol();
   const past = $derived(lookBack.picture !== null);
-  const rateWords = { 0.1: '⅒', 0.25: '¼', 0.5: '½', 1: '1', 2: '2' } as const;
-  const nextRate = $derived(rates[(rates.indexOf(lookBack.rate) + 1) % rates.length] ?? 1);
+  const speed = $derived(lookBack.rate < 1 ? `1/${1 / lookBack.rate}` : `${lookBack.rate}×`);
+  const pause = $derived(lookBack.isOpen ? 'Pause my view' : 'Pause time');
 
   function onkeydown(event: KeyboardEvent) {
     // A picture may use the arrow keys itself.
@@ -29,9 +29,9 @@
   }
 
   function step(by: 1 | -1, stops: 'events' | 'milestones') {
-    const { run } = lookBack;
-    const all = stops === 'events' ? run.events : milestonesOf(run, room.screen.terms);
-    lookBack.step(
+    if (stops === 'events') return lookBack.stepEvent(by);
+    const all = milestonesOf(lookBack.run, room.screen.terms);
+    lookBack.stepMilestone(
       by,
       all.map(({ moment }) => moment),
     );
@@ -59,21 +59,25 @@
   <button
     class="icon play"
     type="button"
-    aria-label={lookBack.isPlaying || !past ? 'Pause my view' : 'Play'}
-    title="{lookBack.isPlaying || !past ? 'Pause my view; the room goes on' : 'Play'} (Space)"
+    aria-label={lookBack.isPlaying || !past ? pause : 'Play'}
+    title="{lookBack.isPlaying || !past ? pause : 'Play'} (Space)"
     onclick={() => lookBack.toggle()}
   >
     <Icon name={lookBack.isPlaying || !past ? 'pause' : 'play'} />
   </button>
   {@render stepper(1, 'events', 'Later event', '→')}
   {@render stepper(1, 'milestones', 'Later election, fault or lie', 'Shift →')}
-  <button
-    class="quiet rate number"
-    type="button"
-    aria-label="Speed {rateWords[lookBack.rate]}"
-    title="Speed: press for {rateWords[nextRate]}"
-    onclick={() => lookBack.setRate(nextRate)}>{rateWords[lookBack.rate]}×</button
-  >
+  <label class="number">
+    <span>Speed {speed}</span>
+    <input
+      type="range"
+      max={rates.length - 1}
+      value={rates.indexOf(lookBack.rate)}
+      aria-valuetext={speed}
+      oninput={({ currentTarget }) => lookBack.setRate(rates[currentTarget.valueAsNumber] ?? 1)}
+      onpointerup={({ currentTarget }) => currentTarget.blur()}
+    />
+  </label>
 </div>
 
 <style>
@@ -91,9 +95,27 @@
     border-radius: 50%;
   }
 
-  .rate {
-    min-width: var(--touch);
-    padding: 0;
+  label {
+    position: relative;
+    flex: 0 1 120px;
+    width: 120px;
+    min-width: 0;
+    margin-left: var(--s2);
+  }
+
+  span {
+    position: absolute;
+    inset: 0 0 auto;
+    font-size: var(--t-xs);
+    text-align: center;
+    white-space: nowrap;
+    pointer-events: none;
+  }
+
+  input[type='range'] {
+    display: block;
+    margin: 0;
+    padding-top: 14px;
   }
 
   @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {
@@ -104,10 +126,11 @@
     .past {
       order: 2;
       flex: 1 0 100%;
+      min-width: 0;
       justify-content: space-between;
     }
 
-    .controls:not(.past) button:not(.play) {
+    .controls:not(.past) > :not(.play) {
       display: none;
     }
   }

@@ -6,15 +6,16 @@
   /** The time bar, and everything that depends on its position. In the past, a dark frame surrounds them. */
   interface Props {
     readonly header: TimeHeader | null;
+    readonly status?: Snippet;
     readonly children: Snippet;
   }
-  const { header, children }: Props = $props();
+  const { header, status, children }: Props = $props();
   const lookBack = getLookBack();
 </script>
 
 <div class="frame" class:past={lookBack().picture !== null && lookBack().isOpen}>
   {@render children()}
-  <TimeBar {header} />
+  <TimeBar {header} {status} />
 </div>
 
 <style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { LookBack } from '../../view/time/look-back.svelte.ts';
+  import { wallClockOf } from '../../view/time/clock.ts';
   import { ago, clock } from '../words.ts';
   import { eventNear, timeAt, xOf } from './strip.ts';
   import TimePicture from './TimePicture.svelte';
@@ -27,7 +28,7 @@
   const at = $derived(past ? lookBack.position : now);
   const near = $derived(pointed === null ? null : eventNear(run, frame, pointed, reach));
   /** The wall clock of a moment. */
-  const dated = (moment: number) => clock(Date.now() - performance.now() + moment);
+  const dated = (moment: number) => clock(wallClockOf(run, moment));
 
   function drag(event: PointerEvent & { currentTarget: HTMLElement }) {
     const { left } = event.currentTarget.getBoundingClientRect();
@@ -35,7 +36,7 @@
     pointed = x;
     if (event.buttons === 0) return;
     const moment = eventNear(run, frame, x, reach)?.moment ?? timeAt(frame, x);
-    if (moment < now - freshMs) lookBack.seek(moment);
+    if (!lookBack.isOpen || moment < now - freshMs) lookBack.seek(moment);
     else if (past) lookBack.live();
   }
 </script>

@@ -15,7 +15,7 @@
   const run = $derived(lookBack.run);
   const frame = $derived({
     from: run.moments[0]?.at ?? 0,
-    to: run.moments.at(-1)?.at ?? 1,
+    to: run.end ?? run.moments.at(-1)?.at ?? 1,
     width,
   });
   const left = $derived(Math.max(0, xOf(frame, from)));

@@ -27,7 +27,7 @@ const columnMin = 3;
 function within({ moments }: Run, { from, to }: Frame): readonly Moment[] {
   const first = moments.findIndex(({ at }) => at > from);
   const end = moments.findLastIndex(({ at }) => at < to);
-  return first < 0 ? [] : moments.slice(Math.max(0, first - 1), end + 2);
+  return first < 0 ? moments.slice(-1) : moments.slice(Math.max(0, first - 1), end + 2);
 }
 
 /** How many messages were sent, as one path of columns up to `height`. The scale is logarithmic. */
@@ -54,6 +54,7 @@ export function messagesPath(run: Run, frame: Frame, height: number): string {
 /** Where pictures are missing: thinned out, or never made because the page slept. Each as start and end, in px. */
 export function sparseParts(run: Run, frame: Frame): readonly (readonly [number, number])[] {
   const parts: [number, number][] = [];
+  if (run.isExact) return parts;
   for (const [i, { at }] of run.moments.entries()) {
     const before = run.moments[i - 1]?.at ?? at;
     if (at - before < sparseMs || at < frame.from || before > frame.to) continue;
@@ -83,8 +84,12 @@ export function eraBands(run: Run, frame: Frame, { stillLeads }: Terms): readonl
     const eras = [...new Set(leading.map(({ summary }) => summary?.term ?? 0))]
       .sort((a, b) => b - a)
       .slice(0, stillLeads ? 2 : 1);
-    const from = Math.max(0, xOf(frame, moments[i - 1]?.at ?? at));
-    const to = Math.min(frame.width, xOf(frame, at));
+    // An exact picture holds until the next one. A live screen shows what happened since the last one.
+    const [since, until] = run.isExact
+      ? [at, moments[i + 1]?.at ?? run.end]
+      : [moments[i - 1]?.at, at];
+    const from = Math.max(0, xOf(frame, since ?? at));
+    const to = Math.min(frame.width, xOf(frame, until ?? at));
     if (eras.length === 0 || to <= from) continue;
     const last = bands.at(-1);
     const goesOn = last && from - last.to < 1 && last.eras.join() === eras.join();

@@ -57,8 +57,8 @@ export interface Visit {
   readonly group: GroupPlace | null;
   /** For a visit in the room of a group: the visit in the big room, which goes on. Otherwise `null`. */
   readonly home: Visit | null;
-  /** The bots of this tab; `null` if the whole room is in one page. */
-  readonly bots: Bots | null;
+  /** The bots of this tab. */
+  readonly bots: Bots;
   leave(reason: string): void;
 }
 

@@ -5,7 +5,7 @@ import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { digestSchema, sha256Hex } from '#protocols/kit/digest.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { switchesProblem } from '#protocols/contract/switches.ts';
-import { timingOf, tripMsMax } from '#protocols/contract/timing.ts';
+import { paceSchema, timingOf } from '#protocols/contract/timing.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { nameSchema } from '#signaling/names.ts';
 import type { EpochSetting } from '../../tab/worker-messages.ts';
@@ -13,12 +13,6 @@ import { shareKeySchema } from '../accountability/share-keys.ts';
 
 export const publicKeySchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
 export const codeSchema = v.pipe(v.string(), v.maxLength(16));
-export const paceSchema = v.union([
-  v.picklist(['lecture', 'wifi', 'fast']),
-  v.strictObject({
-    tripMs: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(tripMsMax)),
-  }),
-]);
 export const protocolSchema = v.picklist(protocolNames);
 
 const planNameSchema = v.pipe(v.string(), v.regex(/^[a-z][a-z-]{0,63}$/));

@@ -1,8 +1,6 @@
 /** What this tab shows: the home page, an entry under way, a room, or a sentence that says what to do. */
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { familyOf, type ProtocolName } from '#protocols/registry.ts';
 import { parseCode, type SignalingError } from '#signaling/messages.ts';
-import { aloneRoom, openAlone } from '../../room/alone.ts';
 import { peersOf } from '../../room/entry/room-record.ts';
 import type { EnterNews, Visit } from '../../room/entry/room-entry.ts';
 import type { PeerPlace } from '../../room/entry/rendezvous.ts';
@@ -40,13 +38,13 @@ export class App {
   #seat: Seat | null = null;
   /** The seat of the tab that this one was duplicated from. */
   #copied: MemberId | null = null;
-  #visits: readonly Visit[] = [];
+  #visit: Visit | null = null;
   #stopListening: () => void = () => undefined;
 
   /** The lifecycle of this tab. */
   readonly life = new TabLife({
     session: () => this.#session,
-    vanish: () => this.#vanish(),
+    vanish: () => this.#session?.vanish(),
     enterAgain: () => void this.#enterAgain(),
   });
 
@@ -95,7 +93,7 @@ export class App {
    * `meets`: the PeerServer in the link; `null`: the one the seat used before, or the page's own server.
    */
   async arrive(code: string, meets: PeerPlace | null): Promise<void> {
-    if (this.#visits.some((visit) => visit.code === code)) return;
+    if (this.#visit?.code === code) return;
     if (await this.#session?.choose(code)) return;
     this.rendezvous.place = meets;
     if (this.rendezvous.problem !== null) return this.#trouble('problem', this.rendezvous.problem);
@@ -140,21 +138,9 @@ export class App {
     this.place = { at: 'name', code };
   }
 
-  /** Opens a room with all replicas in this page. */
-  async alone(protocol: ProtocolName): Promise<void> {
-    if (this.#visits.some((visit) => visit.code === aloneRoom)) return;
-    this.#leave('went to another room');
-    this.place = { at: 'entering' };
-    const opened = await openAlone(protocol, familyOf(protocol).alone, 'wifi');
-    if (!opened.ok) return this.#trouble(...(await troubleOfSeat(opened)));
-    this.#show(opened.visits);
-    this.screen?.send({ op: 'put', key: 'hello', value: 'world' });
-    this.onEntered(aloneRoom, '');
-  }
-
   /** Enters a room as a screen for everybody, without asking anything. */
   async watch(code: string, meets: PeerPlace | null): Promise<void> {
-    if (this.#visits.some((visit) => visit.code === code)) return;
+    if (this.#visit?.code === code) return;
     this.rendezvous.place = meets;
     this.#leave('went to another room');
     this.place = { at: 'entering' };
@@ -164,9 +150,9 @@ export class App {
   /** Wipes the disk of the crashed replica. Its person comes back as a new member. */
   async wipe(): Promise<void> {
     const seat = this.#seat;
-    const code = this.#visits[0]?.code;
+    const code = this.#visit?.code;
     if (!seat || !code) return;
-    await this.#visits[0]?.session.conduct.loseDisk();
+    await this.#visit?.session.conduct.loseDisk();
     this.#leave('its disk was wiped');
     this.place = { at: 'entering' };
     const wiped = await wipe(seat);
@@ -219,7 +205,7 @@ export class App {
   #take(news: EnterNews): void {
     switch (news.type) {
       case 'inside':
-        this.#show([news.visit]);
+        this.#show(news.visit);
         return this.onEntered(news.visit.code, roomHash(news.visit.code, this.rendezvous.place));
       case 'signaling':
         return this.#onSignaling(news.state);
@@ -253,14 +239,13 @@ export class App {
     this.#trouble(known ?? 'problem', known ? '' : why);
   }
 
-  #show(visits: readonly Visit[]): void {
+  #show(visit: Visit): void {
     this.busy = false;
     this.problem = '';
-    this.#visits = visits;
-    this.screens.hold(visits);
-    const [visit] = visits;
-    visit?.bots?.onChange(() => this.screens.hold([visit, ...(visit.bots?.visits ?? [])]));
-    this.place = { at: 'room', code: visits[0]?.code ?? '' };
+    this.#visit = visit;
+    this.screens.hold([visit]);
+    visit.bots.onChange(() => this.screens.hold([visit, ...visit.bots.visits]));
+    this.place = { at: 'room', code: visit.code };
     fetchPrograms();
     void requestPersistence().then((storage) => this.screens.setStorage(storage));
   }
@@ -268,16 +253,10 @@ export class App {
   #leave(reason: string): void {
     this.#stopListening();
     this.screens.hold([]);
-    if (this.#session) this.#session.leave(reason);
-    else for (const visit of this.#visits) visit.leave(reason);
-    this.#visits = [];
+    this.#session?.leave(reason);
+    this.#visit = null;
     this.#session = null;
     this.busy = false;
-  }
-
-  #vanish(): void {
-    this.#session?.vanish();
-    for (const visit of this.#visits) if (visit.code === aloneRoom) visit.leave('closed');
   }
 
   /**
@@ -285,9 +264,9 @@ export class App {
    * the seat's disk, as iPhones do when a tab sleeps. Opening the seat shows whether it still exists.
    */
   async #enterAgain(): Promise<void> {
-    if (!this.#session && this.#visits.length === 0) return;
-    const code = this.#visits[0]?.code ?? aloneRoom;
-    if (code === aloneRoom) return location.reload();
+    if (!this.#session) return;
+    const code = this.#visit?.code;
+    if (code === undefined) return location.reload();
     this.#leave('comes back');
     await this.arrive(code, this.rendezvous.place);
   }

@@ -1,5 +1,4 @@
 /** The seats that this browser keeps. The home page offers them, and can forget them. */
-import { aloneRoom } from '../../room/alone.ts';
 import { lettersOf, looksLike, parseName } from '#signaling/names.ts';
 import { browserNotes } from '../../tab/site-data.ts';
 import {
@@ -23,7 +22,7 @@ export function keepName(name: string): void {
 
 /** Seats of all rooms, or of room `code`, that no tab holds now. */
 export async function seatOffers(code?: string): Promise<SeatOffer[]> {
-  const found = (await offers(code)).filter(({ room }) => room !== '' && room !== aloneRoom);
+  const found = (await offers(code)).filter(({ room }) => room !== '');
   return found.map(({ id, name, room, lastSeen }) => ({ id, name, code: room, lastSeen }));
 }
 

@@ -8,7 +8,7 @@ import { TabWatch } from '../../tab/tab-watch.ts';
 const saidRecord = 'synod-screen-note';
 
 export interface LivingTab {
-  /** `null` outside a room, and in a room of one page. */
+  /** `null` outside a room. */
   session(): TabSession | null;
   vanish(): void;
   enterAgain(): void;

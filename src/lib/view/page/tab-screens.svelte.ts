@@ -1,4 +1,4 @@
-/** The screens of all members in this tab: its person, its bots, or everybody in a room of one page. */
+/** The screens of all members in this tab: its person and its bots. */
 import type { Visit } from '../../room/entry/room-entry.ts';
 import { RoomScreen } from '../room-screen.svelte.ts';
 import type { SignalingView } from '../types.ts';

@@ -108,7 +108,7 @@ export class Chart {
     for (const step of cut.steps) this.#add(step);
     for (const { news, heardAt } of cut.heard) {
       if (news.type === 'steps') this.#column(news.from).era = news.batch.summary.term;
-      if (news.type === 'machine') this.#become(news.from, news.report.condition, heardAt);
+      if (news.type === 'machine') this.become(news.from, news.report.condition, heardAt);
     }
     this.#forget();
   }
@@ -142,7 +142,8 @@ export class Chart {
     if (received) received.arrived = point;
   }
 
-  #become(seat: ReplicaId, condition: Condition, at: number): void {
+  /** The machine of `seat` is in this condition from `at` on. */
+  become(seat: ReplicaId, condition: Condition, at: number): void {
     const column = this.#column(seat);
     if (column.condition === condition || condition === 'starting') return;
     const isFirst = column.condition === 'unknown';

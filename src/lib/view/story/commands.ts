@@ -69,17 +69,14 @@ export class CommandBook {
     return this.#lines;
   }
 
-  sent(id: number, command: ClientCommand): void {
+  sent(id: number, command: ClientCommand, moment = performance.now()): void {
     const line = this.#nextLine++;
     this.#waiting.set(id, { line, command });
     const way = command.op === 'get' && command.read !== 'log' ? ` by ${command.read}` : '';
     const text = describeCommand(command) + way;
     const none = { outcome: '', served: '', latencyMs: null, index: null };
     const fresh = { state: 'waiting', ...none } as const;
-    this.#lines = [
-      ...this.#lines.slice(1 - linesMax),
-      { id: line, moment: performance.now(), text, ...fresh },
-    ];
+    this.#lines = [...this.#lines.slice(1 - linesMax), { id: line, moment, text, ...fresh }];
   }
 
   /** An answer came at `now`, in ms. */
@@ -94,11 +91,12 @@ export class CommandBook {
   settle(committed: number, now: number, patienceMs: number): void {
     const isEarly = ([{ index, tentative }, cameAt]: readonly [Settled, number]): boolean =>
       index > committed && !tentative && now - cameAt < patienceMs;
-    for (const early of this.#early) if (!isEarly(early)) this.#settled(early[0]);
+    for (const early of this.#early) if (!isEarly(early)) this.settled(early[0]);
     this.#early = this.#early.filter(isEarly);
   }
 
-  #settled(answer: Settled): void {
+  /** Shows an answer at once, and returns its line. */
+  settled(answer: Settled): CommandLine | undefined {
     const { id, index, result, latencyMs } = answer;
     const sent = this.#waiting.get(id);
     if (!sent) return;
@@ -109,6 +107,7 @@ export class CommandBook {
     this.#lines = this.#lines.map((line) =>
       line.id === sent.line ? { ...line, state, outcome, served, latencyMs, index } : line,
     );
+    return this.#lines.find((line) => line.id === sent.line);
   }
 
   /** The client's session is over: the outcome of unanswered commands stays unknown. */

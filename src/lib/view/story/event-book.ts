@@ -1,5 +1,6 @@
 /** The list of events in plain words, newest last, bounded. */
 import type { ReplicaId } from '#protocols/contract/ids.ts';
+import { wallClockOf } from '../time/clock.ts';
 import type { EventLine } from '../types.ts';
 
 /** Lines kept: enough for half an hour of a busy room. */
@@ -13,9 +14,12 @@ export class EventBook {
   #lines: readonly EventLine[] = [];
   /** When each line happened. */
   #times: readonly number[] = [];
+  readonly #zeroAt: number | undefined;
   #nextId = 1;
 
-  constructor(now: () => number = () => performance.now()) {
+  /** @param zeroAt the wall clock at time 0, for times that are not those of the page */
+  constructor(now: () => number = () => performance.now(), zeroAt?: number) {
+    this.#zeroAt = zeroAt;
     this.now = now;
   }
 
@@ -30,7 +34,7 @@ export class EventBook {
   add(text: string, tone: EventLine['tone'], about: readonly ReplicaId[], at = this.now()): number {
     const now = this.now();
     const place = this.#times.findLastIndex((time) => time <= at) + 1;
-    const wallClock = Date.now() - Math.round(performance.now() - at);
+    const wallClock = Math.round(wallClockOf({ zeroAt: this.#zeroAt }, at));
     // The list never runs backwards, even if somebody sets the clock of this device.
     const before = this.#lines[place - 1]?.at ?? 0;
     const after = this.#lines[place]?.at ?? Infinity;

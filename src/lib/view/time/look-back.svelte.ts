@@ -7,7 +7,7 @@ import { liveClock, timeOn, type StageClock } from './clock.ts';
 import { indexAt, pictureAt, type Moment, type PastPicture, type Run } from './run.ts';
 
 /** How fast the past can be played. */
-export const rates = [1, 0.5, 0.25, 0.1, 2] as const;
+export const rates = [0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10] as const;
 export type Rate = (typeof rates)[number];
 
 /** How often the position moves while it plays, in ms. Messages in flight move by themselves. */
@@ -15,13 +15,26 @@ const stepMs = 100;
 /** The facilitator's screen tells the others its position at most this often, in ms: dragging changes it all the time. */
 const tellMs = 250;
 
+/** The time of a simulated cluster, which goes on only as far as somebody looks. */
+export interface SimulatedTime {
+  /** Moments at which it stops playing, in the order of time. */
+  stops(): readonly number[];
+  /** Simulates towards `to`. Returns `false` if its time cannot go on by itself. */
+  goOn(to: number): boolean;
+  /** Lets its time go on, if a person has stopped it. */
+  resume(): void;
+  /** The moment of the next or the previous event. */
+  eventFrom(position: number, by: 1 | -1): number;
+  /** Simulates until something important happens, and returns that moment. */
+  nextMilestone(): number;
+}
+
 export interface LookBackOptions {
   /** Returns the run until now. */
   readonly run: () => Run;
   /** Sends this screen's position to all screens of the room; `null` for a saved run, which has an end. */
   readonly tell: ((order: LookBackOrder) => void) | null;
-  /** Moments at which it stops playing, in the order of time. */
-  readonly stops?: readonly number[];
+  readonly simulated?: SimulatedTime;
 }
 
 export class LookBack {
@@ -67,7 +80,8 @@ export class LookBack {
 
   /** The newest moment that can be shown. */
   get #end(): number {
-    return this.isOpen ? performance.now() : (this.run.moments.at(-1)?.at ?? 0);
+    const { end, moments } = this.#options.run();
+    return this.isOpen ? performance.now() : (end ?? moments.at(-1)?.at ?? 0);
   }
 
   /** Shows the moment `to`; the newest one is live. */
@@ -82,12 +96,32 @@ export class LookBack {
     this.seek(moment);
   }
 
-  /** To the next of `moments` (`by`: 1), which may be the present, or to the one before (`by`: -1). */
-  step(by: 1 | -1, moments: readonly number[]): void {
+  /** To the next event (`by`: 1), which may be the present, or to the one before (`by`: -1). */
+  stepEvent(by: 1 | -1): void {
+    const { simulated } = this.#options;
+    if (simulated) this.show(simulated.eventFrom(this.position, by));
+    else
+      this.#step(
+        by,
+        this.run.events.map(({ moment }) => moment),
+      );
+  }
+
+  /** The same for `milestones`. Where captions are left, they are the milestones. */
+  stepMilestone(by: 1 | -1, milestones: readonly number[]): void {
+    const stops = this.#options.simulated?.stops() ?? [];
+    const hasCaption = stops.length > 1 && this.position + by <= Math.max(...stops);
+    this.#step(by, hasCaption ? stops : milestones);
+  }
+
+  #step(by: 1 | -1, moments: readonly number[]): void {
+    const { simulated } = this.#options;
     const from = this.picture ? this.position : Infinity;
     const left = moments.filter((moment) => (by > 0 ? moment > from : moment < from));
     if (left.length > 0) this.show(by > 0 ? Math.min(...left) : Math.max(...left));
-    else if (by > 0) this.live();
+    else if (by < 0) this.show(-Infinity);
+    else if (simulated && from >= this.#end) this.show(simulated.nextMilestone());
+    else this.live();
   }
 
   /** Plays or pauses this view. The room goes on. */
@@ -95,9 +129,12 @@ export class LookBack {
     if (!this.picture) return this.show(this.#end);
     this.#own();
     this.isPlaying = !this.isPlaying;
+    const { simulated } = this.#options;
     const at = timeOn(this.clock);
+    const isAtEnd = this.isPlaying && at >= this.#end;
+    if (isAtEnd) simulated?.resume();
     // A saved run that has ended begins again.
-    this.#go(this.isPlaying && at >= this.#end ? -Infinity : at);
+    this.#go(isAtEnd && !simulated ? -Infinity : at);
   }
 
   setRate(rate: Rate): void {
@@ -170,9 +207,14 @@ export class LookBack {
 
   #move(): void {
     const at = timeOn(this.clock);
-    const stop = this.#options.stops?.find((stop) => stop > this.position && stop <= at);
+    const { simulated } = this.#options;
+    const goesOn = at >= this.#end && simulated?.goOn(at);
+    const stop = simulated?.stops().find((stop) => stop > this.position && stop <= at);
     if (stop !== undefined) this.show(stop);
     else if (at < this.#end) this.#draw(at);
+    // If the simulation is too slow, the clock waits for it.
+    else if (goesOn && at - this.#end >= 1) this.#go(at);
+    else if (goesOn) this.#draw(this.#end);
     else if (this.isFollowing) this.#leave();
     else this.live();
   }
@@ -182,6 +224,7 @@ export class LookBack {
     const run = this.#options.run();
     const moment = run.moments[indexAt(run, at)];
     this.position = at;
+    if (run.end !== this.run.end) this.run = run;
     if (moment === this.#moment) return;
     this.#moment = moment;
     this.picture = pictureAt(run, at);
@@ -196,7 +239,7 @@ export class LookBack {
         type: 'lookBack',
         tour: this.#tour,
         agoMs,
-        percent: (this.clock.rate * 100) as LookBackOrder['percent'],
+        percent: this.clock.rate * 100,
       });
     }, tellMs);
   }

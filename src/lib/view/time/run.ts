@@ -1,7 +1,8 @@
 /**
  * A run: the pictures and events of a room, by time. A stage draws any moment of it. In a live room they come from the
- * traces that the screen received; saved runs and scenarios are played for them (`view/played`). All times are ms of
- * `performance.now()`, so times before the page was loaded are negative.
+ * traces that the screen received; a saved run (`view/played`) and a simulated cluster (`view/world`) are played for
+ * them. Times are ms of `performance.now()`, so times before the page was loaded are negative; in a simulated cluster
+ * they are its ticks.
  */
 import type { EntrySummary } from '#protocols/contract/summary.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
@@ -39,17 +40,26 @@ export interface Run {
   readonly events: readonly EventLine[];
   /** Whether there is a picture of each change. A live screen draws only from time to time. */
   readonly isExact?: boolean;
+  /** Of a simulated cluster: the wall clock that stands for tick 0, and how far it is played. */
+  readonly zeroAt?: number;
+  readonly end?: number;
 }
 
 /**
  * The index of the moment that shows `time`. In an exact run it is the last one until then; otherwise the next one, which
  * includes all events up to `time`.
  */
-export function indexAt({ moments, isExact = false }: Run, time: number): number {
+export function indexAt(
+  {
+    moments,
+    isExact = false,
+  }: { readonly moments: readonly { readonly at: number }[]; readonly isExact?: boolean },
+  time: number,
+): number {
   let [low, high] = [0, moments.length - 1];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((moments[middle] as Moment).at < time) low = middle + 1;
+    if ((moments[middle]?.at ?? time) < time) low = middle + 1;
     else high = middle;
   }
   const isLater = (moments[low]?.at ?? time) > time;

@@ -1,0 +1,152 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { ControlActions } from '../actions.ts';
+  import Caught from '../panels/Caught.svelte';
+  import CommandBar from '../panels/CommandBar.svelte';
+  import CommandList from '../panels/CommandList.svelte';
+  import Fork from '../panels/Fork.svelte';
+  import Leadership from '../panels/Leadership.svelte';
+  import MyReplica from '../panels/MyReplica.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import Panel from '../parts/Panel.svelte';
+  import TraitorMenu from '../panels/TraitorMenu.svelte';
+  import type { ControlsView } from '../../view/types.ts';
+  import type { Picture } from '../../view/time/run.ts';
+  import { roomProtocol } from '../protocol.ts';
+  import { count } from '../amounts.ts';
+  import { standing } from '../words.ts';
+
+  /** The controls of one replica and its client, with the evidence against liars. */
+  interface Props {
+    readonly view: ControlsView;
+    readonly actions: ControlActions;
+    /** The moment at which somebody looks back in a room; the controls are closed meanwhile. */
+    readonly past: Picture | null;
+    /** Panels before and after those of the replica. */
+    readonly first: Snippet;
+    readonly last: Snippet;
+  }
+  const { view, actions, past, first, last }: Props = $props();
+  const room = roomProtocol();
+  const mine = $derived(view.seats.find((seat) => seat.mine) ?? null);
+  const peers = $derived(view.seats.filter((seat) => !seat.mine));
+  const waiting = $derived(view.commands.filter((command) => command.state === 'waiting').length);
+</script>
+
+<aside aria-label="Controls">
+  {#if past}
+    <p class="closed small" data-panel="mine write room">
+      <Icon name="lock" size={18} />Closed while you look back: these act on the room as it is now.
+    </p>
+  {/if}
+  {#if view.conduct?.fork}
+    <div data-panel="mine">
+      <Panel title="Fork" summary={view.conduct.fork.what}>
+        <Fork fork={view.conduct.fork} />
+      </Panel>
+    </div>
+  {/if}
+  {#if view.conduct && view.conduct.convictions.length > 0}
+    <div data-panel="mine">
+      <Panel title="Caught" summary={count(view.conduct.convictions.length, 'conviction')}>
+        <Caught convictions={view.conduct.convictions} />
+      </Panel>
+    </div>
+  {/if}
+  {@render first()}
+  <div data-panel="write">
+    <Panel title="Commands" summary={waiting === 0 ? '' : `${waiting} waiting`}>
+      <fieldset disabled={past !== null}>
+        <CommandBar ways={view.header.ways} onSend={actions.send} />
+      </fieldset>
+      <CommandList commands={(past ?? view).commands} now={view.commands} />
+    </Panel>
+  </div>
+  <div data-panel="mine">
+    <Panel
+      title="My replica"
+      summary={mine === null ? 'no seat' : standing(mine, room.screen.terms)}
+    >
+      <fieldset disabled={past !== null}>
+        <MyReplica
+          seat={mine}
+          unseatedBecause={view.header.unseatedBecause}
+          {peers}
+          faults={view.faults}
+          levers={view.levers}
+          tabUrl={view.header.tabUrl}
+          {actions}
+        />
+      </fieldset>
+    </Panel>
+  </div>
+  {#if view.conduct}
+    <div data-panel="mine">
+      <Panel title="Lies" summary={view.conduct.budget.text}>
+        <fieldset disabled={past !== null}>
+          {#key view.header.epoch}
+            <TraitorMenu
+              protocol={view.header.protocol}
+              budget={view.conduct.budget}
+              traitor={view.conduct.traitor}
+              onBehave={actions.behave}
+            />
+          {/key}
+        </fieldset>
+      </Panel>
+    </div>
+  {/if}
+  {#if view.asked !== ''}
+    <div data-panel="mine room">
+      <Panel title="You asked">
+        <p class="small" role="status">{view.asked}</p>
+      </Panel>
+    </div>
+  {/if}
+  {#if view.leadership !== null}
+    <div data-panel="mine">
+      <Panel title="You lead" summary={count(view.header.voters, 'voter')}>
+        <fieldset disabled={past !== null}>
+          <Leadership members={view.leadership} onAct={actions.operate} />
+        </fieldset>
+      </Panel>
+    </div>
+  {/if}
+  {@render last()}
+</aside>
+
+<style>
+  aside {
+    display: flex;
+    flex-direction: column;
+    gap: var(--s3);
+    min-height: 0;
+    padding: var(--s3);
+    overflow: auto;
+    scrollbar-width: thin;
+  }
+
+  /* Closes all controls in it, and changes nothing else. */
+  fieldset {
+    display: contents;
+  }
+
+  .closed {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    flex: none;
+    display: flex;
+    gap: var(--s2);
+    padding: var(--s2) var(--s3);
+    background: var(--sunken);
+    border-radius: var(--radius);
+  }
+
+  @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {
+    aside {
+      gap: var(--s2);
+      padding: var(--s2);
+    }
+  }
+</style>

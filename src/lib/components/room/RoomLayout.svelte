@@ -1,0 +1,103 @@
+<script lang="ts">
+  import { flushSync, type Snippet } from 'svelte';
+  import RoomTabs, { type TabId } from './RoomTabs.svelte';
+
+  /** Pictures left, controls right. On a phone the ring stays, and tabs switch the rest. */
+  interface Props {
+    /** The stage shows the present of a room, its past, or a simulated cluster. */
+    readonly time: 'live' | 'past' | 'simulated';
+    /** The tabs that would be empty. */
+    readonly without: readonly TabId[];
+    readonly top: Snippet;
+    /** The stage and the controls. */
+    readonly children: Snippet;
+  }
+  const { time, without, top, children }: Props = $props();
+  let tab = $state<TabId>('mine');
+
+  export function focusCommand() {
+    // Update the page at once, or the next letters typed would be lost.
+    flushSync(() => (tab = 'write'));
+    document.querySelector<HTMLElement>('[data-command]')?.focus();
+  }
+</script>
+
+<div class="room {time}" data-tab={tab}>
+  {@render top()}
+  <main>{@render children()}</main>
+  <RoomTabs chosen={tab} {without} onChoose={(next) => (tab = next)} />
+</div>
+
+<style>
+  .room {
+    display: flex;
+    flex-direction: column;
+    height: 100dvh;
+  }
+
+  main {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(0, 1fr) clamp(320px, 27vw, 420px);
+    min-height: 0;
+  }
+
+  @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {
+    .room {
+      --tabs-below: 61px;
+      --time-bar: 57px;
+      --ring: 52dvh;
+
+      height: auto;
+      min-height: 100dvh;
+      padding-bottom: calc(64px + var(--time-bar) + env(safe-area-inset-bottom));
+    }
+
+    .past {
+      --time-bar: 172px;
+      --ring: 36dvh;
+    }
+
+    .simulated {
+      --time-bar: 108px;
+      --ring: 40dvh;
+    }
+
+    main {
+      display: block;
+    }
+
+    /* Shows one tab; the others keep their state. A panel with an open dialog stays visible when a tablet is turned. */
+    .room :global([data-panel]:where(:not(:has(dialog[open])))) {
+      display: none;
+    }
+
+    .room[data-tab='mine'] :global([data-panel~='mine']),
+    .room[data-tab='write'] :global([data-panel~='write']),
+    .room[data-tab='log'] :global([data-panel~='log']),
+    .room[data-tab='state'] :global([data-panel~='state']),
+    .room[data-tab='events'] :global([data-panel~='events']),
+    .room[data-tab='run'] :global([data-panel~='run']),
+    .room[data-tab='room'] :global([data-panel~='room']) {
+      display: block;
+    }
+  }
+
+  /* A phone in landscape has little height: the ring stays at the left, and the rest scrolls at its right. */
+  @media (max-height: 500px) and (orientation: landscape) {
+    .room {
+      --tabs-below: 0px;
+      --tabs-beside: 64px;
+
+      padding: 0 calc(64px + env(safe-area-inset-right)) var(--time-bar) 48vw;
+    }
+
+    .past {
+      --time-bar: 120px;
+    }
+
+    .simulated {
+      --time-bar: 57px;
+    }
+  }
+</style>

@@ -1,0 +1,178 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import type { Action } from '#protocols/checking/schedule.ts';
+  import type { ReplicaId } from '#protocols/contract/ids.ts';
+  import { waitingOf } from '../../view/world/controls.ts';
+  import type { World } from '../../view/world/world.svelte.ts';
+  import { roomProtocol } from '../protocol.ts';
+  import { logRows } from '../stage/logs.ts';
+  import { latency } from '../words.ts';
+  import HandPacket from './HandPacket.svelte';
+  import HandReplica from './HandReplica.svelte';
+
+  /** A row for each replica, with everything that can happen to it next. */
+  const { world, onOpen }: { world: World; onOpen: (seat: ReplicaId) => void } = $props();
+  const room = roomProtocol();
+  const { frame, machines } = $derived(world);
+  const waiting = $derived(waitingOf(frame, world.lookBack.position, world.cast));
+  const free = $derived(frame.transit.filter(({ isHeld }) => !isHeld).length);
+  const entries = $derived(logRows(machines, 4));
+  let table: HTMLElement;
+
+  /** The button that was pressed may vanish. The keyboard then continues with the next message. */
+  async function act(...actions: readonly Action[]) {
+    const isByKeyboard = table.querySelector(':focus-visible') !== null;
+    await world.act(...actions);
+    await tick();
+    if (!isByKeyboard || table.querySelector(':focus:enabled')) return;
+    (
+      table.querySelector<HTMLElement>('li .primary:enabled') ??
+      table.querySelector<HTMLElement>('button:enabled')
+    )?.focus();
+  }
+</script>
+
+<div class="table" bind:this={table}>
+  <header class="small">
+    <h2>
+      Replicas and {room.screen.terms.logs.toLowerCase()}
+      <span>dashed: not {room.screen.terms.done}</span>
+    </h2>
+    <div>
+      <h2>Messages</h2>
+      <button
+        type="button"
+        title="Delivers every message that is not held, and all answers"
+        disabled={free === 0}
+        onclick={() => act({ type: 'deliverAll' })}>Deliver all</button
+      >
+      <button type="button" disabled={free === 0} onclick={() => act({ type: 'dropAll' })}
+        >Drop all</button
+      >
+    </div>
+    <h2>Timers <span>press one, and it expires</span></h2>
+  </header>
+  {#each machines as seat, machine (seat.id)}
+    {@const { packets = [], timers = [] } = waiting[machine] ?? {}}
+    <section aria-label={seat.name}>
+      <HandReplica {world} {seat} {entries} {act} {onOpen} />
+      <ul aria-label="Messages for {seat.name}">
+        {#each packets as packet (packet.id)}
+          <HandPacket {packet} canArrive={frame.replicas[machine]?.condition === 'running'} {act} />
+        {/each}
+      </ul>
+      <div class="timers">
+        {#each timers as { does, leftTicks, actions } (does)}
+          <button class="small" type="button" onclick={() => act(...actions)}>
+            {does}{#if leftTicks !== null}<span class="number">in {latency(leftTicks)}</span>{/if}
+          </button>
+        {/each}
+      </div>
+    </section>
+  {/each}
+</div>
+
+<style>
+  .table {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+    overflow: auto;
+    background: var(--surface);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    container-type: inline-size;
+  }
+
+  header,
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1.6fr) minmax(0, 1.6fr) minmax(0, 1fr);
+    gap: var(--s1) var(--s3);
+    align-items: center;
+    padding: var(--s1) var(--s3);
+    border-bottom: 1px solid var(--line);
+  }
+
+  section {
+    flex: 1 0 auto;
+  }
+
+  header {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    background: var(--surface);
+  }
+
+  header div {
+    display: flex;
+    gap: var(--s1);
+    align-items: center;
+  }
+
+  h2 {
+    flex: 1;
+    font-size: inherit;
+  }
+
+  span {
+    color: var(--ink-soft);
+    font-weight: 400;
+    white-space: nowrap;
+  }
+
+  ul,
+  .timers {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px;
+  }
+
+  button {
+    padding: 0 var(--s2);
+  }
+
+  .timers button {
+    flex: 1 1 10rem;
+    flex-wrap: wrap;
+    gap: 0 var(--s2);
+    align-content: center;
+    justify-content: space-between;
+    border-color: var(--line);
+  }
+
+  @media (pointer: fine) {
+    .table {
+      --touch: 26px;
+    }
+  }
+
+  @container (max-width: 700px) {
+    header,
+    section {
+      grid-template-columns: minmax(0, 1fr);
+    }
+
+    header > h2 {
+      display: none;
+    }
+  }
+
+  @media (max-width: 760px) and (orientation: portrait) {
+    .table {
+      overflow: visible;
+      border-radius: 0;
+    }
+  }
+
+  /* It takes the place of the ring. */
+  @media (max-height: 500px) and (orientation: landscape) {
+    .table {
+      position: fixed;
+      inset: 0 auto var(--time-bar) 0;
+      width: 48vw;
+    }
+  }
+</style>

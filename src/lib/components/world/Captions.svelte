@@ -1,0 +1,107 @@
+<script lang="ts">
+  import type { Version } from '#protocols/checking/scenario.ts';
+  import type { World } from '../../view/world/world.svelte.ts';
+  import Choice from '../parts/Choice.svelte';
+
+  /** Above the stage: the stops of a scenario, what there is to see, and what the checkers found. */
+  const { world, onWhy }: { world: World; onWhy: () => void } = $props();
+  const { scenario, version, stops, lookBack, timeline, frame } = $derived(world);
+
+  const stop = $derived(stops.findLast(({ at }) => timeline.frameAt(at) === frame));
+  // Read anew whenever the position changes.
+  const violation = $derived(
+    lookBack.position >= (timeline.story.violation?.at ?? Infinity)
+      ? timeline.story.violation
+      : null,
+  );
+  const hint = $derived.by(() => {
+    const isPast = frame !== timeline.last;
+    if (stops.some(({ at }) => at > lookBack.position))
+      return 'Play stops where there is something to see.';
+    if (isPast) return 'If you act here, a new branch begins.';
+    if (timeline.isFull) return 'This branch is full. Go back, or start a new epoch.';
+    if (lookBack.isPlaying)
+      return 'Choose a replica, and crash it, cut it off or make it lie. You can always go back.';
+    return world.isByHand
+      ? 'Deliver a message, or let a timer expire.'
+      : 'Time stands still until you press play.';
+  });
+  const cause = $derived(
+    world.event > 0 && (frame.isFrozen || !lookBack.isPlaying) ? frame.cause : '',
+  );
+</script>
+
+<section aria-label="Captions">
+  {#if version.stops.length > 0 || scenario.versions.length > 1}
+    <div class="row">
+      {#if version.stops.length > 0}
+        <Choice
+          label="Stops"
+          options={version.stops.map(({ title }) => title)}
+          chosen={stop ? version.stops.indexOf(stop) : -1}
+          onChoose={(index) => version.stops[index] && world.goToStop(version.stops[index])}
+        />
+      {/if}
+      {#if scenario.versions.length > 1}
+        <Choice
+          label="Rules"
+          options={scenario.versions.map(({ title }) => title)}
+          chosen={scenario.versions.indexOf(version)}
+          onChoose={(index) => world.choose(scenario.versions[index] as Version)}
+        />
+      {/if}
+    </div>
+  {/if}
+  {#if world.problem !== ''}<p class="tone-unknown" role="alert">{world.problem}</p>{/if}
+  <p class:tall={version.stops.length > 0} role="status">
+    {#if stop}{stop.text}{:else}{cause && `${cause}.`} <span class="soft">{hint}</span>{/if}
+  </p>
+  {#if violation}
+    <div class="row violation" role="alert">
+      <p><strong>A checker found a violation:</strong> {violation.text}</p>
+      <button class="small" type="button" onclick={onWhy}>What decided it?</button>
+    </div>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s2);
+    line-height: 1.3;
+  }
+
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2);
+    align-items: center;
+    justify-content: space-between;
+  }
+
+  /* So that the stage does not jump between captions. */
+  .tall {
+    min-height: 2.6em;
+  }
+
+  .violation {
+    padding: var(--s1) var(--s1) var(--s1) var(--s3);
+    background: var(--fail-wash);
+    border-radius: var(--radius);
+  }
+
+  .violation p {
+    flex: 1 1 16rem;
+  }
+
+  @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {
+    section {
+      padding: var(--s2) var(--s3);
+    }
+
+    [role='status'] {
+      min-height: 3.9em;
+    }
+  }
+</style>

@@ -1,0 +1,130 @@
+<script lang="ts">
+  import type { Action } from '#protocols/checking/schedule.ts';
+  import type { ReplicaId } from '#protocols/contract/ids.ts';
+  import { eraColour } from '../../view/colours.ts';
+  import type { LeverId, SeatView } from '../../view/types.ts';
+  import { pulling, sending } from '../../view/world/actions.ts';
+  import { isCutOff } from '../../view/world/controls.ts';
+  import type { World } from '../../view/world/world.svelte.ts';
+  import Icon from '../parts/Icon.svelte';
+  import { roomProtocol } from '../protocol.ts';
+  import LogEntry from '../stage/LogEntry.svelte';
+  import type { LogRow } from '../stage/logs.ts';
+  import { isGone, isLeading, seatSentence, standing } from '../words.ts';
+
+  /** A replica with the end of its log, and the things that people do to it most often. */
+  interface Props {
+    readonly world: World;
+    readonly seat: SeatView;
+    readonly entries: readonly LogRow[];
+    readonly act: (...actions: readonly Action[]) => void;
+    readonly onOpen: (seat: ReplicaId) => void;
+  }
+  const { world, seat, entries, act, onOpen }: Props = $props();
+  const room = roomProtocol();
+  const { terms, progress } = $derived(room.screen);
+  const { summary, index, faults } = $derived(seat);
+  const { condition, lying = [] } = $derived(
+    world.frame.replicas[index] ?? { condition: 'wiped', lying: [] },
+  );
+  const notes = $derived([
+    standing(seat, terms),
+    summary && !isGone(seat) && progress(summary)?.brief,
+    lying.length > 0 && 'lies',
+    isCutOff(seat, world.machines) ? 'cut off' : faults.length > 0 && 'faulty links',
+  ]);
+
+  const colours = ['red', 'blue', 'green', 'gold', 'pink', 'grey', 'teal', 'plum'];
+  const value = $derived(colours[(world.frame.commands.at(-1)?.id ?? 0) % colours.length] ?? '');
+  const [lever, label]: [LeverId, string] = $derived(
+    condition === 'running'
+      ? ['crash', 'Crash']
+      : condition === 'paused'
+        ? ['wake', 'Wake']
+        : ['restart', 'Restart'],
+  );
+</script>
+
+<div class="replica small" class:gone={isGone(seat)}>
+  <button
+    class="node number"
+    type="button"
+    aria-label={seatSentence(seat, world.picture.header.quorum, room.screen)}
+    title="{terms.era} {summary?.term}"
+    style:--era={eraColour(summary?.term ?? null, terms.firstEra)}
+    onclick={() => onOpen(seat.id)}
+  >
+    {#if isLeading(seat)}<Icon name="crown" size={14} />{/if}
+    {summary ? terms.eraMark(summary.term) : '–'}
+  </button>
+  <p><strong>{seat.name}</strong> <span class="soft">{notes.filter(Boolean).join(', ')}</span></p>
+  <button
+    type="button"
+    disabled={condition !== 'running'}
+    onclick={() => act(sending(index, { op: 'put', key: 'x', value }))}>Write {value}</button
+  >
+  <button
+    type="button"
+    disabled={condition === 'wiped'}
+    onclick={() => act(...pulling(world.frame, index, lever))}>{label}</button
+  >
+  <ol aria-label="{seat.name}’s {terms.log}">
+    {#each entries as row (row.index)}
+      <li title="{terms.entry} {row.index}">
+        <LogEntry cell={row.cells[index] ?? { kind: 'none' }} />
+      </li>
+    {/each}
+  </ol>
+</div>
+
+<style>
+  .replica {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto auto;
+    gap: var(--s1);
+    align-items: center;
+  }
+
+  button {
+    padding: 0 var(--s2);
+    border-color: var(--line);
+  }
+
+  .node {
+    flex-direction: column;
+    grid-row: span 2;
+    gap: 0;
+    width: 44px;
+    height: 44px;
+    margin-right: var(--s1);
+    padding: 0;
+    color: var(--on-term);
+    font: 700 var(--t-l) / 1 var(--sans);
+    background: var(--era);
+    border: 1.5px solid var(--ink);
+    border-radius: 50%;
+  }
+
+  .gone .node {
+    color: var(--ink-soft);
+    background: var(--sunken);
+    border-style: dashed;
+  }
+
+  p {
+    line-height: 1.15;
+  }
+
+  strong {
+    font-size: var(--t-m);
+  }
+
+  ol {
+    display: grid;
+    grid-auto-columns: minmax(0, 7rem);
+    grid-auto-flow: column;
+    grid-column: 2 / -1;
+    gap: 2px;
+    min-height: 22px;
+  }
+</style>

@@ -1,0 +1,98 @@
+<script lang="ts">
+  import type { World } from '../../view/world/world.svelte.ts';
+  import Choice from '../parts/Choice.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import RoomMenu from '../room/RoomMenu.svelte';
+  import type { WorldSheet } from './WorldSheets.svelte';
+
+  /** The bar at the top: what runs, what is simulated, and how it is shown. */
+  interface Props {
+    readonly world: World;
+    readonly onSheet: (sheet: WorldSheet) => void;
+    readonly onClose: () => void;
+  }
+  const { world, onSheet, onClose }: Props = $props();
+
+  function show(index: number) {
+    world.isByHand = index === 1;
+    if (world.isByHand) world.lookBack.show(world.lookBack.position);
+  }
+</script>
+
+<header>
+  <div class="what">
+    <h1>{world.scenario.title}</h1>
+    <p class="small soft">
+      Real protocol code. Simulated: clocks, network{world.timeline.harness.protocol.signed
+        ? ', disks and keys'
+        : ' and disks'}.
+    </p>
+  </div>
+  <div class="choices">
+    <Choice
+      label="Picture"
+      options={['Ring', 'By hand']}
+      chosen={Number(world.isByHand)}
+      onChoose={show}
+    />
+    <Choice
+      label="Point of view"
+      options={['As it is', `As ${world.machines[world.machine]?.name} sees it`]}
+      chosen={Number(world.isSubjective)}
+      onChoose={(index) => (world.isSubjective = index === 1)}
+    />
+  </div>
+  <button class="small" type="button" onclick={() => onSheet('link')}
+    ><Icon name="link" />Link to this run</button
+  >
+  <RoomMenu {onSheet} onLeave={onClose} without="vitals" />
+  {#if world.progress !== null}<progress value={world.progress} aria-label="Simulating"
+    ></progress>{/if}
+</header>
+
+<style>
+  header {
+    position: relative;
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1) var(--s2);
+    align-items: center;
+    padding: var(--s1) var(--s3);
+    background: var(--surface);
+    border-bottom: 1px solid var(--line);
+  }
+
+  h1 {
+    font-size: var(--t-l);
+  }
+
+  .what {
+    flex: 1 1 20rem;
+  }
+
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1) var(--s2);
+    justify-content: space-between;
+  }
+
+  button {
+    padding-inline: var(--s2);
+  }
+
+  progress {
+    position: fixed;
+    inset: 0 0 auto;
+    z-index: 5;
+    width: 100%;
+    height: 6px;
+  }
+
+  @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {
+    .choices {
+      flex: 1 1 100%;
+      order: 3;
+    }
+  }
+</style>

@@ -1,0 +1,103 @@
+<script lang="ts">
+  import { variantNamed } from '#protocols/checking/harness.ts';
+  import { faulting, healing, operating, pulling, sending } from '../../view/world/actions.ts';
+  import { controlsOf } from '../../view/world/controls.ts';
+  import type { World } from '../../view/world/world.svelte.ts';
+  import type { ControlActions } from '../actions.ts';
+  import EventList from '../panels/EventList.svelte';
+  import FaultBudget from '../panels/FaultBudget.svelte';
+  import Choice from '../parts/Choice.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import Panel from '../parts/Panel.svelte';
+  import Controls from '../room/Controls.svelte';
+  import Branches from './Branches.svelte';
+  import type { WorldSheet } from './WorldSheets.svelte';
+
+  /** The controls of a room, for any replica and at any moment. */
+  const { world, onSheet }: { world: World; onSheet: (sheet: WorldSheet) => void } = $props();
+  const { frame, machine, scenario } = $derived(world);
+  const view = $derived(controlsOf(frame, world.cast));
+  const heals = $derived(healing(frame, world.branch.script));
+  const { protocol } = $derived(world.timeline.harness);
+  const { bug, switches } = $derived(world.timeline.genesis);
+
+  const actions: ControlActions = {
+    pull: (lever) => world.act(...pulling(frame, machine, lever)),
+    operate: (operation) => world.act(operating(frame, machine, operation)),
+    setFault: (fault) => world.act(faulting(frame, machine, fault)),
+    send: (command) => world.act(sending(machine % world.branch.script.world.clients, command)),
+    behave(behaviours) {
+      const isLying = (frame.replicas[machine]?.lying.length ?? 0) > 0;
+      const all = isLying ? [null, ...behaviours] : behaviours;
+      void world.act(...all.map((behaviour) => ({ type: 'turn', machine, behaviour }) as const));
+    },
+  };
+</script>
+
+<Controls {view} {actions} past={null}>
+  {#snippet first()}
+    {#if scenario.tasks}
+      <div data-panel="mine">
+        <Panel title="What to do">
+          {#each scenario.tasks as task (task)}<p class="small">{task}</p>{/each}
+        </Panel>
+      </div>
+    {/if}
+    {#if world.isByHand}
+      <div class="events" data-panel="events">
+        <Panel title="Events" fill><EventList events={world.lookBack.run.events} bare /></Panel>
+      </div>
+    {/if}
+    {#if world.branches.length > 1}
+      <div data-panel="run">
+        <Panel title="Branches"><Branches {world} onCompare={() => onSheet('compare')} /></Panel>
+      </div>
+    {/if}
+    <div class="you" data-panel="mine write state">
+      <p class="small soft">You are</p>
+      <Choice
+        label="You are"
+        options={view.seats.map(({ name }) => name)}
+        chosen={machine}
+        onChoose={(index) => (world.machine = index)}
+      />
+    </div>
+  {/snippet}
+  {#snippet last()}
+    <div data-panel="run">
+      <Panel title="Cluster" summary="epoch {view.header.epoch}, {protocol.title}">
+        {#if view.conduct}
+          <p class="small">
+            <FaultBudget budget={view.conduct.budget} seats={view.seats} title={protocol.title} />
+          </p>
+        {/if}
+        {#if bug}<p class="small">
+            Changed in all replicas: {variantNamed(world.timeline.harness, bug)?.title}
+          </p>{/if}
+        {#each protocol.switches.filter( ({ name }) => switches.includes(name) ) as { title, gives } (title)}
+          <p class="small">{title} is on. {gives}</p>
+        {/each}
+        <button type="button" disabled={heals.length === 0} onclick={() => world.act(...heals)}
+          ><Icon name="heal" />Heal all links</button
+        >
+        <button type="button" onclick={() => onSheet('epoch')}
+          ><Icon name="epoch" />New epoch</button
+        >
+      </Panel>
+    </div>
+  {/snippet}
+</Controls>
+
+<style>
+  .events {
+    flex: none;
+    height: 17rem;
+  }
+
+  .you {
+    position: sticky;
+    top: calc(-1 * var(--s3));
+    z-index: 1;
+    background: var(--paper);
+  }
+</style>

@@ -1,0 +1,87 @@
+<script lang="ts" module>
+  import type { ReplicaId } from '#protocols/contract/ids.ts';
+  import type { SheetKind } from '../room/RoomSheets.svelte';
+
+  export type WorldSheet =
+    SheetKind | 'link' | 'epoch' | 'compare' | 'decided' | { readonly seat: ReplicaId };
+</script>
+
+<script lang="ts">
+  import { linkTo } from '../../simulator/script-link.ts';
+  import { download } from '../../view/export.ts';
+  import type { InquiryView } from '../../view/measured-types.ts';
+  import { digestOf } from '../../view/world/frame.ts';
+  import { countsAt, inquire } from '../../view/world/measures.ts';
+  import type { World } from '../../view/world/world.svelte.ts';
+  import AnswersCheck from '../panels/AnswersCheck.svelte';
+  import MessageCounts from '../panels/MessageCounts.svelte';
+  import CopyField from '../parts/CopyField.svelte';
+  import Sheet from '../parts/Sheet.svelte';
+  import Legend from '../room/Legend.svelte';
+  import SeatSheet from '../room/SeatSheet.svelte';
+  import SpaceTime from '../space-time/SpaceTime.svelte';
+  import Compare from './Compare.svelte';
+  import Decided from './Decided.svelte';
+  import NewEpoch from './NewEpoch.svelte';
+
+  /** The sheet that is open over a simulated cluster. */
+  const { world, sheet, onClose }: { world: World; sheet: WorldSheet; onClose: () => void } =
+    $props();
+  const { timeline, frame, picture, machines } = $derived(world);
+  const seat = $derived(typeof sheet === 'object' && machines.find(({ id }) => id === sheet.seat));
+  const script = $derived({ ...timeline.script, title: world.scenario.title });
+  let inquiry = $state.raw<InquiryView>({ state: 'idle' });
+
+  function save() {
+    const file = new Blob([`${JSON.stringify(script, null, 2)}\n`], { type: 'application/json' });
+    download(file, `synod-${script.protocol}.json`);
+  }
+</script>
+
+{#if seat}
+  <SeatSheet {seat} seats={machines} quorum={picture.header.quorum} {onClose} />
+{:else if sheet === 'legend'}
+  <Legend {onClose} />
+{:else if sheet === 'steps'}
+  <SpaceTime
+    steps={timeline.story.fold.steps}
+    view={picture}
+    findStep={timeline.findStep}
+    {onClose}
+  />
+{:else if sheet === 'measured'}
+  {@const counts = countsAt(timeline, frame)}
+  <Sheet title="Measured in this run" {onClose} wide>
+    {#if counts}<MessageCounts {counts} />{/if}
+    <AnswersCheck
+      {inquiry}
+      onInquire={(local) => inquire(timeline, local, (view) => (inquiry = view))}
+    />
+  </Sheet>
+{:else if sheet === 'epoch'}
+  <Sheet title="Epoch {world.epochs.length + 1}" {onClose}><NewEpoch {world} {onClose} /></Sheet>
+{:else if sheet === 'compare'}
+  <Sheet title="Two branches" {onClose} full><Compare {world} {onClose} /></Sheet>
+{:else if sheet === 'decided'}
+  <Sheet title="What decided it?" {onClose}>
+    <Decided {world} branch={world.branch.number} {timeline} other={null} {onClose} />
+  </Sheet>
+{:else if sheet === 'link'}
+  {@const link = linkTo({ ...script, until: Math.floor(world.lookBack.position) })}
+  <Sheet title="Link to this run" {onClose}>
+    {#if link}
+      <CopyField
+        label="This link plays this branch again, and stops at this moment"
+        text={location.href.replace(/#.*/, '') + link}
+      />
+    {:else}
+      <p>This run is too long for a link. You can save it as a script.</p>
+    {/if}
+    <p class="small">
+      The state at event {world.event} has the digest <code>{digestOf(frame)}</code>. It is the same
+      in every browser.
+    </p>
+    <button type="button" onclick={save}>Save as a script</button>
+    <p class="small soft">To play the file, run <code>npm run simulate -- --script FILE</code>.</p>
+  </Sheet>
+{/if}

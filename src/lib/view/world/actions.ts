@@ -1,0 +1,79 @@
+/** What people do to a simulated cluster, as steps of its script. */
+import type { Action, Script } from '#protocols/checking/schedule.ts';
+import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { Operation } from '#protocols/contract/replica.ts';
+import type { AnyProtocol } from '#protocols/registry.ts';
+import { withoutWay } from '../story/commands.ts';
+import type { ClientCommand, LeverId, LinkFaultView } from '../types.ts';
+import type { Frame } from './frame.ts';
+
+const placeOf = ({ replicas }: Frame, id: ReplicaId): number =>
+  replicas.findIndex((one) => one.id === id);
+
+export function pulling(frame: Frame, machine: number, lever: LeverId): readonly Action[] {
+  const link = { type: 'link', machine, faults: null } as const;
+  switch (lever) {
+    case 'crash':
+      return [{ type: 'crash', machine, write: 'lost' }];
+    case 'restart':
+    case 'pause':
+    case 'wake':
+      return [{ type: lever, machine }];
+    case 'cutAll':
+      return frame.replicas.flatMap((_, peer) =>
+        peer === machine ? [] : { ...link, peer, cut: 'both' },
+      );
+    case 'healMine':
+      return (frame.replicas[machine]?.faults ?? []).map(({ peer }) => ({
+        ...link,
+        peer: placeOf(frame, peer),
+        cut: null,
+      }));
+    default:
+      return [];
+  }
+}
+
+/** Ends the faults of all links, and the filters of `script`. */
+export function healing(frame: Frame, { steps }: Script): readonly Action[] {
+  const links = frame.replicas.flatMap((_, machine) => pulling(frame, machine, 'healMine'));
+  const last = steps.findLast(({ at, type }) => at <= frame.at && type.endsWith('filter'));
+  return last?.type === 'filter' ? [...links, { type: 'unfilter' }] : links;
+}
+
+export function faulting(frame: Frame, machine: number, fault: LinkFaultView): Action {
+  const perMille = (share: number): number => Math.round(1_000 * share);
+  const faults = {
+    ...{ delay: Math.round(fault.delayMs), jitter: Math.round(fault.jitterMs) },
+    ...{ loss: perMille(fault.loss), duplicate: perMille(fault.duplicate) },
+    reorder: perMille(fault.reorder),
+  };
+  const link = { type: 'link', machine, peer: placeOf(frame, fault.peer), cut: fault.cut } as const;
+  return { ...link, faults: Object.values(faults).some((value) => value > 0) ? faults : null };
+}
+
+export function sending(client: number, command: ClientCommand): Action {
+  return command.op === 'get' && command.read !== 'log'
+    ? { type: 'query', client, key: command.key, read: command.read }
+    : { type: 'request', client, command: withoutWay(command) };
+}
+
+export function operating(frame: Frame, machine: number, operation: Operation): Action {
+  const place = (id: ReplicaId): number => placeOf(frame, id);
+  if (operation.type === 'transferLeadership')
+    return { type: 'transfer', machine, to: place(operation.to) };
+  const { voters, learners } = operation;
+  return { type: 'membership', machine, voters: voters.map(place), learners: learners.map(place) };
+}
+
+/** Lets a timer expire, after the shorter ones that would have expired by then on all `nodes` machines. */
+export function ringing(
+  { terms }: AnyProtocol,
+  nodes: number,
+  ring: { readonly machine: number; readonly timer: string },
+): readonly Action[] {
+  const earlier = (terms.timers[ring.timer]?.after ?? []).flatMap((timer) =>
+    Array.from({ length: nodes }, (_, machine) => ({ machine, timer })),
+  );
+  return [...earlier, ring].map((one) => ({ type: 'ring', ...one }));
+}

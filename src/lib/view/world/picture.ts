@@ -1,0 +1,126 @@
+/** Frames of a simulated cluster as a stage draws them: as they are, or as far as one replica can know them. */
+import type { Ticks } from '#protocols/contract/replica.ts';
+import { timingOf } from '#protocols/contract/timing.ts';
+import { protocolNamed, type AnyProtocol } from '#protocols/registry.ts';
+import { shownMessage } from '../../host/shown-message.ts';
+import type { Genesis } from '../../room/epoch/genesis.ts';
+import { Membership } from '../../room/membership.ts';
+import type { Transit } from '../../simulator/network.ts';
+import { convictionOf, type Cast } from '../conduct.ts';
+import { flightsMax, type FlightView } from '../flights.ts';
+import type { Picture } from '../time/run.ts';
+import type { SeatView } from '../types.ts';
+import type { Frame, ReplicaFrame } from './frame.ts';
+
+export interface WorldCast extends Cast {
+  readonly genesis: Genesis;
+}
+
+export function membershipOf({ replicas }: Frame, { roster }: Genesis): Membership {
+  const membership = new Membership(roster.map(({ id }) => id));
+  for (const { summary } of replicas) if (summary) membership.learn(summary);
+  return membership;
+}
+
+/** All machines, also those that are not members of the cluster. */
+export function machinesOf(frame: Frame, { genesis, self, name }: WorldCast): readonly SeatView[] {
+  const { patience } = protocolNamed(genesis.protocol).terms;
+  const membership = membershipOf(frame, genesis);
+  return frame.replicas.map(({ id, at, condition, summary, faults, timers }, index) => {
+    const isTicking = condition === 'running' && !frame.isFrozen;
+    const timer = isTicking && timers.find((one) => patience.includes(one.name));
+    return {
+      ...{ id, name: name(id), index, mine: id === self, condition, summary, faults },
+      membership: membership.standingOf(id),
+      timer: timer ? { setAt: at + timer.leftTicks - timer.ticks, ticks: timer.ticks } : null,
+      ...{ bot: '', stale: false, heardAgoMs: 0, heardLaterMs: 0 },
+      ...{ silence: null, slow: null, pace: null, link: null },
+    };
+  });
+}
+
+/** Without flights. The store is that of `cast.self`, or of the first machine. */
+export function pictureOf(
+  frame: Frame,
+  cast: WorldCast,
+  machines = machinesOf(frame, cast),
+): Picture {
+  const { epoch, protocol, switches } = cast.genesis;
+  const { members, voters } = membershipOf(frame, cast.genesis);
+  const own = (frame.replicas.find(({ id }) => id === cast.self) ??
+    frame.replicas[0]) as ReplicaFrame;
+  return {
+    header: { epoch, protocol, switches, quorum: protocolNamed(protocol).quorum(voters.length) },
+    seats: machines.filter(({ id }) => members.includes(id)),
+    flights: [],
+    commands: frame.commands,
+    store: { ...own.store, holder: cast.name(own.id) },
+    convictions: frame.convictions.map((evidence) => convictionOf(evidence, cast)),
+    isForked: frame.fork !== null,
+  };
+}
+
+/**
+ * The machines at frame `index`, as far as `cast.self` can know them (Lamport 1978). Each is shown as it was when it
+ * sent the last message that has reached this replica, directly or through others.
+ */
+export function machinesKnown(
+  frames: readonly Frame[],
+  index: number,
+  cast: WorldCast,
+): readonly SeatView[] {
+  const present = frames[index] as Frame;
+  const heardAt = present.replicas.map(({ id }) => (id === cast.self ? present.at : -1));
+  const known: (Frame | undefined)[] = heardAt.map(() => undefined);
+  for (let i = index; i >= 0 && known.includes(undefined); i--) {
+    const frame = frames[i] as Frame;
+    const since = frames[i - 1]?.at ?? -1;
+    for (const { from, to, sentAt } of frame.arrived.toReversed()) {
+      const isPassedOn = (heardAt[to] ?? -1) > Math.max(since, sentAt - 1);
+      if (isPassedOn) heardAt[from] = Math.max(heardAt[from] ?? -1, sentAt);
+    }
+    for (const [machine, at] of heardAt.entries()) if (at > since) known[machine] ??= frame;
+  }
+  const { electionTicksMin } = timingOf(cast.genesis.profile);
+  return machinesOf(present, cast).map((seat, machine): SeatView => {
+    if (seat.mine) return { ...seat, faults: [] };
+    const summary = known[machine]?.replicas[machine]?.summary ?? null;
+    const heardAgoMs = summary && present.at - (heardAt[machine] ?? 0);
+    const stale = (heardAgoMs ?? 0) > electionTicksMin;
+    const condition = summary ? 'running' : 'unknown';
+    return { ...seat, summary, condition, heardAgoMs, stale, faults: [], timer: null };
+  });
+}
+
+export const messagesIn = ({ packet }: Transit): readonly unknown[] =>
+  packet.type === 'envelope' ? packet.envelope.messages : [];
+
+/** A flight so long that its dot stands still, near its receiver. */
+const waits = { startedAt: -8e9, durationMs: 1e10 } as const;
+
+/**
+ * The packets of the last of `frames`, and those of the others that were too fast to be seen.
+ *
+ * @param ticksMin the shortest time for which a packet is shown
+ */
+export function flightsOf(
+  frames: readonly Frame[],
+  protocol: AnyProtocol,
+  ticksMin: Ticks,
+): readonly FlightView[] {
+  const { transit, replicas, isFrozen } = frames.at(-1) as Frame;
+  const recent = isFrozen
+    ? []
+    : frames.flatMap((frame) => frame.transit.filter((one) => one.ticks < ticksMin));
+  const packets = new Map([...recent, ...transit].map((one) => [one.id, one]));
+  return [...packets.values()].slice(-flightsMax).map((one) => {
+    const [from, to] = [replicas[one.from], replicas[one.to]] as [ReplicaFrame, ReplicaFrame];
+    const moves = { startedAt: one.dueAt - one.ticks, durationMs: Math.max(one.ticks, ticksMin) };
+    return {
+      ...{ id: one.id, from: from.id, to: to.id },
+      ...(isFrozen || one.isHeld ? waits : moves),
+      message: shownMessage(protocol, messagesIn(one)[0]),
+      lost: from.faults.some(({ peer, cut }) => peer === to.id && cut && cut !== 'in'),
+    };
+  });
+}

@@ -1,0 +1,108 @@
+/** The ways to begin a simulated cluster: alone, with a scenario, with the script of a planted bug, or from a link. */
+import type { AnyHarness } from '#protocols/checking/harness.ts';
+import type { Scenario, Version } from '#protocols/checking/scenario.ts';
+import { quietWorld, type Script, type Step } from '#protocols/checking/schedule.ts';
+import { familyOf, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { scriptIn } from '../../simulator/script-link.ts';
+import type { StoreView } from '../store.ts';
+import type { EpochPlan } from '../types.ts';
+import { protocolOf } from './words.ts';
+import type { Opening } from './world.svelte.ts';
+
+interface Link {
+  readonly href: string;
+  readonly title: string;
+}
+
+/** The scenarios of one protocol. */
+interface Gallery {
+  readonly title: string;
+  readonly scenarios: readonly Link[];
+  readonly bugs: readonly Link[];
+}
+
+/** Of the protocols that have scenarios. */
+export async function galleries(): Promise<readonly Gallery[]> {
+  const all = await Promise.all(
+    protocolNames.map(async (protocol): Promise<Gallery> => {
+      const harness = await protocolNamed(protocol).harness();
+      const link = ({ name, title }: Scenario): Link => ({
+        href: `#/scenarios/${protocol}/${name}`,
+        title,
+      });
+      const { title } = harness.protocol;
+      return { title, scenarios: harness.scenarios.map(link), bugs: mistakesOf(harness).map(link) };
+    }),
+  );
+  return all.filter(({ scenarios }) => scenarios.length > 0);
+}
+
+/** @throws if there is none with this address */
+export async function scenarioNamed(protocol: string, name: string): Promise<Opening> {
+  const known = protocolNames.find((one) => one === protocol);
+  const harness = known && (await protocolNamed(known).harness());
+  const all = harness ? [...harness.scenarios, ...mistakesOf(harness)] : [];
+  const scenario = all.find((one) => one.name === name);
+  if (!scenario) throw new Error('There is no such scenario.');
+  return { scenario, at: 'start' };
+}
+
+/** @throws an error that says why the link cannot be played */
+export async function linked(version: string, code: string): Promise<Opening> {
+  const { script, warning } = scriptIn(version, code);
+  const { scenarios } = await protocolOf(script).harness();
+  // A run that began with a scenario keeps its versions, but not its captions.
+  const origin = scenarios.find(
+    ({ title, versions }) =>
+      title === script.title && versions.some(({ bug }) => bug === script.bug),
+  );
+  const versions = origin?.versions.map((one) => ({ ...one, stops: [] }));
+  return { scenario: { ...scenarioOf(script), ...(versions && { versions }) }, at: 'end', warning };
+}
+
+export const aloneNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa', 'Uma', 'Zoe', 'Kim'];
+
+export interface AlonePlan extends Pick<EpochPlan, 'protocol' | 'profile' | 'bug' | 'switches'> {
+  /** At most as many as there are {@link aloneNames}. */
+  readonly nodes: number;
+  /** A client writes these first. */
+  readonly entries: StoreView['entries'];
+}
+
+/** A cluster that runs by itself, with one client at each replica. */
+export function alone(protocol: ProtocolName, plan: Partial<AlonePlan> = {}): Opening {
+  const {
+    nodes = familyOf(protocol).alone,
+    profile: pace = 'wifi',
+    bug = null,
+    switches = [],
+  } = plan;
+  const { entries = [{ key: 'hello', value: 'world' }] } = plan;
+  const delays = pace === 'fast' ? { delayMin: 2, delayMean: 2 } : { delayMin: 20, delayMean: 5 };
+  const world = {
+    ...{ ...quietWorld, nodes, clients: nodes, pace, switches: [...switches] },
+    ...{ names: aloneNames.slice(0, nodes), network: { ...quietWorld.network, ...delays } },
+  };
+  const steps = entries.map((entry): Step => ({
+    type: 'request',
+    at: 0,
+    client: 0,
+    command: { op: 'put', ...entry },
+  }));
+  const title = `${protocolNamed(protocol).title}, ${nodes} ${nodes === 1 ? 'replica' : 'replicas'}`;
+  return { scenario: scenarioOf({ title, protocol, bug, world, steps, until: 0 }), at: 'running' };
+}
+
+/** A script without captions. If it has a planted bug, it can be played without it too. */
+export function scenarioOf(script: Script): Scenario {
+  const { title, bug } = script;
+  const honest: Version = { title: 'Without it', bug: null, stops: [] };
+  const versions =
+    bug === null ? [honest] : [{ title: 'With the mistake', bug, stops: [] }, honest];
+  return { name: '', title, script, versions };
+}
+
+const mistakesOf = ({ bugs }: AnyHarness): readonly Scenario[] =>
+  bugs.flatMap(({ name, title, scripts: [script] }) =>
+    script ? { ...scenarioOf({ ...script, title, bug: name }), name } : [],
+  );

@@ -1,0 +1,172 @@
+/** What happens in a simulated cluster, in words: the list of events, the commands, and the space–time diagram. */
+import type { Script, Step } from '#protocols/checking/schedule.ts';
+import { ownerOf, type MemberId } from '#protocols/contract/ids.ts';
+import type { Ticks } from '#protocols/contract/replica.ts';
+import type { Evidence } from '#protocols/kit/evidence.ts';
+import type { TraceEvent } from '../../host/trace.ts';
+import { show, type ShownEvent } from '../../host/trace-wire.ts';
+import type { Genesis } from '../../room/epoch/genesis.ts';
+import type { Asked as Call } from '../../simulator/clients.ts';
+import { judgeHistory } from '../../simulator/history.ts';
+import type { Playback } from '../../simulator/playback.ts';
+import { ClusterFold } from '../cluster-fold.ts';
+import { Asked } from '../story/asked.ts';
+import { CommandBook } from '../story/commands.ts';
+import { EventBook } from '../story/event-book.ts';
+import { EventWriter } from '../story/event-writer.ts';
+import type { ClientCommand } from '../types.ts';
+import { conditionOf, type Frame } from './frame.ts';
+import { nameIn, protocolOf, tellStep, timerWords } from './words.ts';
+
+/** The list of events shows the time of day, so a simulated run begins at midnight. In ms since 1970. */
+export const zeroAt = new Date(2000, 0, 1).getTime();
+/** Up to this many commands, the clients' history is checked after every answer. */
+const judgedMax = 200;
+
+type Told = Pick<Frame, 'cause' | 'commands' | 'waiting' | 'convictions' | 'fork' | 'asked'>;
+
+export class Story {
+  readonly book: EventBook;
+  readonly fold: ClusterFold;
+  /** The first violation that a checker found. */
+  violation: { readonly at: Ticks; readonly text: string } | null = null;
+  readonly #playback: Playback;
+  readonly #script: Script;
+  readonly #names = new Map<string, string>();
+  readonly #writer: EventWriter;
+  readonly #commands = new CommandBook();
+  /** Commands without an answer, by their place in the history. */
+  readonly #open = new Map<number, Call>();
+  #calls = 0;
+  #evidenceSeen = 0;
+  #convictions: readonly Evidence[] = [];
+  #isForkTold = false;
+  #cause = '';
+  #steps: { from: MemberId; incarnation: number; event: ShownEvent<unknown>; isLate: false }[] = [];
+
+  constructor(playback: Playback, script: Script, genesis: Genesis) {
+    this.#playback = playback;
+    this.#script = script;
+    const { queue, machines, clients, timing } = playback.simulation;
+    const voters = machines.map(({ self }) => self);
+    const members = [...voters, ...clients.present().map(ownerOf)];
+    members.forEach((id, i) => this.#names.set(id, nameIn(script, i)));
+    this.book = new EventBook(() => queue.now, zeroAt);
+    const eventWriter = (this.#writer = new EventWriter(this.book, this.name));
+    const asked = new Asked(() => true, this.name);
+    this.fold = new ClusterFold(
+      { protocol: genesis.protocol, timing, voters },
+      { eventWriter, asked },
+    );
+  }
+
+  readonly name = (id: string): string => this.#names.get(id) ?? 'somebody';
+
+  addEvent(traced: TraceEvent<unknown, unknown>): void {
+    const event = show(protocolOf(this.#script), traced);
+    const { replica: from, incarnation } = traced;
+    this.#steps.push({ from, incarnation, event, isLate: false });
+    this.#cause ||= this.name(from) + this.#causeWords(from, event);
+  }
+
+  addStep(step: Step): void {
+    const { idOf, machines } = this.#playback.simulation;
+    const { tone, text } = tellStep(step, this.#script);
+    if (tone) this.book.add(text, tone, 'machine' in step ? [idOf(step.machine)] : []);
+    // The replica's own event names the message.
+    if (step.type !== 'deliver' && step.type !== 'freeze') this.#cause = text;
+    this.#flush();
+    for (const one of machines) this.fold.steps.chart.become(one.self, conditionOf(one), step.at);
+  }
+
+  /** Tells everything since the last call. */
+  tell(): Told {
+    const { simulation, forensics } = this.#playback;
+    this.#flush();
+    this.#tellCommands();
+    this.#tellEvidence();
+    this.#tellViolation();
+    const cause = this.#cause;
+    this.#cause = '';
+    return {
+      cause,
+      commands: this.#commands.lines,
+      waiting: [...this.#open.values()].map(({ client }) => simulation.clients.seatOf(client)),
+      convictions: this.#convictions,
+      fork: forensics?.fork ?? null,
+      asked: this.fold.asked.text,
+    };
+  }
+
+  /** Checks all answers so far against the log and against each other. */
+  judge(): void {
+    const { watch, clients, isChecked } = this.#playback.simulation;
+    const verdict = isChecked && !watch.violation && judgeHistory(clients.history, watch.applied);
+    if (typeof verdict === 'object') watch.found([verdict]);
+    this.#tellViolation();
+  }
+
+  #flush(): void {
+    this.fold.take({ heard: [], steps: this.#steps }, this.book.now());
+    this.#steps = [];
+  }
+
+  #causeWords(self: MemberId, { cause }: ShownEvent<unknown>): string {
+    if (cause.type === 'timeout') {
+      return `’s timer expires: ${timerWords(protocolOf(this.#script), cause.timer).toLowerCase()}`;
+    }
+    if (cause.type === 'request') return ' gets a command';
+    if (cause.type !== 'receive') return cause.type === 'start' ? ' starts' : ' continues';
+    if (cause.from === self) return ' has written to its disk';
+    return ` gets ${cause.message.name} from ${this.name(cause.from)}`;
+  }
+
+  #tellCommands(): void {
+    const { history } = this.#playback.simulation.clients;
+    for (; this.#calls < history.length; this.#calls++) {
+      const call = history[this.#calls] as Call;
+      this.#open.set(this.#calls, call);
+      const command = { ...call.command, read: call.served } as ClientCommand;
+      this.#commands.sent(this.#calls, command, this.book.now());
+    }
+    const before = this.#open.size;
+    for (const [id, { result, answeredAt, calledAt, index, ...call }] of this.#open) {
+      if (result === null || answeredAt === null) continue;
+      this.#open.delete(id);
+      const answer = { id, result, index: index ?? 0, latencyMs: answeredAt - calledAt };
+      const line = this.#commands.settled({ type: 'settled', ...call, ...answer });
+      const text = `${this.name(ownerOf(call.client))} gets the answer to “${line?.text}”: ${line?.outcome}`;
+      if (line) this.book.add(text, 'plain', []);
+      if (line) this.#cause ||= text;
+    }
+    if (this.#open.size < before && history.length <= judgedMax) this.judge();
+  }
+
+  /** One conviction for each replica and kind of evidence. */
+  #tellEvidence(): void {
+    const { evidence: all = [], fork } = this.#playback.forensics ?? {};
+    const fresh = all.slice(this.#evidenceSeen);
+    this.#evidenceSeen = all.length;
+    if (fork && !this.#isForkTold) {
+      this.#isForkTold = true;
+      this.#writer.conduct({ type: 'forked', fork });
+      fresh.push(...fork.verdict.evidence);
+    }
+    for (const evidence of fresh) {
+      const { accused, kind } = evidence;
+      if (this.#convictions.some((one) => one.accused === accused && one.kind === kind)) continue;
+      this.#convictions = [...this.#convictions, evidence];
+      this.#writer.conduct({ type: 'convicted', evidence });
+    }
+  }
+
+  #tellViolation(): void {
+    const { violation } = this.#playback.simulation.watch;
+    if (!violation || this.violation) return;
+    const named = violation.text
+      .replace(/\b([0-9a-f]{8})[0-9a-f]{56}\b/g, '$1')
+      .replace(/(?:client )?\b([0-9a-f]{32})\b(?:\/\w+)?/g, (_, id: string) => this.name(id));
+    this.violation = { at: this.book.now(), text: `${named} (${violation.id})` };
+    this.book.add(`Violation: ${this.violation.text}`, 'warning', []);
+  }
+}

@@ -1,0 +1,230 @@
+/**
+ * One script, played as far as somebody wants. It keeps a frame of every tick at which something happened, so going
+ * back needs no simulation. During a freeze, one step of a person and all its effects are one frame.
+ */
+import type { AnyHarness } from '#protocols/checking/harness.ts';
+import { stepsAt, type Action, type Script } from '#protocols/checking/schedule.ts';
+import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { Ticks } from '#protocols/contract/replica.ts';
+import type { ReplicaSummary } from '#protocols/contract/summary.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
+import { sumOf } from '../../host/tally.ts';
+import { tookIn, type RecordedStep } from '../../replay/recorded-step.ts';
+import type { Genesis } from '../../room/epoch/genesis.ts';
+import type { Transit } from '../../simulator/network.ts';
+import { playbackOf, type Playback } from '../../simulator/playback.ts';
+import type { Simulation } from '../../simulator/simulation.ts';
+import { shownLie } from '../../tab/lying.ts';
+import type { FindStep } from '../space-time/recorded-steps.ts';
+import { indexAt, type Moment, type Run } from '../time/run.ts';
+import { ReplicaFrames, type Frame } from './frame.ts';
+import { pictureOf } from './picture.ts';
+import { Story, zeroAt } from './story.ts';
+import { nameIn } from './words.ts';
+
+/** A run ends after this many frames, to bound its memory, or after a simulated day. */
+const framesMax = 150_000;
+const ticksMax = 86_400_000;
+/** A frozen cluster gets this long to come to rest after a step. Some lies never let it. */
+const restTicksMax = 500;
+
+export class Timeline {
+  readonly harness: AnyHarness;
+  readonly simulation: Simulation;
+  readonly genesis: Genesis;
+  readonly story: Story;
+  /** Oldest first; never empty. */
+  readonly frames: Frame[];
+  /** Everything up to this tick has happened. */
+  now: Ticks = 0;
+  readonly #script: Script;
+  readonly #playback: Playback;
+  readonly #replicas: ReadonlyMap<ReplicaId, ReplicaFrames>;
+  /** Fewer pictures than there are frames, for the time bar. */
+  readonly #moments: Moment[];
+  #arrived: Transit[] = [];
+  #change: 'a step' | 'events' | null = 'a step';
+  #steppedAt: Ticks = 0;
+  #lastLine = 0;
+
+  /**
+   * Plays tick 0.
+   *
+   * @param same another timeline with the same past up to `until`. Its frames need not be made again
+   * @throws if this version does not have the script's bug
+   */
+  constructor(script: Script, harness: AnyHarness, same?: { of: Timeline; until: Ticks }) {
+    this.harness = harness;
+    this.#script = { ...script, steps: [...script.steps] };
+    this.frames = same?.of.frames.filter(({ at }) => at <= same.until) ?? [];
+    this.#moments = same ? same.of.#moments.filter(({ at }) => at <= same.until) : [];
+    const { protocol } = harness;
+    this.#playback = playbackOf(this.#script, harness, {
+      hasForensics: true,
+      trace: (event) => {
+        this.#replicas.get(event.replica)?.add(event);
+        this.story.addEvent(event);
+      },
+      lied: (self, what, lie) => this.#replicas.get(self)?.lied(shownLie(protocol, what, lie)),
+      arrived: (one) => {
+        const { isUp, paused } = simulation.machines[one.to] ?? {};
+        if (one.packet.type === 'envelope' && isUp && !paused) this.#arrived.push(one);
+        this.#change ??= 'events';
+      },
+    });
+    const simulation = (this.simulation = this.#playback.simulation);
+    this.#replicas = new Map(
+      simulation.machines.map(({ self }, i) => [self, new ReplicaFrames(simulation, protocol, i)]),
+    );
+    this.genesis = genesisOf(script, simulation, harness);
+    this.story = new Story(this.#playback, script, this.genesis);
+    simulation.start();
+    // A replica that the script crashes at once still shows its state.
+    if (this.frames.length === 0) this.#capture();
+    this.advance(0);
+  }
+
+  /** With all steps so far; it ends now. */
+  get script(): Script {
+    return { ...this.#script, steps: [...this.#script.steps], until: this.now };
+  }
+
+  get run(): Run {
+    const events = this.story.book.lines;
+    return { moments: this.#moments, events, isExact: true, zeroAt, end: this.now };
+  }
+
+  get last(): Frame {
+    return this.frames.at(-1) as Frame;
+  }
+
+  get isFull(): boolean {
+    return this.frames.length >= framesMax || this.now >= ticksMax;
+  }
+
+  /** The index of the frame that shows `time`. */
+  indexAt(time: number): number {
+    return indexAt({ moments: this.frames, isExact: true }, time);
+  }
+
+  frameAt(time: number): Frame {
+    return this.frames[this.indexAt(time)] as Frame;
+  }
+
+  /** Plays up to tick `to`, or until `isEnough` holds after a tick. Returns whether it reached `to`. */
+  advance(to: Ticks, isEnough: () => boolean = () => false): boolean {
+    while (this.#playback.next <= to) {
+      if (this.isFull) return false;
+      this.#tick();
+      if (isEnough()) return false;
+    }
+    this.now = Math.max(this.now, to);
+    return true;
+  }
+
+  /** Plays the whole script. It yields the share that is done from time to time, so that a page can draw. */
+  *play(): Generator<number> {
+    const { until, steps } = this.#script;
+    const end = Math.max(until, steps.at(-1)?.at ?? 0);
+    let ticks = 0;
+    while (!this.isFull && !this.advance(end, () => ++ticks % 64 === 0)) yield this.now / end;
+    while (!this.isFull && this.#playback.convergence) {
+      this.#tick();
+      yield 1;
+    }
+    this.#rest();
+    this.story.judge();
+  }
+
+  /** Adds steps at tick `at`, which must come after {@link now}, and plays them. */
+  act(at: Ticks, actions: readonly Action[]): void {
+    this.#script.steps.push(...stepsAt(at, ...actions));
+    this.advance(at);
+    this.#rest();
+  }
+
+  /** Plays the script again up to one step of one replica. */
+  readonly findStep: FindStep = async ({ seat, incarnation, event }) => {
+    const machine = this.simulation.machines.findIndex(({ self }) => self === seat);
+    let before: ReplicaSummary | null = null;
+    let found: RecordedStep | null = null;
+    if (!event) return null;
+    const again = playbackOf(this.#script, this.harness, {
+      checkers: 'off',
+      trace: ({ replica, number, cause, ...life }) => {
+        if (replica !== seat || life.incarnation !== incarnation) return;
+        const after = number >= event.number - 1 ? again.simulation.summary(machine) : null;
+        if (number === event.number && before && after)
+          found = { took: tookIn(cause), before, after };
+        before = after;
+      },
+    });
+    again.simulation.start();
+    while (again.next <= event.at) again.runNext();
+    return found;
+  };
+
+  /** Whether a frozen cluster still works on the last step. */
+  get #isSettling(): boolean {
+    const { network, machines } = this.simulation;
+    if (network.frozenAt === null) return false;
+    const { next, source } = this.#playback;
+    if (next > this.#steppedAt + restTicksMax || next === source.next) return false;
+    return network.isBusy || machines.some(({ isBusy }) => isBusy);
+  }
+
+  #rest(): void {
+    while (!this.isFull && this.#isSettling) this.#tick();
+  }
+
+  #tick(): void {
+    const { simulation } = this;
+    const before = simulation.events + simulation.counts.cut;
+    this.now = this.#playback.next;
+    while (this.#playback.next === this.now) {
+      const step = this.#playback.runNext();
+      if (!step) continue;
+      this.story.addStep(step);
+      [this.#change, this.#steppedAt] = ['a step', this.now];
+    }
+    if (simulation.events + simulation.counts.cut > before) this.#change ??= 'events';
+    if (this.#change && (this.now === 0 || !this.#isSettling)) this.#capture();
+  }
+
+  #capture(): void {
+    const { network, timing } = this.simulation;
+    const [at, told, arrived, change] = [this.now, this.story.tell(), this.#arrived, this.#change];
+    [this.#arrived, this.#change] = [[], null];
+    const before = this.frames.at(-1);
+    if (before && before.at > at) return;
+    // The last frame that was taken over is made again, so that each replica continues from there.
+    const isKnown = before?.at === at && at > 0;
+    const replicas = [...this.#replicas.values()].map((one, i) =>
+      one.next(before?.replicas[i], change ?? 'events'),
+    );
+    if (isKnown) return;
+    if (at === 0) this.frames.length = this.#moments.length = 0;
+    const isFrozen = network.frozenAt !== null;
+    const frame = { at, replicas, transit: network.transit, arrived, isFrozen, ...told };
+    this.frames.push(frame);
+    const line = this.story.book.lines.at(-1)?.id ?? 0;
+    const isDue = at - (this.#moments.at(-1)?.at ?? -Infinity) >= 4 * timing.heartbeatTicks;
+    if (line === this.#lastLine && !isDue && !isFrozen) return;
+    this.#lastLine = line;
+    const counts = Object.values(sumOf(replicas.map(({ sent }) => sent)));
+    const picture = pictureOf(frame, { genesis: this.genesis, name: this.story.name, self: null });
+    this.#moments.push({ at, picture, sent: counts.reduce((sum, count) => sum + count, 0) });
+  }
+}
+
+function genesisOf(script: Script, { machines }: Simulation, { protocol }: AnyHarness): Genesis {
+  const { nodes, newcomers, pace = 'fast', switches } = script.world;
+  const roster = machines
+    .slice(0, nodes - newcomers)
+    .map(({ self: id }, i) => ({ id, publicKey: '', name: nameIn(script, i) }));
+  const rules = { protocol: protocol.name as ProtocolName, protocolVersion: protocol.version };
+  return {
+    ...{ version: 1, room: '', epoch: 1, ...rules, profile: pace, roster },
+    ...{ carried: null, bug: script.bug, switches, createdAt: 0 },
+  };
+}

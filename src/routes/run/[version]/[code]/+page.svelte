@@ -1,0 +1,10 @@
+<script lang="ts">
+  import { goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import WorldPage from '#lib/components/world/WorldPage.svelte';
+  import { linked } from '#lib/view/world/scenarios.ts';
+
+  const opening = $derived(linked(page.params.version ?? '', page.params.code ?? ''));
+</script>
+
+<WorldPage {opening} onClose={() => void goto('#/')} />

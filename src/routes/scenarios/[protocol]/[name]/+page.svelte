@@ -1,0 +1,10 @@
+<script lang="ts">
+  import { goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import WorldPage from '#lib/components/world/WorldPage.svelte';
+  import { scenarioNamed } from '#lib/view/world/scenarios.ts';
+
+  const opening = $derived(scenarioNamed(page.params.protocol ?? '', page.params.name ?? ''));
+</script>
+
+<WorldPage {opening} onClose={() => void goto('#/scenarios')} />

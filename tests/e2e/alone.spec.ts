@@ -1,13 +1,15 @@
-/** "Try alone": all replicas in one tab, each of them the visitor's own. */
+/** "Try alone": a simulated cluster with the controls of a room. */
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { expectDone, lever, patienceMs, press, send, stored } from './room.ts';
-import { lie } from './conduct.ts';
-import { expectStanding, leader, nodes, view } from './screen.ts';
+import { events, expectStanding, leader, nodes } from './screen.ts';
+
+const fastest = (page: Page) => page.getByLabel(/^Speed/).press('End');
 
 async function openAlone(page: Page): Promise<void> {
   await page.goto('/');
   await press(page.getByRole('button', { name: 'Try alone' }));
+  await fastest(page);
   await expect(stored(page, 'hello')).toHaveText('world', { timeout: patienceMs });
 }
 
@@ -20,15 +22,10 @@ async function nextLeader(page: Page, old: string): Promise<string> {
   return name;
 }
 
-test('one press starts five replicas, which show their first commit', async ({ page }) => {
-  await openAlone(page);
-  expect(await nodes(page)).toHaveLength(5);
-  await expect(page.getByText('5 seats, 5 heard, 3 needed')).toBeVisible();
-  expect((await leader(page))?.term).toBeGreaterThan(0);
-});
-
 test('a lone visitor can crash, restart and cut off any of the five', async ({ page }) => {
   await openAlone(page);
+  expect(await nodes(page)).toHaveLength(5);
+  await expect(page.getByText('Simulated: clocks, network and disks')).toBeVisible();
   const first = await nextLeader(page, '');
   await choose(page, first);
   await press(lever(page, 'Crash'));
@@ -51,40 +48,42 @@ test('a lone visitor can crash, restart and cut off any of the five', async ({ p
   await expectDone(page, 'put cut = off');
   await choose(page, second);
   await expect(stored(page, 'cut')).toHaveCount(0);
+  await expectStanding(page, third, /^leader/);
+  await choose(page, `As ${second} sees it`);
+  await expectStanding(page, third, /^stale/);
+  await choose(page, 'As it is');
   await press(lever(page, 'Heal all my links'));
   await expect(stored(page, 'cut')).toHaveText('off', { timeout: patienceMs });
   await expectStanding(page, second, /^follower/);
+  await press(lever(page, 'Measured'));
+  await press(lever(page, 'Check what clients saw'));
+  await expect(page.getByRole('dialog')).toContainText(/One order explains.*3 operations/s);
+  await page.keyboard.press('Escape');
+  await press(lever(page, 'Leave the room'));
+  await expect(lever(page, 'Start a room')).toBeVisible();
+  await expect.poll(() => page.evaluate(() => indexedDB.databases())).toEqual([]);
 });
 
-test('leaving the room leaves no data behind', async ({ page }) => {
-  await openAlone(page);
-  await press(page.getByRole('button', { name: 'Leave the room' }));
-  await expect(page.getByRole('button', { name: 'Start a room' })).toBeVisible();
-  const left = async () => (await page.evaluate(() => indexedDB.databases())).length;
-  await expect.poll(left, { timeout: 10_000 }).toBe(0);
-});
-
-test('[PB1, E1] a lone visitor makes one of four PBFT replicas lie, and the others’ screens show it caught', async ({
+test('[PB1, E1] a new epoch of PBFT keeps the data, and its lying primary is caught', async ({
   page,
 }) => {
-  await page.goto('/');
-  await page.getByRole('radio', { name: 'PBFT' }).check();
-  await press(page.getByRole('button', { name: 'Try alone' }));
-  await expect(stored(page, 'hello')).toHaveText('world', { timeout: patienceMs });
+  await openAlone(page);
+  await press(lever(page, 'New epoch'));
+  await press(page.getByRole('radio', { name: /^PBFT/ }));
+  await page.getByLabel(/^Replicas/).fill('4');
+  await press(lever(page, 'Start epoch 2'));
+  await expect(events(page)).toContainText('Agreed and executed: put hello = world');
   expect(await nodes(page)).toHaveLength(4);
-  const { seats } = await view(page);
-  const { leader: id } = seats.find(({ mine }) => mine)?.summary ?? {};
-  const primary = seats.find((seat) => seat.id === id)?.name ?? '';
-  await choose(page, primary);
-  await lie(page, 'PB1');
-  const other = ['Ana', 'Ben', 'Eva', 'Ida'].find((name) => name !== primary) ?? '';
-  await choose(page, other);
+  await press(lever(page, 'Make my replica lie…'));
+  await page.getByLabel('The lie', { exact: true }).selectOption('PB1');
+  await press(lever(page, 'Start lying'));
+  await choose(page, 'Ben');
   await send(page, 'put despite = the lie');
+  await fastest(page);
   await expectDone(page, 'put despite = the lie');
   const caught = page.getByRole('list', { name: 'Convictions' });
-  await expect(caught).toContainText(primary, { timeout: patienceMs });
+  await expect(caught).toContainText('Ana');
   await expect(caught.getByText(/^PRE-PREPARE: /)).toHaveCount(2);
-  await page.reload();
-  await expect(stored(page, 'hello')).toHaveText('world', { timeout: patienceMs });
-  expect(await nodes(page)).toHaveLength(4);
+  await press(page.getByRole('button', { name: /Epoch 1: Raft/ }));
+  await expect.poll(() => nodes(page)).toHaveLength(5);
 });

@@ -48,8 +48,8 @@ test('says so on the home page, on the preflight page, and when entering a room'
     await expect(page.getByText(remedy)).toBeVisible();
   };
   await press(page.getByRole('button', { name: 'Try alone' }));
-  await says();
-  await press(page.getByRole('button', { name: 'Back to the start' }));
+  // A simulated cluster needs no storage.
+  await press(page.getByRole('button', { name: 'Leave the room' }));
   const start = page.locator('form', { has: page.getByRole('button', { name: 'Start a room' }) });
   await start.getByLabel('Your name').fill('Ana');
   await press(start.getByRole('button'));

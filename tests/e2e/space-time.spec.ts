@@ -1,12 +1,11 @@
 /** The diagram of all steps and messages, with the recordings behind it. */
 import { expect, test } from './fixtures.ts';
-import { patienceMs, press, stored } from './room.ts';
+import { at, openRoom, patienceMs, press } from './room.ts';
 
 test('steps and messages: an election is found, explained by its recording, and shown again', async ({
-  page,
+  context,
 }) => {
-  await page.goto('/#/alone/raft');
-  await expect(stored(page, 'hello')).toHaveText('world', { timeout: patienceMs });
+  const { page } = at((await openRoom(context, 2)).tabs, 0);
   await page.keyboard.press('w');
   const diagram = page.getByRole('dialog', { name: 'Steps and messages' });
   const elected = diagram.getByRole('button', { name: /leads term \d+, elected by/ });

@@ -93,6 +93,8 @@ const sharedFolders = [
   'space-time',
   'time',
   'page',
+  'played',
+  'world',
 ];
 
 export function areaOf(path: string): string {

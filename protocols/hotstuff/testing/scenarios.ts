@@ -9,12 +9,6 @@ const paint = (at: number, value: string): Step => ({
   command: { op: 'put', key: 'colour', value },
 });
 
-const oneCommit = {
-  at: 60,
-  title: 'One has committed',
-  text: 'Only S1 has the third certificate, so only S1 commits “teal”. Then it crashes. S3 and S4 have seen two certificates: they are locked on the block with “teal”.',
-};
-
 export const scenarios: readonly Scenario[] = [
   {
     name: 'lock',
@@ -35,17 +29,21 @@ export const scenarios: readonly Scenario[] = [
           type: 'turn',
           at: 70,
           machine: 1,
-          behaviour: { what: 'HB4', to: [1, 2, 3], with: [], when: { from: 0, until: 5 } },
+          behaviour: { what: 'HB4', to: null, with: [], when: { from: 0, until: 5 } },
         },
         paint(70, 'plum'),
       ],
     },
     versions: [
       {
-        title: 'With the lock',
+        title: '',
         bug: 'paper-pacemaker',
         stops: [
-          oneCommit,
+          {
+            at: 60,
+            title: 'One has committed',
+            text: 'Only S1 has the third certificate, so only S1 commits “teal”. Then it crashes. S3 and S4 have seen two certificates: they are locked on the block with “teal”.',
+          },
           {
             at: 915,
             title: 'A lying leader',
@@ -55,23 +53,6 @@ export const scenarios: readonly Scenario[] = [
             at: 4_200,
             title: 'The end',
             text: 'An honest leader has continued from the locked block. “teal” is the first command of every replica, and “plum” follows.',
-          },
-        ],
-      },
-      {
-        title: 'Without it',
-        bug: 'lock-not-checked',
-        stops: [
-          oneCommit,
-          {
-            at: 915,
-            title: 'A lying leader',
-            text: 'S2 lies: its block leaves out “teal”. S3 and S4 ignore their locks, and vote for it.',
-          },
-          {
-            at: 4_200,
-            title: 'The end',
-            text: 'The others have committed “plum” in the place where S1 has “teal”.',
           },
         ],
       },

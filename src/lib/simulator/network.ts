@@ -210,10 +210,8 @@ export class Network {
   }
 
   #between(from: readonly number[], to: readonly number[]): Path[] {
-    const known = (list: readonly number[]) => list.filter((i) => i < this.#context.endpoints);
-    return known(from).flatMap((a) =>
-      known(to).flatMap((b) => (a === b ? [] : [this.#path(a, b)])),
-    );
+    const exists = (a: number, b: number) => a !== b && Math.max(a, b) < this.#context.endpoints;
+    return from.flatMap((a) => to.flatMap((b) => (exists(a, b) ? this.#path(a, b) : [])));
   }
 
   #isInner({ from, to }: Path | Transit): boolean {
@@ -238,8 +236,7 @@ export class Network {
     if (ticks > 1) counts.F1++;
     if (dueAt < path.lastArrival) counts.F4++;
     else path.lastArrival = dueAt;
-    const { from, to } = path;
-    const id = ++this.#sent;
+    const [{ from, to }, id] = [path, ++this.#sent];
     this.#launch(path, { id, from, to, packet, sentAt: queue.now, ticks, dueAt, isHeld: false });
   }
 

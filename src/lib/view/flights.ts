@@ -21,6 +21,7 @@ export const flightsMax = 40;
 /** Without a real flight time, heartbeats and their answers are shown for only this part of each period, in ms. */
 const lightShownMs = 1_000;
 const lightPeriodMs = 8_000;
+export const isLightShown = (now: number): boolean => now % lightPeriodMs < lightShownMs;
 /** Dots of one batch: a busy replica shows only some of its messages. */
 const flightsPerBatchMax = 12;
 /** Each dot is visible for at least this long, in ms, however fast the message was. */
@@ -58,7 +59,7 @@ export class Flights {
     const { now, flightMs, lost } = options;
     let room = flightsPerBatchMax;
     const durationMs = Math.max(flightMs, visibleMs);
-    const showLight = flightMs > 0 || now % lightPeriodMs < lightShownMs;
+    const showLight = flightMs > 0 || isLightShown(now);
     for (const { at, effects } of batch.events) {
       for (const effect of effects) {
         if (effect.type !== 'send' || !(showLight || effect.message.heavy)) continue;

@@ -7,6 +7,7 @@
   import HomeForms from './HomeForms.svelte';
   import HomeReplay from './HomeReplay.svelte';
   import HomeRendezvous from './HomeRendezvous.svelte';
+  import HomeScenarios from './HomeScenarios.svelte';
   import HomeLead from './HomeLead.svelte';
   import Icon from '../parts/Icon.svelte';
   import ThemeToggle from '../parts/ThemeToggle.svelte';
@@ -54,11 +55,7 @@
 
 {#if saved}
   {#await import('../room/PlayedRoom.svelte') then { default: PlayedRoom }}
-    <PlayedRoom run={saved.run} findStep={saved.findStep} onClose={() => (saved = null)}>
-      {#snippet title()}
-        <p><strong class="mono">{saved?.code}</strong> <span>A saved run</span></p>
-      {/snippet}
-    </PlayedRoom>
+    <PlayedRoom {saved} onClose={() => (saved = null)} />
   {/await}
 {:else}
   <main>
@@ -96,10 +93,7 @@
     <HomeForms {actions} {busy} {name} {code} />
     {#if meets.ours === true}{@render rendezvous()}{/if}
 
-    <p>
-      <a href="#/scenarios">Watch scenarios</a>: what goes wrong in a cluster, step by step, and the
-      rule that prevents it.
-    </p>
+    {#if meets.ours !== null}<HomeScenarios />{/if}
     <HomeReplay onShow={(room) => (saved = room)} />
 
     <footer>

@@ -15,6 +15,13 @@
   const { time, without, top, children }: Props = $props();
   let tab = $state<TabId>('mine');
 
+  /** Scrolls to the chosen panel if it begins out of sight. */
+  function choose(next: TabId) {
+    flushSync(() => (tab = next));
+    const top = document.querySelector(`[data-panel~='${next}']`)?.getBoundingClientRect().top ?? 0;
+    if (top > 0.7 * innerHeight) scrollBy({ top: top - 0.4 * innerHeight });
+  }
+
   export function focusCommand() {
     // Update the page at once, or the next letters typed would be lost.
     flushSync(() => (tab = 'write'));
@@ -25,7 +32,7 @@
 <div class="room {time}" data-tab={tab}>
   {@render top()}
   <main>{@render children()}</main>
-  <RoomTabs chosen={tab} {without} onChoose={(next) => (tab = next)} />
+  <RoomTabs chosen={tab} {without} onChoose={choose} />
 </div>
 
 <style>

@@ -115,7 +115,7 @@
   input[type='range'] {
     display: block;
     margin: 0;
-    padding-top: 14px;
+    translate: 0 7px;
   }
 
   @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {

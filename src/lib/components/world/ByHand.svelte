@@ -6,9 +6,10 @@
   import type { World } from '../../view/world/world.svelte.ts';
   import { roomProtocol } from '../protocol.ts';
   import { logRows } from '../stage/logs.ts';
-  import { latency } from '../words.ts';
+  import LogTable from '../stage/LogTable.svelte';
   import HandPacket from './HandPacket.svelte';
   import HandReplica from './HandReplica.svelte';
+  import HandTimers from './HandTimers.svelte';
 
   /** A row for each replica, with everything that can happen to it next. */
   const { world, onOpen }: { world: World; onOpen: (seat: ReplicaId) => void } = $props();
@@ -33,6 +34,7 @@
 </script>
 
 <div class="table" bind:this={table}>
+  <div class="logs"><LogTable seats={machines} rowsMax={4} /></div>
   <header class="small">
     <h2>
       Replicas and {room.screen.terms.logs.toLowerCase()}
@@ -61,13 +63,7 @@
           <HandPacket {packet} canArrive={frame.replicas[machine]?.condition === 'running'} {act} />
         {/each}
       </ul>
-      <div class="timers">
-        {#each timers as { does, leftTicks, actions } (does)}
-          <button class="small" type="button" onclick={() => act(...actions)}>
-            {does}{#if leftTicks !== null}<span class="number">in {latency(leftTicks)}</span>{/if}
-          </button>
-        {/each}
-      </div>
+      <HandTimers {timers} {act} />
     </section>
   {/each}
 </div>
@@ -123,8 +119,7 @@
     white-space: nowrap;
   }
 
-  ul,
-  .timers {
+  ul {
     display: flex;
     flex-wrap: wrap;
     gap: 2px;
@@ -134,18 +129,16 @@
     padding: 0 var(--s2);
   }
 
-  .timers button {
-    flex: 1 1 10rem;
-    flex-wrap: wrap;
-    gap: 0 var(--s2);
-    align-content: center;
-    justify-content: space-between;
-    border-color: var(--line);
-  }
-
   @media (pointer: fine) {
     .table {
       --touch: 26px;
+    }
+  }
+
+  /* In a narrow table, the rows are too tall to compare their logs. */
+  @container (min-width: 701px) {
+    .logs {
+      display: none;
     }
   }
 

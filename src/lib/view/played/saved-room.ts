@@ -2,6 +2,8 @@
 import { codeVersion } from '../../room/recording/lines.ts';
 import { pauses } from '../../room/recording/text.ts';
 import type { FindStep } from '../space-time/recorded-steps.ts';
+import type { Opening } from '../world/world.svelte.ts';
+import { carriedOn } from './carry-on.ts';
 import { savedRun } from './saved-run.ts';
 import type { PlayedRun } from './stage.ts';
 import { recordedStep } from '../../replay/recorded-step.ts';
@@ -16,6 +18,8 @@ export interface SavedRoom {
   readonly code: string;
   readonly run: PlayedRun;
   readonly findStep: FindStep;
+  /** A simulated cluster that continues from `moment`, in ms since 1970. Rejects with the reason if none can. */
+  readonly carryOn: (moment: number) => Promise<Opening>;
 }
 
 export interface PlayedFile {
@@ -33,6 +37,7 @@ export async function playFile(file: File, told: Told): Promise<PlayedFile> {
     show: async (told) => ({
       code: outcome.run.room,
       run: await savedRun(bytes, outcome, inSteps(told)),
+      carryOn: async (moment) => carriedOn(bytes, outcome, moment),
       findStep: async ({ seat: member, event, incarnation }) =>
         event && recordedStep(bytes, { member, incarnation, number: event.number }),
     }),

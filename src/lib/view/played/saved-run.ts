@@ -39,11 +39,11 @@ export async function savedRun(
     }
     await done(order / steps);
   }
-  return stage.run();
+  return { ...stage.run(), zeroAt: origin };
 }
 
 /** The lines of one life after its head. */
-function* linesOf(file: Bytes, { start, lives }: Place): Generator<Line> {
+export function* linesOf(file: Bytes, { start, lives }: Place): Generator<Line> {
   let life = -1;
   // They were checked before.
   for (const { lines } of readLines(file, start) as Generator<{ lines: readonly Line[] }>) {

@@ -40,8 +40,9 @@ export interface Run {
   readonly events: readonly EventLine[];
   /** Whether there is a picture of each change. A live screen draws only from time to time. */
   readonly isExact?: boolean;
-  /** Of a simulated cluster: the wall clock that stands for tick 0, and how far it is played. */
+  /** Outside a live room: time 0 in ms since 1970. */
   readonly zeroAt?: number;
+  /** How far a simulated cluster is played. */
   readonly end?: number;
 }
 

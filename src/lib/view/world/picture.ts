@@ -7,7 +7,7 @@ import type { Genesis } from '../../room/epoch/genesis.ts';
 import { Membership } from '../../room/membership.ts';
 import type { Transit } from '../../simulator/network.ts';
 import { convictionOf, type Cast } from '../conduct.ts';
-import { flightsMax, type FlightView } from '../flights.ts';
+import { flightsMax, isLightShown, visibleMs, type FlightView } from '../flights.ts';
 import type { Picture } from '../time/run.ts';
 import type { SeatView } from '../types.ts';
 import type { Frame, ReplicaFrame } from './frame.ts';
@@ -99,7 +99,8 @@ export const messagesIn = ({ packet }: Transit): readonly unknown[] =>
 const waits = { startedAt: -8e9, durationMs: 1e10 } as const;
 
 /**
- * The packets of the last of `frames`, and those of the others that were too fast to be seen.
+ * The packets of the last of `frames`, and those of the others that were too fast to be seen. At full speed,
+ * heartbeats are shown only from time to time, as in a room.
  *
  * @param ticksMin the shortest time for which a packet is shown
  */
@@ -113,13 +114,17 @@ export function flightsOf(
     ? []
     : frames.flatMap((frame) => frame.transit.filter((one) => one.ticks < ticksMin));
   const packets = new Map([...recent, ...transit].map((one) => [one.id, one]));
-  return [...packets.values()].slice(-flightsMax).map((one) => {
+  return [...packets.values()].slice(-flightsMax).flatMap((one) => {
+    const message = shownMessage(protocol, messagesIn(one)[0]);
+    const isWaiting = isFrozen || one.isHeld;
+    const isBlurred = !isWaiting && one.ticks < ticksMin && ticksMin >= visibleMs;
+    if (isBlurred && !message.heavy && !isLightShown(one.sentAt)) return [];
     const [from, to] = [replicas[one.from], replicas[one.to]] as [ReplicaFrame, ReplicaFrame];
     const moves = { startedAt: one.dueAt - one.ticks, durationMs: Math.max(one.ticks, ticksMin) };
     return {
       ...{ id: one.id, from: from.id, to: to.id },
-      ...(isFrozen || one.isHeld ? waits : moves),
-      message: shownMessage(protocol, messagesIn(one)[0]),
+      ...(isWaiting ? waits : moves),
+      message,
       lost: from.faults.some(({ peer, cut }) => peer === to.id && cut && cut !== 'in'),
     };
   });

@@ -1,0 +1,169 @@
+/** Each scenario is played to each of its stops, where the run must show what the caption says. */
+import { describe, expect, test } from 'vitest';
+import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+import { figureEight } from '#protocols/raft/testing/schedules.ts';
+import { runScript } from '#lib/simulator/run.ts';
+import { linkTo } from '#lib/simulator/script-link.ts';
+import { galleries, linked, scenarioNamed } from '#lib/view/world/scenarios.ts';
+import { logsOf, played } from './played.ts';
+
+/** The logs at a stop, and lines that the list of events has until then. A violation must be among them. */
+type Claim = readonly [logs: string, ...lines: RegExp[]];
+
+const ab: Claim[] = [
+  ['leads 1: red | red | - | - | -'],
+  ['down: red | red | - | - | leads 2: blue'],
+];
+const refusals = [/^S2 .*S5.*log/, /^S3 .*S5.*log/];
+const twoLeaders = 'leads 1: grey! | leads 2: grey! blue! | grey! blue! | grey! blue! | grey!';
+
+const claims: Readonly<Record<string, readonly Claim[]>> = {
+  'figure-8 Without the rule': [
+    ...ab,
+    ['leads 3: red! | red | red | - | down: blue'],
+    ['down: red! | blue | blue | blue | leads 4: blue!', /^Violation: .*lacks committed entry 1/],
+    ['down: red! green! | red! green | red! green | - | blue', ...refusals],
+  ],
+  'figure-8 With the rule': [
+    ...ab,
+    ['leads 3: red | red | red | - | down: blue'],
+    ['down: red | blue | blue | blue | leads 4: blue'],
+    ['down: red! green! | red green | red green | - | blue', ...refusals],
+  ],
+  'stale-read': [
+    [twoLeaders],
+    [twoLeaders, /“get x by local”: = grey/],
+    [twoLeaders, /client reads x$(?!\n)/],
+    [
+      'grey! blue! | leads 2: grey! blue! | grey! blue! | grey! blue! | grey! blue!',
+      /“get x by index”: = blue/,
+    ],
+  ],
+  'lost-write': [
+    ['leads 1: grey! red | grey! | grey! | grey! | grey! red'],
+    ['leads 1: grey! red | leads 2: grey! blue! | grey! blue! | grey! blue! | grey! red'],
+    [
+      'grey! blue! red! | leads 2: grey! blue! red! | grey! blue! red! | grey! blue! red! | grey! blue! red!',
+    ],
+  ],
+  'split-vote': [
+    ['- | - | - | -', /S3 votes for S1 in term 1/, /S4 votes for S2 in term 1/],
+    ['- | leads 2: - | - | -'],
+  ],
+  'two-proposals': [
+    ['leads 0: teal | - | teal | -', /3 replicas agree on slot 1/],
+    ['leads 0: teal | - | teal | -'],
+    ['teal! | leads 1: teal! | teal! | teal!', /S2 proposes “put colour=teal” for slot 2/],
+  ],
+  'view-change': [
+    ['leads 0: teal! | teal | teal | teal'],
+    ['down: teal! | leads 1: teal plum | teal plum | teal plum', /re-proposes one slot/],
+    ['down: teal! | leads 1: teal! plum! | teal! plum! | teal! plum!'],
+  ],
+  fork: [
+    ['leads 0: teal | - | teal! | -'],
+    [
+      'plum! teal | leads 1: plum! teal | teal! | plum! teal',
+      /^Violation/,
+      /^Fork: slot 1 .* names S1 and S2/,
+    ],
+  ],
+  lock: [
+    ['down: teal! | teal | teal | leads 3: teal'],
+    [
+      'down: teal! | leads 5: teal | teal | teal',
+      /^S3 does not vote .* leaves out/,
+      /^S4 does not vote .* leaves out/,
+    ],
+    ['down: teal! | teal! plum! | teal! plum! | leads 11: teal! plum!'],
+  ],
+  'next-leader': [
+    ['leads 4: teal! | teal! | teal! | teal!'],
+    ['teal! plum | teal! plum | teal! plum | down: teal!', /gives up view/],
+    ['teal! plum! | teal! plum! | leads 10: teal! plum! | down: teal!'],
+  ],
+};
+
+const harnesses = await Promise.all(protocolNames.map((name) => protocolNamed(name).harness()));
+const versions = harnesses
+  .flatMap(({ scenarios }) => scenarios)
+  .flatMap(({ name, script, versions }) =>
+    versions.map((one) => ({ ...one, script, name: `${name} ${one.title}`.trim() })),
+  )
+  .filter(({ stops }) => stops.length > 0);
+
+test.each(versions)('$name shows what its captions say', async ({ name, script, bug, stops }) => {
+  expect(stops).toHaveLength(claims[name]?.length ?? 0);
+  for (const [i, { at, steps = script.steps }] of stops.entries()) {
+    const timeline = await played({ ...script, bug, steps: [...steps] });
+    const [logs, ...lines] = claims[name]?.[i] as Claim;
+    const told = timeline.run.events
+      .flatMap(({ moment, text }) => (moment <= at ? text : []))
+      .join('\n');
+    expect(at).toBeLessThanOrEqual(timeline.now);
+    expect(logsOf(timeline.frameAt(at))).toBe(logs);
+    for (const line of lines) expect(told).toMatch(new RegExp(line, 'm'));
+    expect(told.includes('Violation')).toBe(lines.join().includes('Violation'));
+  }
+});
+
+test('each link of the gallery leads to its scenario', async () => {
+  const links = (await galleries()).flatMap(({ scenarios, bugs }) => [...scenarios, ...bugs]);
+  expect(links.length).toBeGreaterThan(40);
+  for (const { href, title } of links) {
+    const [, , protocol = '', name = ''] = href.split('/');
+    expect((await scenarioNamed(protocol, name)).scenario.title).toBe(title);
+  }
+  await expect(scenarioNamed('raft', 'figure-9')).rejects.toThrow('no such scenario');
+});
+
+test.each([
+  ['raft', 'longer-log-wins'],
+  ['raft', 'no-entry-of-its-own'],
+  ['pbft', 'new-view-not-recomputed'],
+])(
+  'the page finds the violation of %s %s at the same tick as the command line',
+  async (protocol, name) => {
+    const { script } = (await scenarioNamed(protocol, name)).scenario;
+    const { harness, story } = await played(script);
+    const { violation, ticks } = runScript(
+      { harness, bug: harness.bugs.find((bug) => bug.name === name) ?? null },
+      script,
+    );
+    expect(story.violation).toEqual({
+      at: ticks,
+      text: expect.stringContaining(`(${violation?.id})`),
+    });
+  },
+);
+
+describe('a link', () => {
+  const partsOf = (script = figureEight) =>
+    (linkTo(script) ?? '').split('/').slice(2) as [string, string];
+  const [version, code] = partsOf();
+
+  test('contains its script', async () => {
+    expect(code).toMatch(/^[\w-]{200,1000}$/);
+    expect(await linked(version, code)).toMatchObject({
+      scenario: { script: figureEight },
+      warning: '',
+    });
+  });
+
+  test('names the version that it needs', async () => {
+    expect((await linked('1.1', code)).warning).toContain(
+      `needs version 1.1, and this page has ${version}`,
+    );
+  });
+
+  test('says why it cannot be played', async () => {
+    for (const broken of [code.slice(9), code.slice(0, 99), '', '%']) {
+      await expect(linked(version, broken)).rejects.toThrow('incomplete or damaged');
+    }
+    const steps = figureEight.steps.toReversed();
+    await expect(linked(...partsOf({ ...figureEight, steps }))).rejects.toThrow('not in order');
+    await expect(played({ ...figureEight, bug: 'none-such' })).rejects.toThrow(
+      'no bug “none-such”',
+    );
+  });
+});

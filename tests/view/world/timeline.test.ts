@@ -1,0 +1,201 @@
+/** A person acts on a simulated cluster, goes back, and carries on differently. */
+import { describe, expect, test } from 'vitest';
+import { stepsAt, type Action } from '#protocols/checking/schedule.ts';
+import { protocolNames } from '#protocols/registry.ts';
+import { Random } from '#lib/simulator/random.ts';
+import { pulling } from '#lib/view/world/actions.ts';
+import { treeOf } from '#lib/view/world/branches.ts';
+import { waitingOf } from '#lib/view/world/controls.ts';
+import { whatDecided } from '#lib/view/world/decided.ts';
+import { digestOf } from '#lib/view/world/frame.ts';
+import { machinesKnown } from '#lib/view/world/picture.ts';
+import { alone, scenarioNamed } from '#lib/view/world/scenarios.ts';
+import type { Timeline } from '#lib/view/world/timeline.ts';
+import { act, finished, logsOf, played, put } from './played.ts';
+
+const begun = (...given: Parameters<typeof alone>) => played(alone(...given).scenario.script);
+const castOf = ({ genesis, story, simulation }: Timeline, machine = 0) => ({
+  genesis,
+  name: story.name,
+  self: simulation.idOf(machine),
+});
+
+/** Three frozen replicas of Raft. The first has just asked the others for their pre-votes. */
+async function standing(): Promise<Timeline> {
+  const timeline = await begun('raft', { nodes: 3, entries: [] });
+  act(timeline, { type: 'freeze' }, { type: 'ring', machine: 0, timer: 'election' });
+  return timeline;
+}
+
+describe('by hand', () => {
+  const toSecond = { from: 0, to: 1, nth: 0 };
+  const paths = ({ last }: Timeline) =>
+    last.transit.map(({ from, to }) => `${from}>${to}`).join(' ');
+
+  test('nothing happens by itself, not even the retry of a client', async () => {
+    const timeline = await standing();
+    const frame = act(timeline, put(1, 'red'));
+    timeline.advance(60_000);
+    expect(timeline.last).toBe(frame);
+    act(timeline, { type: 'unfreeze' });
+    timeline.advance(70_000);
+    expect(logsOf(timeline.last)).toBe('leads 1: red! | red! | red!');
+  });
+
+  test.each([
+    ['deliver', '0>2 1>0'],
+    ['drop', '0>2'],
+    ['repeat', '0>1 0>1 0>2'],
+  ] as const)('%s acts on one packet, and is one event', async (type, left) => {
+    const timeline = await standing();
+    const { length } = timeline.frames;
+    act(timeline, { type, ...toSecond });
+    expect(paths(timeline)).toBe(left);
+    expect(timeline.frames).toHaveLength(length + 1);
+  });
+
+  test('a held packet waits through everything until it is released', async () => {
+    const timeline = await standing();
+    const id = act(timeline, { type: 'hold', ...toSecond }).transit[0]?.id;
+    act(timeline, { type: 'deliverAll' }, { type: 'dropAll' }, { type: 'unfreeze' });
+    timeline.advance(5_000);
+    expect(timeline.last.transit[0]).toMatchObject({ id, isHeld: true });
+    expect(act(timeline, { type: 'release', ...toSecond }).arrived).toMatchObject([{ id }]);
+  });
+
+  test('a follower that stands for election wins at once, although the others heard a leader just now', async () => {
+    const timeline = await standing();
+    const frame = act(
+      timeline,
+      { type: 'deliverAll' },
+      { type: 'crash', machine: 0, write: 'lost' },
+    );
+    const [stand] = waitingOf(frame, frame.at, castOf(timeline))[2]?.timers ?? [];
+    expect(stand?.does).toBe('Stand for election');
+    expect(logsOf(act(timeline, ...(stand?.actions ?? []), { type: 'deliverAll' }))).toBe(
+      'down: - | - | leads 2: -',
+    );
+  });
+});
+
+describe.each(protocolNames)('%s alone', (protocol) => {
+  test.each(['lecture', 'wifi', 'fast'] as const)('commits at the pace %s', async (profile) => {
+    const timeline = await begun(protocol, { profile });
+    timeline.advance(4 * timeline.simulation.timing.electionTicksMax);
+    const [command] = timeline.last.commands;
+    expect(command?.state).toBe('done');
+    expect(command?.latencyMs).toBeGreaterThan(2 * timeline.simulation.timing.flightTicks);
+  });
+
+  test('whatever a person does, the script gives the same frames again, also from the middle', async () => {
+    const timeline = await begun(protocol, { profile: 'fast' });
+    const random = new Random(1, protocol);
+    for (let i = 0; i < 150; i++) {
+      const { last } = timeline;
+      const machine = random.between(0, last.replicas.length - 1);
+      const waiting = waitingOf(last, timeline.now, castOf(timeline));
+      const type = random.pick([
+        'deliver',
+        'deliver',
+        'drop',
+        'repeat',
+        'hold',
+        'release',
+      ] as const);
+      const choices: (readonly Action[])[] = [
+        [put(machine, `${i}`)],
+        [{ type: random.pick(['freeze', 'freeze', 'unfreeze', 'deliverAll'] as const) }],
+        pulling(
+          last,
+          machine,
+          random.pick(['crash', 'restart', 'restart', 'cutAll', 'healMine'] as const),
+        ),
+        ...(waiting[machine]?.timers ?? []).map(({ actions }) => actions),
+        ...(waiting[machine]?.packets ?? []).map(({ place }) => [{ type, ...place }]),
+      ];
+      timeline.act(timeline.now + 1, random.pick(choices));
+      timeline.advance(timeline.now + random.between(0, 30));
+    }
+    const digests = timeline.frames.map(digestOf);
+    expect(timeline.story.violation).toBeNull();
+    expect(new Set(digests).size).toBeGreaterThan(100);
+    for (const same of [undefined, { of: timeline, until: timeline.now >> 1 }]) {
+      const again = await played(JSON.parse(JSON.stringify(timeline.script)), same);
+      expect(again.frames.map(digestOf)).toEqual(digests);
+      expect(again.run.events).toEqual(timeline.run.events);
+    }
+  });
+});
+
+test('a delay on a link delays what the machine sends there', async () => {
+  const timeline = await standing();
+  const faults = { delay: 300, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
+  act(timeline, { type: 'deliverAll' }, { type: 'link', machine: 0, peer: 1, cut: null, faults });
+  const { transit } = act(timeline, put(0, 'red'));
+  expect(transit.map(({ to, ticks }) => [to, ticks > 300])).toEqual([
+    [1, true],
+    [2, false],
+  ]);
+});
+
+test('a replica knows only what messages have brought, also through others', async () => {
+  const timeline = await played((await scenarioNamed('raft', 'lost-write')).scenario.script);
+  const termsKnownTo = (machine: number, at: number) =>
+    machinesKnown(timeline.frames, timeline.indexAt(at), castOf(timeline, machine)).map(
+      ({ summary }) => summary?.term,
+    );
+  expect(termsKnownTo(0, 0)).toEqual([0, undefined, undefined, undefined, undefined]);
+  expect(termsKnownTo(0, 440)).toEqual([1, 1, 1, 1, 1]);
+  expect(termsKnownTo(2, 440)).toEqual([1, 2, 2, 2, 1]);
+});
+
+test('branches form a tree, and are named by what differs', () => {
+  const { script } = alone('raft').scenario;
+  const crash = stepsAt(10, { type: 'crash', machine: 0, write: 'lost' });
+  const ways = [
+    [],
+    [...crash, ...stepsAt(20, put(1, 'red'))],
+    [...crash, ...stepsAt(30, put(1, 'blue'))],
+  ];
+  const branches = ways.map((steps, i) => ({
+    number: i + 1,
+    epoch: 0,
+    script: { ...script, steps },
+  }));
+  expect(treeOf(branches, '').children).toMatchObject([
+    { name: 'Nobody interferes', branch: 1 },
+    {
+      name: 'Ana crashes',
+      children: [
+        { name: 'Ben’s client sends put x = red', branch: 2 },
+        { name: 'Ben’s client sends put x = blue', branch: 3 },
+      ],
+    },
+  ]);
+});
+
+describe('what decided it?', async () => {
+  const { script, versions } = (await scenarioNamed('raft', 'figure-8')).scenario;
+  const ruled = { ...script, bug: versions[1]?.bug ?? null };
+
+  test('Figure 8 (e): “red” is safe when “green” reaches a majority, not when “red” does', async () => {
+    const e = await played({ ...ruled, steps: [...(versions[1]?.stops[4]?.steps ?? [])] });
+    const { at, text } = finished(whatDecided(e, await played(ruled)));
+    expect(text).toContain('“put x = red” is command 1');
+    expect(logsOf(e.frameAt((at ?? 0) - 1))).toBe(
+      'leads 3: red green | red | red | - | down: blue',
+    );
+    expect(logsOf(e.frameAt(at ?? 0))).toMatch(/^leads 3: red! green!/);
+  });
+
+  test('Figure 8 (d): the violation is certain before a checker sees it', async () => {
+    const d = await played(script);
+    const { at, text } = finished(whatDecided(d, null));
+    expect(text).toContain('S5’s timer expires: stand for election');
+    expect(at).toBeLessThan(d.story.violation?.at ?? 0);
+  });
+
+  test('of two equal ends, nothing', async () => {
+    expect(finished(whatDecided(await played(ruled), await played(ruled))).at).toBeNull();
+  });
+});

@@ -43,7 +43,8 @@ export function timeAction(press: KeyPress, target: object): TimeAction | null {
   const is = (selector: string): boolean =>
     (target as Partial<Element>).matches?.(selector) ?? false;
   const isTaken =
-    is('dialog *') ||
+    // The page itself has the focus when a button in a dialog was disabled.
+    is('dialog, dialog *, :has(dialog[open])') ||
     (press.key === ' ' && is('button, a, summary, [role=button]')) ||
     (press.key !== 'Escape' && is('[role=region], [role=log]'));
   return isTaken ? null : (timeActions[press.key] ?? null);

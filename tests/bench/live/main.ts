@@ -7,6 +7,7 @@
  *   --mesh 31        only measures forming a full mesh of 31 tabs, compared with bare simple-peer
  *   --idle 5         only measures 5 visible tabs in an idle room
  *   --past 31        only measures the stage of a saved run of 31 replicas
+ *   --alone 100000   only measures going back in a simulated run of 100,000 events
  *   --ms 2000        how long each measurement of a protocol runs
  *   --repeat 5       repetitions; the median counts
  *   --screens        also draws the room on every tab; by default only the replicas work, as in hidden tabs
@@ -18,6 +19,7 @@ import { protocols, type ProtocolName } from '#protocols/registry.ts';
 import { ServerProcess } from '../../setup/server-process.ts';
 import { connect } from './floor.ts';
 import { hotstuff } from './hotstuff.ts';
+import { longRun } from './alone.ts';
 import { idle } from './idle.ts';
 import { mesh } from './mesh/main.ts';
 import { past } from './past.ts';
@@ -33,6 +35,7 @@ const { values } = parseArgs({
     mesh: { type: 'string', default: '' },
     idle: { type: 'string', default: '' },
     past: { type: 'string', default: '' },
+    alone: { type: 'string', default: '' },
     ms: { type: 'string', default: '2000' },
     repeat: { type: 'string', default: '5' },
     recording: { type: 'string', default: 'on' },
@@ -89,14 +92,13 @@ async function meshes(url: string): Promise<Result[]> {
   return results;
 }
 
-/** `idle` or `past`. */
-async function screens(url: string, of: 'idle' | 'past'): Promise<Result[]> {
+async function screens(url: string, of: 'idle' | 'past' | 'alone'): Promise<Result[]> {
   const n = Number(values[of]);
   const done = (round: number): void => {
     if (!values.json) console.log(`${of}, n = ${n}: repetition ${round} of ${values.repeat} done`);
   };
   const options = { repeat: Number(values.repeat), done };
-  return [{ of, n, row: await { idle, past }[of](url, n, options) }];
+  return [{ of, n, row: await { idle, past, alone: longRun }[of](url, n, options) }];
 }
 
 async function rooms(url: string): Promise<Result[]> {
@@ -115,7 +117,7 @@ async function rooms(url: string): Promise<Result[]> {
 
 async function main(): Promise<void> {
   const server = await ServerProcess.start();
-  const screen = (['idle', 'past'] as const).find((one) => values[one] !== '');
+  const screen = (['idle', 'past', 'alone'] as const).find((one) => values[one] !== '');
   const many = values.mesh !== '' ? meshes : rooms;
   const results = await (screen ? screens(server.url, screen) : many(server.url));
   await server.stop();

@@ -1,5 +1,6 @@
 /** Scripts with captions, for people who watch them. They stop where there is something to see. */
 import type { Ticks } from '../contract/replica.ts';
+import type { ReplicaSummary } from '../contract/summary.ts';
 import type { Script, Step } from './schedule.ts';
 
 export interface Stop {
@@ -22,6 +23,12 @@ export interface Version {
   readonly stops: readonly Stop[];
 }
 
+export interface Task {
+  readonly text: string;
+  /** Gets the replicas by machine. Absent in the last task, which says what was learned. */
+  readonly isDone?: (replicas: readonly (ReplicaSummary | null)[]) => boolean;
+}
+
 export interface Scenario {
   /** Lowercase words with hyphens. Part of its address, so it never changes. */
   readonly name: string;
@@ -29,6 +36,6 @@ export interface Scenario {
   readonly title: string;
   readonly script: Script;
   /** For a scenario that people play themselves: what to do, in order. */
-  readonly tasks?: readonly string[];
+  readonly tasks?: readonly Task[];
   readonly versions: readonly Version[];
 }

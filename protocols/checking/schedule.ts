@@ -47,7 +47,7 @@ export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
  * - `filter`: drops messages of one name between two machines; `null` stands for all (F9)
  * - `unfilter`: removes all filters
  * - `calm`: from now on the network loses, duplicates and delays nothing unusual
- * - `link`: replaces the cuts between `machine` and `peer`, and the faults of what `machine` sends there. As in a room,
+ * - `link`: replaces the cuts between `machine` and `peers`, and the faults of what `machine` sends there. As in a room,
  *   this also hits the clients of both: client i belongs to machine i
  * - `freeze`, `unfreeze`: in between, all clocks stand still and packets between machines wait; disks still write
  * - `deliver`, `drop`, `repeat`: one packet on its way arrives now, is lost, or gets a copy. It is the `nth` from one
@@ -125,7 +125,7 @@ export const stepSchema = v.variant('type', [
     type: v.literal('link'),
     at,
     machine,
-    peer: machine,
+    peers: machines,
     cut: v.nullable(v.picklist(['both', 'out', 'in'])),
     faults: v.nullable(v.strictObject(pathFaults)),
   }),

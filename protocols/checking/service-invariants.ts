@@ -57,7 +57,10 @@ export class ServiceInvariants {
       answered.set(seq, reply);
       this.#answered.set(client, answered);
     } else if (known.index !== index || !isSame(known.result, result)) {
-      found.push({ id: this.#invariant, text: `request ${client} ${seq} had two outcomes` });
+      found.push({
+        id: this.#invariant,
+        text: `request ${seq} of client ${client} had two outcomes`,
+      });
     }
   }
 }

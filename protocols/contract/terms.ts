@@ -137,7 +137,7 @@ export const crashTerms: Terms = {
   entries: 'entries',
   done: 'committed',
   noop: 'no-op',
-  emptyLog: 'No entry yet. The first leader writes a no-op.',
+  emptyLog: 'No entry yet.',
   position: (index) => `entry ${index}`,
   executed: (index, command) => `Committed at ${index}: ${command}`,
   executedMany: (count, upTo) =>

@@ -156,7 +156,7 @@ const events = {
   truncated: event(
     'plain',
     { from: number, to: number, leader: replica },
-    '{who} removes its log from entry {from} on: this was never committed, and its leader {leader} lacks it',
+    '{who} removes its log from entry {from} on: it has not committed this part, and its leader {leader} lacks it',
     { rule: 'R13' },
   ),
   /** The entry at `index` is the request that was removed at `before`: its client sent it again. */

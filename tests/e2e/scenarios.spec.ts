@@ -62,6 +62,7 @@ test('Figure 8 (d) by hand: the checker objects only without the rule, and a lin
   await byHand(page, ...stands('S5'), 'S5 Write blue', 'S5 Crash', 'Drop all', ...comesBack('S1'));
   const alert = page.getByRole('alert');
   await expect(row(page, 'S1')).toContainText('red committed');
+  await expect(caption(page)).toContainText('(d) Crash S1');
   await expect(alert).toBeHidden();
   await byHand(page, 'S1 Crash', ...comesBack('S5'));
   await expect(alert).toContainText('leader of term 4 lacks committed entry 1');
@@ -115,6 +116,9 @@ test('ten events back and forward give the same state; a step in the past begins
   await press(branches.last());
   await expect(row(page, 'S3')).toContainText('leader');
   expect(await stateOf(page)).toEqual(second);
+  await expect(page).toHaveURL(second.link);
+  await page.reload();
+  expect((await stateOf(page)).digest).toBe(second.digest);
 
   await page.keyboard.press('w');
   await press(page.getByRole('dialog').getByRole('button', { name: /S3 leads term 2/ }));

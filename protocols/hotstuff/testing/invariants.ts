@@ -137,7 +137,8 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     );
     const members = [...signers].every((signer) => setting.voters.includes(signer));
     if (signers.size < quorumOf(setting) || !matching || !members) {
-      this.#fail('CI6', `${self} took ${signers.size} votes of view ${view} for a certificate`);
+      const flaw = matching ? 'too few voters signed it' : 'its votes are for something else';
+      this.#fail('CI6', `${self} accepted a certificate for view ${view}, but ${flaw}`);
     }
   }
 
@@ -322,7 +323,10 @@ class SignedInvariants {
         found.push({ id: 'CI3', text: `${self} said two ${kind} of view ${view}` });
       }
       if (this.#isDurable(self, body)) continue;
-      found.push({ id: 'K2', text: `${kind} ${view} of ${self} left before it was durable` });
+      found.push({
+        id: 'K2',
+        text: `${self} sent a ${kind} for view ${view} that its disk does not hold`,
+      });
     }
   }
 

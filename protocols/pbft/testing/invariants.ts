@@ -422,7 +422,10 @@ class SignedInvariants {
         this.#left.set(self, Math.max(this.#left.get(self) ?? 0, body.view));
       }
       if (this.#isDurable(self, body)) continue;
-      found.push({ id: 'K2', text: `${body.kind} ${place} of ${self} left before it was durable` });
+      found.push({
+        id: 'K2',
+        text: `${self} sent a ${body.kind} ${place} that its disk does not hold`,
+      });
     }
   }
 

@@ -1,5 +1,5 @@
 /** Moments of Raft that people ask about. `tests/view/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, Stop } from '../../checking/scenario.ts';
+import type { Scenario, Stop, Task } from '../../checking/scenario.ts';
 import {
   quietWorld,
   stepsAt,
@@ -73,7 +73,7 @@ const toC: readonly Step[] = [
     1_000,
     crash(S5),
     dropAll,
-    { type: 'link', machine: S1, peer: S4, cut: 'both', faults: null },
+    { type: 'link', machine: S1, peers: [S4], cut: 'both', faults: null },
     ...comesBack(S1),
     ...heartbeat(S1),
   ),
@@ -125,6 +125,45 @@ const figureVersions: Scenario['versions'] = [
       'But S1 does not commit it: a leader counts the copies only for entries of its own term.',
       'It overwrites “red”. Nothing is lost: “red” was never committed.',
     ),
+  },
+];
+
+/** Whether `machine` has an entry, and at least `count` replicas begin with the same one. */
+const copied =
+  (machine: number, count: number): Required<Task>['isDone'] =>
+  (replicas) => {
+    const terms = replicas.map((replica) => replica?.log[0]?.term);
+    return terms.filter((term) => term !== undefined && term === terms[machine]).length >= count;
+  };
+
+/** Whether `machine` leads the newest term. */
+const elected =
+  (machine: number): Required<Task>['isDone'] =>
+  (replicas) => {
+    const { role, term = 0 } = replicas[machine] ?? {};
+    return role === 'leader' && replicas.every((other) => (other?.term ?? 0) <= term);
+  };
+
+const twice =
+  'Let it stand for election and deliver all, twice: the first time, it only learns the newer term.';
+
+const tasks: readonly Task[] = [
+  { text: '(a) Let S1 stand for election, and press “Deliver all”.', isDone: elected(S1) },
+  { text: '(a) Write at S1, and deliver the entry only to S2.', isDone: copied(S1, 2) },
+  {
+    text: '(b) Crash S1, and drop all. Let S5 stand for election, and deliver all.',
+    isDone: elected(S5),
+  },
+  { text: '(b) Write at S5. Deliver the entry to nobody.', isDone: copied(S5, 1) },
+  { text: `(c) Crash S5, and drop all. Restart S1. ${twice}`, isDone: elected(S1) },
+  {
+    text: '(c) Let S1 send a heartbeat, and deliver all. Its old entry then has a majority.',
+    isDone: copied(S1, 3),
+  },
+  { text: `(d) Crash S1. Restart S5. ${twice}`, isDone: elected(S5) },
+  { text: '(d) Let S5 send a heartbeat, and deliver all.', isDone: copied(S5, 3) },
+  {
+    text: 'S5 has overwritten an entry that a majority had. So Raft has a rule: a leader counts copies only for entries of its own term. With the rule, S1 never commits the entry, and no promise is broken.',
   },
 ];
 
@@ -192,13 +231,7 @@ export const scenarios: readonly Scenario[] = [
       ...scriptOf('five replicas wait', five, { steps: stepsAt(0, { type: 'freeze' }), until: 0 }),
       bug: 'old-term-committed-by-counting',
     },
-    tasks: [
-      '(a) Let S1 stand for election, and deliver all. Write at S1, and deliver that only to S2.',
-      '(b) Crash S1, and drop all. Elect S5, and write there. Deliver that to nobody.',
-      '(c) Crash S5, and drop all. Restart S1, and elect it. It must stand twice: the first time, it only learns the newer term. Then let it send a heartbeat, and deliver all.',
-      '(d) Crash S1. Restart S5, and do the same with it.',
-      'Then choose “With the rule”: a leader counts copies only for entries of its own term. As in the paper’s figure, a new leader writes no no-op here.',
-    ],
+    tasks,
     versions: figureVersions.map((version) => ({ ...version, stops: [] })),
   },
   {

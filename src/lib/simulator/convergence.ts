@@ -107,7 +107,7 @@ export class Convergence {
       convergence === 'all'
         ? followers.length === inside.length
         : liars.has(first.leader as ReplicaId) || following.length >= quorum - liars.size;
-    if (!isLed) return lacks('the core does not agree on a leader');
+    if (!isLed) return lacks('the healthy replicas do not agree on a leader');
     if (summaries.some(({ assumptionBroken }) => assumptionBroken !== null)) {
       return lacks('a replica has stopped voting');
     }

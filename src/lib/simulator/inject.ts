@@ -120,10 +120,10 @@ function freeze(
 
 function link(
   { network, machines }: Simulation,
-  { machine, peer, cut, faults }: Extract<Step, { type: 'link' }>,
+  { machine, peers, cut, faults }: Extract<Step, { type: 'link' }>,
 ): void {
   const here = [machine, machines.length + machine];
-  const there = [peer, machines.length + peer];
+  const there = peers.flatMap((peer) => [peer, machines.length + peer]);
   network[cut === 'both' || cut === 'out' ? 'cut' : 'mend'](here, there);
   network[cut === 'both' || cut === 'in' ? 'cut' : 'mend'](there, here);
   network.setFaults(here, there, faults);

@@ -115,4 +115,4 @@ const change = (voters: readonly MemberId[], learners: readonly MemberId[]): Ope
 });
 
 const needed = (voters: number, { protocol }: OfficeOptions): string =>
-  `Then ${voters} vote, and ${protocol.quorum(voters)} are needed.`;
+  `Then a decision needs ${protocol.quorum(voters)} of ${voters}.`;

@@ -47,6 +47,8 @@ export interface Orders {
 export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
   const { facilitator, session } = visit;
 
+  let botsAdded: Promise<unknown> = Promise.resolve();
+
   const newEpoch = async ({ seats, ...plan }: EpochPlan): Promise<void> => {
     say('');
     if (isSharing(plan.protocol, plan.switches)) await session.gossip.shareKeys.gather(seats);
@@ -70,20 +72,24 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
     handTo: (member) => facilitator.handTo(member),
     takeBack: () => facilitator.takeBack(),
     takeOver: async (home) => (home ? visit.home : visit)?.facilitator.takeOver(),
-    start: () =>
-      newEpoch({
+    async start() {
+      await botsAdded;
+      await newEpoch({
         protocol: session.charter?.protocol ?? 'raft',
         profile: session.charter?.profile ?? 'wifi',
         seats: firstSeats(session).map(({ id }) => id),
         state: 'empty',
         bug: null,
         switches: session.charter?.switches ?? [],
-      }),
+      });
+    },
     async remove(member) {
       if (!(await visit.bots.remove(member))) await facilitator.remove(member);
     },
     async addBots(more) {
-      say((await visit.bots.add(more)) ?? '');
+      const added = visit.bots.add(more);
+      botsAdded = Promise.allSettled([botsAdded, added]);
+      say((await added) ?? '');
     },
     async giveSeat({ person, bot, by }) {
       const { run } = session;

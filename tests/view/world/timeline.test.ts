@@ -130,7 +130,11 @@ describe.each(protocolNames)('%s alone', (protocol) => {
 test('a delay on a link delays what the machine sends there', async () => {
   const timeline = await standing();
   const faults = { delay: 300, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
-  act(timeline, { type: 'deliverAll' }, { type: 'link', machine: 0, peer: 1, cut: null, faults });
+  act(
+    timeline,
+    { type: 'deliverAll' },
+    { type: 'link', machine: 0, peers: [1], cut: null, faults },
+  );
   const { transit } = act(timeline, put(0, 'red'));
   expect(transit.map(({ to, ticks }) => [to, ticks > 300])).toEqual([
     [1, true],
@@ -193,6 +197,15 @@ describe('what decided it?', async () => {
     const { at, text } = finished(whatDecided(d, null));
     expect(text).toContain('S5’s timer expires: stand for election');
     expect(at).toBeLessThan(d.story.violation?.at ?? 0);
+  });
+
+  test('a run that never comes to rest: an event before its faults end', async () => {
+    const stuck = await played(
+      (await scenarioNamed('raft', 'no-entry-of-its-own')).scenario.script,
+    );
+    const { at } = finished(whatDecided(stuck, null));
+    expect(at).toBeGreaterThan(0);
+    expect(at).toBeLessThanOrEqual(stuck.script.steps.at(-1)?.at ?? 0);
   });
 
   test('of two equal ends, nothing', async () => {

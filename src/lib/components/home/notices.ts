@@ -14,6 +14,7 @@ export type NoticeKind =
   | 'seatOffers'
   | 'removed'
   | 'ended'
+  | 'noRun'
   | 'problem';
 
 export type ChoiceId = 'home' | 'retry' | 'takeOver' | 'newSeat' | 'twin' | 'watch';
@@ -107,6 +108,11 @@ export const notices: Readonly<Record<NoticeKind, NoticeText>> = {
   ended: {
     title: 'This room has ended',
     text: 'Everybody has left. Your log stays in this browser until you choose “Forget me”.',
+    choices: [home],
+  },
+  noRun: {
+    title: 'This run cannot be played',
+    text: 'If you followed a link, check that it is complete.',
     choices: [home],
   },
   problem: {

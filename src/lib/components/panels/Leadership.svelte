@@ -13,7 +13,7 @@
     voter: 'votes',
     learner: 'learner, no vote yet',
     leaving: 'is leaving',
-    outside: 'came late, not a member',
+    outside: 'not a member',
   } as const;
 </script>
 

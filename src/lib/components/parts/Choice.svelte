@@ -27,7 +27,7 @@
   div {
     display: flex;
     max-width: 100%;
-    overflow-x: auto;
+    flex-wrap: wrap;
   }
 
   button {
@@ -37,7 +37,7 @@
   }
 
   button:not(:first-child) {
-    border-left: 0;
+    margin-left: -1px;
     border-start-start-radius: 0;
     border-end-start-radius: 0;
   }

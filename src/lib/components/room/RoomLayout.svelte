@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { flushSync, type Snippet } from 'svelte';
+  import { flushSync, onMount, type Snippet } from 'svelte';
   import RoomTabs, { type TabId } from './RoomTabs.svelte';
 
   /** Pictures left, controls right. On a phone the ring stays, and tabs switch the rest. */
@@ -14,6 +14,9 @@
   }
   const { time, without, top, children }: Props = $props();
   let tab = $state<TabId>('mine');
+
+  // The page before, such as a long lobby, may have been scrolled.
+  onMount(() => scrollTo(0, 0));
 
   /** Scrolls to the chosen panel if it begins out of sight. */
   function choose(next: TabId) {

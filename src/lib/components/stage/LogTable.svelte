@@ -98,7 +98,7 @@
   }
 
   table {
-    width: max(100%, 40px + var(--columns) * 86px);
+    width: max(100%, 40px + var(--columns) * var(--column, 86px));
     table-layout: fixed;
     border-collapse: separate;
     border-spacing: 0;

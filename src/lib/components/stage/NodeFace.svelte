@@ -48,7 +48,7 @@
   />
 {/if}
 
-{#if labels === 'inside' && seat.mine}
+{#if labels === 'inside' && seat.mine && !(gone && radius >= 14)}
   <rect
     class="you"
     x={-radius}

@@ -81,9 +81,10 @@
       class="live primary"
       type="button"
       aria-keyshortcuts="Escape"
+      title="Esc"
       onclick={() => lookBack.live()}
     >
-      Back to live <kbd>Esc</kbd>
+      Back to live
     </button>
   {/if}
   <div class="strip">
@@ -129,23 +130,9 @@
     margin-left: auto;
   }
 
-  kbd {
-    padding: 2px 5px;
-    font: 600 11px/1 var(--mono);
-    border: 1px solid currentColor;
-    border-radius: 4px;
-    opacity: 0.7;
-  }
-
   .strip {
     flex: 1 0 100%;
     min-width: 0;
-  }
-
-  @media (pointer: coarse) {
-    kbd {
-      display: none;
-    }
   }
 
   /* On a phone, everything to touch is in the lower half. Live, only a thin bar is there. */
@@ -167,10 +154,19 @@
 
     .away {
       background: var(--frame);
+      column-gap: var(--s1);
+
+      p,
+      button {
+        flex: 1 1 0;
+        padding-inline: var(--s1);
+        font-size: var(--t-s);
+        line-height: 1.1;
+      }
     }
 
     .strip {
-      flex: 1 1 200px;
+      flex: 1 1 160px;
     }
 
     .past:not(.simulated) .strip {
@@ -183,7 +179,7 @@
     }
 
     .whole,
-    section:not(.past) p,
+    section:not(.past) p span,
     .simulated p,
     .simulated :global(.scale) {
       display: none;

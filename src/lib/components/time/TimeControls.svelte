@@ -49,7 +49,9 @@
     aria-label={title}
     title="{title} ({keys})"
     disabled={!past && by > 0}
-    onclick={() => step(by, stops)}><Icon name={icons[by > 0 ? 1 : 0]} /></button
+    onclick={() => step(by, stops)}
+    ><Icon name={icons[by > 0 ? 1 : 0]} /><small>{stops === 'events' ? 'step' : 'jump'}</small
+    ></button
   >
 {/snippet}
 
@@ -89,6 +91,17 @@
 
   button:disabled {
     border-color: transparent;
+  }
+
+  .quiet {
+    flex-direction: column;
+    gap: 0;
+  }
+
+  small {
+    font-size: 11px;
+    font-weight: 400;
+    line-height: 1;
   }
 
   .play {

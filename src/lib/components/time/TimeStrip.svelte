@@ -68,7 +68,7 @@
       <span>{dated(to)}</span>
     {/if}
   </p>
-  {#if past}<i class="playhead" style:translate="{xOf(frame, at)}px"></i>{/if}
+  <i class="playhead" style:translate="{past ? xOf(frame, at) : width}px"></i>
   {#if pointed !== null}
     <p class="tip small" class:left={pointed > width / 2} style:translate="{pointed}px">
       <span>
@@ -83,6 +83,8 @@
   .strip {
     position: relative;
     min-width: 0;
+    margin-inline: var(--s2);
+    background: linear-gradient(var(--line) 0 0) 0 36px / 100% 12px no-repeat;
     cursor: ew-resize;
     touch-action: pan-y;
     user-select: none;
@@ -106,7 +108,7 @@
     position: absolute;
     inset: 4px auto auto -1.5px;
     width: 3px;
-    height: 48px;
+    height: 38px;
     background: var(--ink);
   }
 
@@ -114,12 +116,12 @@
     position: absolute;
     top: 100%;
     left: 50%;
-    width: 15px;
-    height: 11px;
+    width: 16px;
+    height: 16px;
     background: var(--ink);
-    clip-path: polygon(50% 0, 100% 45%, 100% 100%, 0 100%, 0 45%);
+    border-radius: 50%;
     content: '';
-    translate: -50%;
+    translate: -50% -50%;
   }
 
   .tip {

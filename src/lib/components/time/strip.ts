@@ -149,7 +149,7 @@ export function labelsOf(
   for (const { moment, tone, about, era } of milestones.toReversed()) {
     if (moment < frame.from || moment > frame.to) continue;
     const name = seats.find(({ id }) => id === about)?.name;
-    const word = toneWord(tone, terms);
+    const word = tone === 'room' ? 'new setting' : toneWord(tone, terms);
     const whole = !name ? word : era === null ? `${name}: ${word}` : terms.leads(name, era);
     const x = xOf(frame, moment);
     const text = [whole, name ?? ''].find((text) => x + 14 + 6.2 * text.length <= free);

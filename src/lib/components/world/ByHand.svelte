@@ -34,11 +34,11 @@
 </script>
 
 <div class="table" bind:this={table}>
-  <div class="logs"><LogTable seats={machines} rowsMax={4} /></div>
+  <div class="logs" style:--column="68px"><LogTable seats={machines} rowsMax={4} /></div>
   <header class="small">
     <h2>
-      Replicas and {room.screen.terms.logs.toLowerCase()}
-      <span>dashed: not {room.screen.terms.done}</span>
+      {room.screen.terms.logs}
+      <span>number: {room.screen.terms.era}; dashed: not {room.screen.terms.done}</span>
     </h2>
     <div>
       <h2>Messages</h2>

@@ -14,7 +14,19 @@
       ? timeline.story.violation
       : null,
   );
+  const task = $derived.by(() => {
+    const { tasks = [] } = scenario;
+    let done = 0;
+    for (const { at, picture } of tasks.length > 0 ? lookBack.run.moments : []) {
+      const replicas = picture.seats.map(({ summary }) => summary);
+      if (at <= frame.at && tasks[done]?.isDone?.(replicas)) done++;
+    }
+    return tasks[done];
+  });
   const hint = $derived.by(() => {
+    if (world.isSubjective) {
+      return 'The others are shown as this replica last heard of them. The time bar and the controls show what is true.';
+    }
     const isPast = frame !== timeline.last;
     if (stops.some(({ at }) => at > lookBack.position))
       return 'Play stops where there is something to see.';
@@ -53,8 +65,9 @@
     </div>
   {/if}
   {#if world.problem !== ''}<p class="tone-unknown" role="alert">{world.problem}</p>{/if}
-  <p class:tall={version.stops.length > 0} role="status">
-    {#if stop}{stop.text}{:else}{cause && `${cause}.`} <span class="soft">{hint}</span>{/if}
+  <p class:tall={version.stops.length > 0 || world.isByHand} role="status">
+    {#if stop || task}{(stop ?? task)?.text}{:else}{cause && `${cause}.`}
+      <span class="soft">{hint}</span>{/if}
   </p>
   {#if violation}
     <div class="row violation" role="alert">

@@ -30,59 +30,65 @@
   }
 </script>
 
-{#if others.length > 1}
-  <Choice
-    label="Compare with"
-    options={others.map(({ number }) => `With branch ${number}`)}
-    chosen={others.indexOf(other)}
-    onChoose={choose}
-  />
-{/if}
-{#await timelines}
-  <progress value={world.progress ?? 0} aria-label="Simulating"></progress>
-{:then both}
-  {#if !isAsked}<p>
-      <button class="primary" type="button" onclick={() => (isAsked = true)}
-        >What decided it?</button
-      >
-    </p>{/if}
-  <div class="sides">
-    {#each both as timeline, i (i)}
-      {@const { number } = i === 0 ? own : other}
-      {@const { seats } = pictureOf(timeline.last, world.cast)}
-      {@const lines = timeline.run.events.filter(
-        ({ moment, tone }) => moment >= parting && tone !== 'election',
-      )}
-      <section aria-label="Branch {number}">
-        <h3>The end of branch {number}</h3>
-        <p>{leaderSentence(seats, room.screen.terms)}</p>
-        <div><LogTable {seats} rowsMax={8} /></div>
-        {#if isAsked}<Decided
-            {world}
-            branch={number}
-            {timeline}
-            other={both[1 - i] ?? null}
-            {onClose}
-          />{/if}
-        <h3>Since they parted</h3>
-        <ol class="small">
-          {#each lines as { id, text, tone } (id)}
-            <li class:tone-fail={tone === 'warning'}>{text}</li>
-          {:else}
-            <li class="soft">No command, commit or fault.</li>
-          {/each}
-        </ol>
-      </section>
-    {/each}
-  </div>
-{/await}
+<div class="compare">
+  {#if others.length > 1}
+    <Choice
+      label="Compare with"
+      options={others.map(({ number }) => `With branch ${number}`)}
+      chosen={others.indexOf(other)}
+      onChoose={choose}
+    />
+  {/if}
+  {#await timelines}
+    <progress value={world.progress ?? 0} aria-label="Simulating"></progress>
+  {:then both}
+    {#if !isAsked}<p>
+        <button class="primary" type="button" onclick={() => (isAsked = true)}
+          >What decided it?</button
+        >
+      </p>{/if}
+    <div class="sides">
+      {#each both as timeline, i (i)}
+        {@const { number } = i === 0 ? own : other}
+        {@const { seats } = pictureOf(timeline.last, world.cast)}
+        {@const lines = timeline.run.events.filter(({ moment }) => moment >= parting)}
+        <section aria-label="Branch {number}" style:order={number}>
+          <h3>The end of branch {number}</h3>
+          <p>{leaderSentence(seats, room.screen.terms)}</p>
+          <div><LogTable {seats} rowsMax={8} /></div>
+          {#if isAsked}<Decided
+              {world}
+              branch={number}
+              {timeline}
+              other={both[1 - i] ?? null}
+              {onClose}
+            />{/if}
+          <h3>Since they parted</h3>
+          <ol class="small">
+            {#each lines as { id, text, tone } (id)}
+              <li class:tone-fail={tone === 'warning'}>{text}</li>
+            {:else}
+              <li class="soft">Nothing has happened.</li>
+            {/each}
+          </ol>
+        </section>
+      {/each}
+    </div>
+  {/await}
+</div>
 
 <style>
+  .compare {
+    display: grid;
+    gap: var(--s3);
+    align-content: start;
+    overflow: auto;
+  }
+
   .sides {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr));
     gap: var(--s5);
-    overflow: auto;
   }
 
   section {

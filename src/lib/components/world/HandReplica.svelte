@@ -66,7 +66,8 @@
   <button
     type="button"
     disabled={condition === 'wiped'}
-    onclick={() => act(...pulling(world.frame, index, lever))}>{label}</button
+    onclick={({ detail: clicks }) => clicks === 2 || act(...pulling(world.frame, index, lever))}
+    >{label}</button
   >
   <ol aria-label="{seat.name}’s {terms.log}">
     {#each entries as row (row.index)}

@@ -15,7 +15,7 @@
 
   /** The controls of a room, for any replica and at any moment. */
   const { world, onSheet }: { world: World; onSheet: (sheet: WorldSheet) => void } = $props();
-  const { frame, machine, scenario } = $derived(world);
+  const { frame, machine } = $derived(world);
   const view = $derived(controlsOf(frame, world.cast));
   const heals = $derived(healing(frame, world.branch.script));
   const { protocol } = $derived(world.timeline.harness);
@@ -36,16 +36,9 @@
 
 <Controls {view} {actions} past={null}>
   {#snippet first()}
-    {#if scenario.tasks}
-      <div data-panel="mine">
-        <Panel title="What to do">
-          {#each scenario.tasks as task (task)}<p class="small">{task}</p>{/each}
-        </Panel>
-      </div>
-    {/if}
     {#if world.isByHand}
       <div class="events" data-panel="events">
-        <Panel title="Events" fill><EventList events={world.lookBack.run.events} bare /></Panel>
+        <Panel title="Events" fill><EventList events={world.events} bare /></Panel>
       </div>
     {/if}
     {#if world.branches.length > 1}

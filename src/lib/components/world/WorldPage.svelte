@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { replaceState } from '$app/navigation';
+  import { linkTo } from '../../simulator/script-link.ts';
   import { World, type Opening } from '../../view/world/world.svelte.ts';
   import Notice from '../home/Notice.svelte';
   import WorldScreen from './WorldScreen.svelte';
@@ -16,12 +18,24 @@
     void opened.open(opening);
     return () => opened.close();
   });
+
+  // Once a person has changed the run, the address is its link, so that a reload does not lose it.
+  $effect(() => {
+    if (!world?.branch || world.branch.script.world.past) return;
+    const { branch, scenario } = world;
+    const isChanged =
+      branch.number > 1 || branch.script.steps.length > scenario.script.steps.length;
+    const link = isChanged && linkTo({ ...branch.script, title: scenario.title });
+    // Browsers limit how often a page may change its address.
+    const timer = setTimeout(() => link && replaceState(link, {}), 400);
+    return () => clearTimeout(timer);
+  });
 </script>
 
 {#if world?.lookBack}
   <WorldScreen {world} {onClose} />
 {:else if world?.problem}
-  <Notice kind="problem" detail={world.problem} onChoose={onClose} />
+  <Notice kind="noRun" detail={world.problem} onChoose={onClose} />
 {:else}
   <p class="entering number" role="status">
     Simulating: {Math.floor(100 * (world?.progress ?? 0))} %

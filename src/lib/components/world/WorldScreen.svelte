@@ -57,12 +57,7 @@
     {#if world.isByHand}
       <ByHand {world} {onOpen} />
     {:else}
-      <RoomStage
-        view={world.picture}
-        past={world.picture}
-        events={world.lookBack.run.events}
-        {onOpen}
-      />
+      <RoomStage view={world.picture} past={world.picture} events={world.events} {onOpen} />
     {/if}
   </TimeFrame>
   <WorldControls {world} {onSheet} />

@@ -20,15 +20,13 @@ export function pulling(frame: Frame, machine: number, lever: LeverId): readonly
     case 'wake':
       return [{ type: lever, machine }];
     case 'cutAll':
-      return frame.replicas.flatMap((_, peer) =>
-        peer === machine ? [] : { ...link, peer, cut: 'both' },
-      );
-    case 'healMine':
-      return (frame.replicas[machine]?.faults ?? []).map(({ peer }) => ({
-        ...link,
-        peer: placeOf(frame, peer),
-        cut: null,
-      }));
+      return [
+        { ...link, cut: 'both', peers: [...frame.replicas.keys()].filter((i) => i !== machine) },
+      ];
+    case 'healMine': {
+      const peers = frame.replicas[machine]?.faults.map(({ peer }) => placeOf(frame, peer)) ?? [];
+      return peers.length > 0 ? [{ ...link, cut: null, peers }] : [];
+    }
     default:
       return [];
   }
@@ -48,8 +46,12 @@ export function faulting(frame: Frame, machine: number, fault: LinkFaultView): A
     ...{ loss: perMille(fault.loss), duplicate: perMille(fault.duplicate) },
     reorder: perMille(fault.reorder),
   };
-  const link = { type: 'link', machine, peer: placeOf(frame, fault.peer), cut: fault.cut } as const;
-  return { ...link, faults: Object.values(faults).some((value) => value > 0) ? faults : null };
+  const link = { type: 'link', machine, cut: fault.cut } as const;
+  return {
+    ...link,
+    peers: [placeOf(frame, fault.peer)],
+    faults: Object.values(faults).some((value) => value > 0) ? faults : null,
+  };
 }
 
 export function sending(client: number, command: ClientCommand): Action {

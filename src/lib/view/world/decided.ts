@@ -51,7 +51,7 @@ export function* whatDecided(timeline: Timeline, other: Timeline | null): Work<D
       : other && (yield* differenceOf(timeline, other));
   if (!end)
     return { at: null, text: 'Both branches end with the same commands and the same leader.' };
-  const firsts = [null, ...timeline.simulation.machines.keys()];
+  const firsts = healOf(timeline) ? [null] : [null, ...timeline.simulation.machines.keys()];
   const futures = firsts.flatMap((first) =>
     (end.isDurable ? [false, true] : [false]).map((isHarsh) => ({ first, isHarsh })),
   );
@@ -82,13 +82,18 @@ export function* whatDecided(timeline: Timeline, other: Timeline | null): Work<D
     else [open, before] = [middle, reached];
   }
   const { at, cause } = frames[certain] as Frame;
-  if (open < 0) return { at, text: `From the start, ${end.text} in all ${all} tested futures.` };
-  const counts = `in all ${all} tested futures. Before it, that happens in ${before} of them`;
+  const always = `${end.text} in ${all === 1 ? 'the tested future' : `all ${all} tested futures`}`;
+  if (open < 0) return { at, text: `From the start, ${always}.` };
+  const earlier = `Just before it, ${all - before} of ${all} still ended differently`;
   return {
     at,
-    text: `Event ${certain} decided it${cause && `: ${cause}`}. After it, ${end.text} ${counts}.`,
+    text: `Event ${certain} made it certain: ${cause}. After it, ${always}. ${earlier}.`,
   };
 }
+
+/** The step after which the run failed to come to rest, if it did. Its only future is to heal it earlier. */
+const healOf = ({ story, script }: Timeline) =>
+  story.violation?.id === 'I17' ? script.steps.find(({ type }) => type === 'heal') : undefined;
 
 const violated: End = {
   text: 'a checker finds a violation',
@@ -125,7 +130,7 @@ function* played(timeline: Timeline, from: Ticks, future: Future, share: number)
   const script = scriptOf(timeline, from, future);
   const playback = playbackOf(script, timeline.harness);
   playback.simulation.start();
-  for (let events = 0; playback.next <= script.until; events++) {
+  for (let events = 0; playback.next <= script.until || playback.convergence; events++) {
     playback.runNext();
     if (events % 1_024 === 0) yield share;
   }
@@ -134,6 +139,16 @@ function* played(timeline: Timeline, from: Ticks, future: Future, share: number)
 
 function scriptOf(timeline: Timeline, from: Ticks, { first, isHarsh }: Future): Script {
   const { script, simulation, harness } = timeline;
+  const heal = healOf(timeline);
+  const kept = script.steps.filter(({ at, type }) => at <= from && (!heal || type !== 'heal'));
+  if (heal) {
+    const until = Math.min(from + 1, heal.at);
+    return {
+      ...script,
+      until,
+      steps: [...kept.filter(({ at }) => at <= until), { ...heal, at: until }],
+    };
+  }
   const frame = timeline.frameAt(from);
   const each = (action: (machine: number) => Action): Action[] =>
     frame.replicas.map((_, i) => action(i));
@@ -147,7 +162,7 @@ function scriptOf(timeline: Timeline, from: Ticks, { first, isHarsh }: Future): 
   const isHeld = (machine: number): boolean => first !== null && machine !== first;
   const phase = 4 * simulation.timing.electionTicksMax;
   const steps = [
-    ...script.steps.filter(({ at }) => at <= from),
+    ...kept,
     ...stepsAt(from + 1, { type: 'unfreeze' }, { type: 'calm' }, ...healing(frame, script)),
     ...(isHarsh ? stepsAt(from + 1, ...crashes, { type: 'dropAll' }) : []),
     ...stepsAt(

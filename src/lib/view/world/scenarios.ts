@@ -51,13 +51,17 @@ export async function scenarioNamed(protocol: string, name: string): Promise<Ope
 export async function linked(version: string, code: string): Promise<Opening> {
   const { script, warning } = scriptIn(version, code);
   const { scenarios } = await protocolOf(script).harness();
-  // A run that began with a scenario keeps its versions, but not its captions.
+  // A run that began with a scenario keeps its versions and tasks, but not its stops.
   const origin = scenarios.find(
     ({ title, versions }) =>
       title === script.title && versions.some(({ bug }) => bug === script.bug),
   );
   const versions = origin?.versions.map((one) => ({ ...one, stops: [] }));
-  return { scenario: { ...scenarioOf(script), ...(versions && { versions }) }, at: 'end', warning };
+  return {
+    scenario: { ...scenarioOf(script), ...(versions && { ...origin, script, versions }) },
+    at: 'end',
+    warning,
+  };
 }
 
 export const aloneNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa', 'Uma', 'Zoe', 'Kim'];

@@ -29,7 +29,7 @@ export class Story {
   readonly book: EventBook;
   readonly fold: ClusterFold;
   /** The first violation that a checker found. */
-  violation: { readonly at: Ticks; readonly text: string } | null = null;
+  violation: { readonly at: Ticks; readonly id: string; readonly text: string } | null = null;
   readonly #playback: Playback;
   readonly #script: Script;
   readonly #names = new Map<string, string>();
@@ -42,6 +42,7 @@ export class Story {
   #convictions: readonly Evidence[] = [];
   #isForkTold = false;
   #cause = '';
+  #toldAt = -1;
   #steps: { from: MemberId; incarnation: number; event: ShownEvent<unknown>; isLate: false }[] = [];
 
   constructor(playback: Playback, script: Script, genesis: Genesis) {
@@ -69,6 +70,11 @@ export class Story {
     this.#cause ||= this.name(from) + this.#causeWords(from, event);
   }
 
+  /** Names the event, unless a replica or a step has done so. */
+  addCause(text: string): void {
+    this.#cause ||= text;
+  }
+
   addStep(step: Step): void {
     const { idOf, machines } = this.#playback.simulation;
     const { tone, text } = tellStep(step, this.#script);
@@ -86,8 +92,11 @@ export class Story {
     this.#tellCommands();
     this.#tellEvidence();
     this.#tellViolation();
-    const cause = this.#cause;
-    this.#cause = '';
+    // A step by hand may have many effects; the last important one says what came of it.
+    const news = this.book.lines.slice(-30).filter(({ moment }) => moment > this.#toldAt);
+    const effect = news.findLast(({ tone }) => tone === 'election' || tone === 'commit')?.text;
+    const cause = (this.#cause || 'A client takes a step') + (effect ? `. ${effect}` : '');
+    [this.#cause, this.#toldAt] = ['', this.book.now()];
     return {
       cause,
       commands: this.#commands.lines,
@@ -166,7 +175,7 @@ export class Story {
     const named = violation.text
       .replace(/\b([0-9a-f]{8})[0-9a-f]{56}\b/g, '$1')
       .replace(/(?:client )?\b([0-9a-f]{32})\b(?:\/\w+)?/g, (_, id: string) => this.name(id));
-    this.violation = { at: this.book.now(), text: `${named} (${violation.id})` };
+    this.violation = { at: this.book.now(), id: violation.id, text: `${named} (${violation.id})` };
     this.book.add(`Violation: ${this.violation.text}`, 'warning', []);
   }
 }

@@ -45,6 +45,8 @@ export class Timeline {
   #arrived: Transit[] = [];
   #change: 'a step' | 'events' | null = 'a step';
   #steppedAt: Ticks = 0;
+  /** The last arrival of this tick, in words. */
+  #reached = '';
   #lastLine = 0;
 
   /**
@@ -69,6 +71,7 @@ export class Timeline {
       arrived: (one) => {
         const { isUp, paused } = simulation.machines[one.to] ?? {};
         if (one.packet.type === 'envelope' && isUp && !paused) this.#arrived.push(one);
+        this.#reached = `A message from ${nameIn(script, one.from)} reaches ${nameIn(script, one.to)}`;
         this.#change ??= 'events';
       },
     });
@@ -179,7 +182,9 @@ export class Timeline {
 
   #tick(): void {
     const { simulation } = this;
-    const before = simulation.events + simulation.counts.cut;
+    const { machines, counts } = simulation;
+    const [events, lost] = [simulation.events, counts.cut];
+    const writing = machines.filter(({ isBusy }) => isBusy);
     this.now = this.#playback.next;
     while (this.#playback.next === this.now) {
       const step = this.#playback.runNext();
@@ -187,7 +192,12 @@ export class Timeline {
       this.story.addStep(step);
       [this.#change, this.#steppedAt] = ['a step', this.now];
     }
-    if (simulation.events + simulation.counts.cut > before) this.#change ??= 'events';
+    const written = writing.find(({ isBusy }) => !isBusy);
+    if (written) this.story.addCause(`${this.story.name(written.self)} has written to its disk`);
+    if (counts.cut > lost) this.story.addCause('A cut link loses a message');
+    if (this.#reached !== '') this.story.addCause(this.#reached);
+    this.#reached = '';
+    if (simulation.events > events || counts.cut > lost) this.#change ??= 'events';
     if (this.#change && (this.now === 0 || !this.#isSettling)) this.#capture();
   }
 

@@ -41,7 +41,7 @@ const sentences: Readonly<Record<Action['type'], readonly [Tone | null, string]>
   turn: ['fault', '{machine} {behaviour}'],
   cut: ['fault', 'The links from {from} to {to} are cut'],
   mend: ['plain', 'The links from {from} to {to} work again'],
-  link: ['fault', '{machine}’s link to {peer} {cut}'],
+  link: ['fault', '{machine} {cut} {peers}'],
   clog: ['fault', 'Messages from {from} to {to} wait for {ticks} ms'],
   filter: ['fault', 'From now on, every {message} from {from} to {to} is lost'],
   unfilter: ['plain', 'All kinds of messages can arrive'],
@@ -49,8 +49,8 @@ const sentences: Readonly<Record<Action['type'], readonly [Tone | null, string]>
   heal: ['room', 'All faults of {core} end'],
   freeze: [null, 'Time stands still'],
   unfreeze: [null, 'Time runs'],
-  deliverAll: [null, 'All messages arrive'],
-  dropAll: ['plain', 'All messages on their way are lost'],
+  deliverAll: [null, 'The messages and their answers arrive'],
+  dropAll: ['plain', 'The messages on their way are lost'],
   deliver: [null, '{to} gets {nth} from {from}'],
   drop: ['plain', 'The network loses {nth} from {from} to {to}'],
   repeat: ['plain', 'The network repeats {nth} from {from} to {to}'],
@@ -59,7 +59,7 @@ const sentences: Readonly<Record<Action['type'], readonly [Tone | null, string]>
   ring: [null, '{machine}’s timer expires: {timer}'],
 };
 
-const cuts = { both: 'is cut', out: 'sends nothing', in: 'receives nothing' } as const;
+const cuts = { both: 'is cut off from', out: 'cannot send to', in: 'cannot hear' } as const;
 
 export function tellStep(step: Action, script: Script): { tone: Tone | null; text: string } {
   const [tone, sentence] = sentences[step.type];
@@ -87,7 +87,13 @@ function specialWords(step: Action, script: Script): Readonly<Record<string, str
     case 'turn':
       return { behaviour: step.behaviour ? `lies (${step.behaviour.what})` : 'stops lying' };
     case 'link':
-      return { cut: step.cut ? cuts[step.cut] : step.faults ? 'is unreliable' : 'works again' };
+      return {
+        cut: step.cut
+          ? cuts[step.cut]
+          : step.faults
+            ? 'has a bad link to'
+            : 'has a good link again to',
+      };
     case 'ring':
       return { timer: timerWords(protocolOf(script), step.timer).toLowerCase() };
     default:

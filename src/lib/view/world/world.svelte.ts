@@ -64,6 +64,11 @@ export class World {
       ? machinesKnown(this.timeline.frames, this.event, this.cast)
       : machinesOf(this.frame, this.cast),
   );
+  readonly events = $derived(
+    this.isSubjective
+      ? this.lookBack.run.events.filter(({ about }) => about[0] === this.cast.self)
+      : this.lookBack.run.events,
+  );
   readonly picture: PastPicture = $derived.by(() => {
     const { timeline, lookBack, frame, cast, isSubjective } = this;
     const ticksMin = visibleMs * lookBack.clock.rate;

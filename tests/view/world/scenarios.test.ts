@@ -130,9 +130,9 @@ test.each([
       { harness, bug: harness.bugs.find((bug) => bug.name === name) ?? null },
       script,
     );
-    expect(story.violation).toEqual({
+    expect(story.violation).toMatchObject({
       at: ticks,
-      text: expect.stringContaining(`(${violation?.id})`),
+      id: violation?.id,
     });
   },
 );

@@ -61,6 +61,15 @@ const range = (from: number, to: number): number[] =>
   Array.from({ length: to - from + 1 }, (_, i) => from + i);
 
 describe('the trace of a replica', () => {
+  test('holds the store back for a write that screens have not seen, but not for a heartbeat', () => {
+    const { made, numbers } = publisher();
+    made.add(applying(1, 1));
+    expect(made.isLevel).toBe(false);
+    numbers();
+    made.add(step(2));
+    expect(made.isLevel).toBe(true);
+  });
+
   test('has every step if there are few', () => {
     const { made, numbers } = publisher();
     for (const number of range(1, routineMax)) made.add(applying(number, 1));

@@ -69,9 +69,9 @@ export class TracePublisher<M, S, N> {
     return this.#hasWork ? this.#characters / charactersPerMs : aliveMs.few;
   }
 
-  /** Whether no events are waiting: all were shown or skipped. */
+  /** Whether screens lack nothing but heartbeats. */
   get isLevel(): boolean {
-    return this.#notable.length + this.#routine.length === 0;
+    return this.#notable.length === 0 && !this.#hasWork;
   }
 
   /**
@@ -80,7 +80,8 @@ export class TracePublisher<M, S, N> {
    */
   get followsAfterMs(): number {
     const isLarge = this.#voters > limits.smallRoomMax;
-    return isLarge || this.isLevel ? this.dueAfterMs : followMs;
+    const isEmpty = this.#notable.length + this.#routine.length === 0;
+    return isLarge || isEmpty ? this.dueAfterMs : followMs;
   }
 
   add(event: TraceEvent<M, N>): void {

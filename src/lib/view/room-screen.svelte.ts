@@ -173,10 +173,9 @@ export class RoomScreen {
       case 'faults':
       case 'store': {
         const now = performance.now();
-        const isRepeated = this.#cluster?.isRepeated(news) ?? false;
         this.#order.hear(news, now);
-        // The next regular drawing shows it.
-        if (isRepeated) return;
+        // The next regular drawing shows a heartbeat, unless other news may have waited for it.
+        if (this.#order.waiting.every((one) => this.#cluster?.isRepeated(one))) return;
         this.#advance(now);
         break;
       }

@@ -92,6 +92,11 @@ export class CausalOrder {
     seat.isDown = ['crashed', 'halted'].includes(news.report.condition);
   }
 
+  /** The news that were heard but not shown yet. */
+  get waiting(): readonly SeatNews[] {
+    return [...this.#seats.values()].flatMap(({ waiting }) => waiting.map(({ news }) => news));
+  }
+
   /** Everything new that can be shown at `now`. */
   next(now: number): Cut {
     const ready = this.#ready(now);

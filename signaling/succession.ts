@@ -27,8 +27,14 @@ export const goneMs = 20_000;
 /** Even a busy page answers within seconds. */
 export const answerMs = 3_000;
 
-export const holderOf = ({ publicKey }: Pick<Step, 'publicKey'>): MemberId =>
-  memberIdOf(hexToBytes(publicKey));
+/** A tab asks for its facilitator with nearly every message, and an id is a hash. */
+const holders = new WeakMap<object, MemberId>();
+
+export function holderOf(step: Pick<Step, 'publicKey'>): MemberId {
+  const holder = holders.get(step) ?? memberIdOf(hexToBytes(step.publicKey));
+  holders.set(step, holder);
+  return holder;
+}
 
 /** `founder` opened the room, and runs it as long as nobody has signed anything. */
 export function facilitatorOf(succession: Succession, founder: string): MemberId {

@@ -1,8 +1,8 @@
 /** Basic HotStuff (Yin et al., PODC 2019, Algorithms 1 and 2): a view decides one block, in three phases of votes. */
 import type { Phase, TimeoutCertificate } from './messages.ts';
 import { safeNode, type LockedBlock, type BranchHeights } from './rules.ts';
-import { type HotStuffState } from './state.ts';
-import { type Node } from './certificates.ts';
+import type { HotStuffState } from './state.ts';
+import type { Node } from './certificates.ts';
 import { quorumOf } from './setting.ts';
 
 export * from './rules.ts';

@@ -16,7 +16,7 @@ import type {
   HotStuffStatement,
   Vote,
 } from './messages.ts';
-import { type Setting } from './setting.ts';
+import type { Setting } from './setting.ts';
 
 // The votes in a certificate, in either form (A.4.5): a list, or an aggregate.
 

@@ -6,7 +6,7 @@ import type { Outcome } from '../contract/sessions.ts';
 import { firstBatch, type Batch } from '../kit/signed-batch.ts';
 import { leaderOf } from './rules.ts';
 import { beginningOf, type HotStuff, note, othersThan, send } from './state.ts';
-import { type Node } from './certificates.ts';
+import type { Node } from './certificates.ts';
 
 /** From this replica's own clients. All replicas get them, since any later leader may have to propose them. */
 export function onRequest(hotStuff: HotStuff, messages: readonly ClientMessage[]): void {

@@ -2,7 +2,7 @@
 import { limits } from '../contract/limits.ts';
 import type { ExecutedSlot } from '../contract/protocol.ts';
 import { stableWrites, stoppedWrite } from './durable.ts';
-import { type Certificate, type Checkpoint } from './messages.ts';
+import type { Certificate, Checkpoint } from './messages.ts';
 import {
   findHead,
   type HotStuff,

@@ -37,7 +37,7 @@ import {
   type TimeoutCertificate,
   type Vote,
 } from './messages.ts';
-import { type HotStuffState } from './state.ts';
+import type { HotStuffState } from './state.ts';
 
 /** A block that a replica is locked on. */
 export interface LockedBlock {
@@ -293,7 +293,8 @@ export function execute(service: Service, request: ClientRequest, index: number)
  *   robin
  */
 export type Rotation =
-  { readonly type: 'round-robin'; readonly views: number } | { readonly type: 'reputation' };
+  | { readonly type: 'round-robin'; readonly views: number }
+  | { readonly type: 'reputation' };
 
 type Leading = Pick<Setting, 'voters' | 'rotation'>;
 

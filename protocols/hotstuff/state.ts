@@ -9,16 +9,16 @@ import type { Signed } from '../kit/signed.ts';
 import { type Node, genesisNode, signersOf, genesisCertificate } from './certificates.ts';
 import type { Snapshot, Setting } from './setting.ts';
 import type { HotStuffNote } from './events.ts';
-import {
-  type Block,
-  type Certificate,
-  type Checkpoint,
-  type HotStuffMessage,
-  type Proposal,
-  type SyncInfo,
-  type Timeout,
-  type TimeoutCertificate,
-  type Vote,
+import type {
+  Block,
+  Certificate,
+  Checkpoint,
+  HotStuffMessage,
+  Proposal,
+  SyncInfo,
+  Timeout,
+  TimeoutCertificate,
+  Vote,
 } from './messages.ts';
 import { endsView, type LockedBlock, type Rules } from './rules.ts';
 

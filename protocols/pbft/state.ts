@@ -7,7 +7,7 @@ import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect } from '../contract/replica.ts';
 import type { Outcome } from '../contract/sessions.ts';
 import type { Signed } from '../kit/signed.ts';
-import { type Transfer } from './execution.ts';
+import type { Transfer } from './execution.ts';
 import type { PbftNote } from './events.ts';
 import {
   type Checkpoint,

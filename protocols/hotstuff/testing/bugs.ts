@@ -6,11 +6,11 @@ import type { Json, Replica, Write } from '../../contract/replica.ts';
 import { saidIn, signersOf, genesisDigest } from '../certificates.ts';
 import type { HotStuffNote } from '../events.ts';
 import { committedBy as committedByTwo } from '../jolteon.ts';
-import { type Certificate, type HotStuffMessage, type TimeoutCertificate } from '../messages.ts';
+import type { Certificate, HotStuffMessage, TimeoutCertificate } from '../messages.ts';
 import { timers } from '../pacemaker.ts';
 import { createReplica } from '../replica.ts';
 import type { Rules, SharedRules } from '../rules.ts';
-import { type HotStuffEffect, type HotStuffState } from '../state.ts';
+import type { HotStuffEffect, HotStuffState } from '../state.ts';
 import { checkpointing, quorumOf } from '../setting.ts';
 import {
   deadNextLeader,

@@ -15,7 +15,7 @@ import { basicHotStuff, hotStuff, jolteon, type HotStuffProtocol } from '../prot
 import { createReplica } from '../replica.ts';
 import type { Rules } from '../rules.ts';
 import { scenarios } from './scenarios.ts';
-import { type HotStuffState } from '../state.ts';
+import type { HotStuffState } from '../state.ts';
 import { checkpointing } from '../setting.ts';
 
 export type HotStuffHarness = TestHarness<HotStuffMessage, HotStuffState, HotStuffNote>;

@@ -17,7 +17,7 @@ import type { HotStuffNote } from '../events.ts';
 import type { Certificate, HotStuffMessage } from '../messages.ts';
 import { timers } from '../pacemaker.ts';
 import { leaderOf } from '../rules.ts';
-import { type HotStuffState } from '../state.ts';
+import type { HotStuffState } from '../state.ts';
 import { ancestorAt, type Node } from '../certificates.ts';
 
 type Create = TestHarness<HotStuffMessage, HotStuffState, HotStuffNote>['create'];

@@ -21,7 +21,7 @@ import type { PbftNote } from '../events.ts';
 import { digestOf, nullDigest } from '../messages.ts';
 import type { NewView, PbftMessage, PbftStatement, PrePrepare, ViewChange } from '../messages.ts';
 import type { Batch } from '../../kit/signed-batch.ts';
-import { type PbftEffect, type PbftState } from '../state.ts';
+import type { PbftEffect, PbftState } from '../state.ts';
 import { primaryOf, type Setting } from '../setting.ts';
 
 const mutator: Mutator<PbftMessage> = {

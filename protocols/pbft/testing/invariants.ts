@@ -21,7 +21,7 @@ import type {
 } from '../messages.ts';
 import { requestKey } from '../../kit/signed-batch.ts';
 import { isNear, reasonToRefuseViewChange, stableProof } from '../rules.ts';
-import { type PbftEffect, type PbftState, type Slot } from '../state.ts';
+import type { PbftEffect, PbftState, Slot } from '../state.ts';
 import { primaryOf, quorumOf, type Setting } from '../setting.ts';
 
 // Invariants of a whole cluster over its history. The checker sees every replica. Feed it the state of each honest

@@ -1,7 +1,8 @@
 /** Helpers for lies: making a replica lie, and reading what screens say about liars. */
 import { readFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
-import { expect, type Locator, type Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
+import { expect } from './expect.ts';
 import type { ConductView } from '../../src/lib/view/conduct-types.ts';
 import { patienceMs, press, type Tab } from './room.ts';
 import { view } from './screen.ts';

@@ -2,7 +2,7 @@
 import { test as base, expect, type BrowserContext, type Page } from '@playwright/test';
 import { ServerProcess } from '../setup/server-process.ts';
 
-export { expect } from '@playwright/test';
+export { expect } from './expect.ts';
 export { ServerProcess } from '../setup/server-process.ts';
 
 /** What went wrong in `page` so far: console errors and uncaught exceptions. Call it before `goto`. */

@@ -7,7 +7,7 @@ import { memberId, view } from './screen.ts';
 test('one draw makes two clusters of three, and one press calls everybody back', async ({
   context,
 }) => {
-  const room = await openLobby(context, 7, { profile: 'fast' });
+  const room = await openLobby(context, 7);
   const [host, guests] = [at(room.tabs, 0).page, room.tabs.slice(1)];
   const away = at(guests, 5);
   const ids = await Promise.all(guests.map(({ page }) => memberId(page)));

@@ -1,17 +1,7 @@
 /** The time bar: a room's past while the room goes on, on one screen and on all. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import {
-  at,
-  commandLine,
-  expectDone,
-  lever,
-  openRoom,
-  patienceMs,
-  press,
-  send,
-  stored,
-} from './room.ts';
+import { at, commandLine, expectDone, lever, openRoom, patienceMs, press, stored } from './room.ts';
 import { waitForLeader, without, write } from './room.ts';
 import { events, expectStanding, view } from './screen.ts';
 
@@ -31,8 +21,11 @@ test('an old leader and its dropped entry are seen again while writes go on, on 
   await press(lever(first.page, 'Crash'));
   const rest = without(tabs, first);
   const old = await waitForLeader(rest);
-  await press(lever(old.page, 'Cut all my links'));
-  await send(old.page, 'put fate = dropped');
+  // Both at once: a leader without links steps down after one election timeout, and then appends nothing.
+  await lever(old.page, 'Cut all my links').evaluate((button: HTMLElement) => {
+    button.click();
+    globalThis.synod.screen?.send({ op: 'put', key: 'fate', value: 'dropped' });
+  });
   const others = without(rest, old);
   const next = await waitForLeader(others);
   await write(next.page, 'fate', 'kept');

@@ -117,7 +117,7 @@ test('[R20] messages per entry equal the formula by kind, on every screen @alone
 });
 
 test('a stale local read is a violation only if local reads are checked, too', async () => {
-  const { tabs } = await begin({ profile: 'fast' });
+  const { tabs } = await begin();
   const leading = await waitForLeader(tabs);
   const cutOff = at(without(tabs, leading), 0);
   await write(leading.page, 'colour', 'teal');
@@ -145,22 +145,25 @@ test('a stale local read is a violation only if local reads are checked, too', a
   await expect(plum).toContainText(leading.name);
 });
 
+/** Reads until the result is called. Each read waits for the last, because a fixed rate overloads a slow machine. */
+function keepReading(): () => void {
+  const session = globalThis.synod.screen?.session;
+  if (!session?.run) throw new Error('reads need a running room');
+  const { run } = session;
+  let id = run.query('x1', 'index');
+  return session.listen((news) => {
+    if (news.type === 'settled' && news.id === id) id = run.query('x1', 'index');
+  });
+}
+
 test('answers under load are linearizable, with reads by read index; the record of a closed tab is lost', async () => {
-  const { tabs } = await begin({ profile: 'fast' });
+  const { tabs } = await begin();
   const [ana] = tabs;
   if (!ana) throw new Error('a room has tabs');
-  const reads = tabs.map(({ page }) =>
-    page.evaluate(() => {
-      const { screen } = globalThis.synod;
-      return setInterval(() => screen?.send({ op: 'get', key: 'x1', read: 'index' }), 20);
-    }),
-  );
-  const timers = await Promise.all(reads);
   const load = { answers: 40, inFlight: 4, prefix: 'x' };
+  const readers = await Promise.all(tabs.map(({ page }) => page.evaluateHandle(keepReading)));
   await Promise.all(tabs.map(({ page }) => loadUntil(page, load)));
-  for (const [i, { page }] of tabs.entries()) {
-    await page.evaluate((timer) => clearInterval(timer), timers[i]);
-  }
+  for (const reader of readers) await reader.evaluate((stop) => stop());
   const sheet = await check(ana.page);
   await expect(sheet).toContainText('OK. One order explains every answer', { timeout: 60_000 });
   const [, judged] =

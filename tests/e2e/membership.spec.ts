@@ -63,7 +63,7 @@ test('RS26: a latecomer after thousands of entries gets a snapshot, and votes', 
   await write(page, 'after', 'the snapshot');
   const zoe = await comeLate(room, await room.context.newPage(), 'Zoe');
   await press(lever((await waitForLeader(room.tabs)).page, 'Admit Zoe'));
-  await expect(events(zoe.page)).toContainText('sends Zoe its snapshot');
+  await expect(events(zoe.page)).toContainText('sends Zoe its snapshot', { timeout: 20_000 });
   await expect(events(zoe.page)).toContainText('Zoe loads a snapshot up to entry');
   await expect(vitals(zoe.page)).toContainText('4 seats, 4 heard, 3 needed', { timeout: 20_000 });
   await waitCommitted([zoe], 'after', 'the snapshot');

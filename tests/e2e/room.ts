@@ -1,7 +1,8 @@
 /** Rooms of real tabs, opened and used through the screen. */
-import { expect, type BrowserContext, type Locator, type Page } from '@playwright/test';
+import type { BrowserContext, Locator, Page } from '@playwright/test';
 import { profiles, type ProfileName } from '#protocols/contract/timing.ts';
 import { familyOf, type ProtocolName } from '#protocols/registry.ts';
+import { expect } from './expect.ts';
 import { leader } from './screen.ts';
 
 /** The first opens the room. */

@@ -1,5 +1,6 @@
 /** Reads what a screen says about the room. Where its words are too coarse, reads the published view. */
-import { expect, type Locator, type Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
+import { expect } from './expect.ts';
 import type { App } from '#lib/view/page/app.svelte.ts';
 import type { RoomView, SeatView } from '../../src/lib/view/types.ts';
 

@@ -26,4 +26,10 @@ export const chromiumLaunch = launch(find('chromium'), args);
 export const lightLaunch = launch(find('headless') ?? find('chromium'), [
   ...args,
   '--process-per-site',
+  '--disable-gpu',
+  '--in-process-gpu',
+  '--enable-features=NetworkServiceInProcess2',
+  // Most pages and workers live for seconds: the slowest optimiser and the code cache cost more than they save.
+  '--js-flags=--no-turbofan --single-threaded-gc',
+  '--v8-cache-options=none',
 ]);

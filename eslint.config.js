@@ -6,7 +6,8 @@ import ts from 'typescript-eslint';
 import svelteConfig from './svelte.config.js';
 
 export default ts.config(
-  { ignores: ['node_modules', '.svelte-kit', 'build', 'test-results'] },
+  // ESLint reads only Svelte's files. Oxlint is much faster and checks all others, but it cannot read templates.
+  { ignores: ['**/*.{js,mjs,ts}', '!**/*.svelte.ts'] },
   js.configs.recommended,
   ...ts.configs.strict,
   ...svelte.configs.recommended,
@@ -29,5 +30,4 @@ export default ts.config(
       'svelte/no-navigation-without-resolve': 'off',
     },
   },
-  { files: ['tests/**'], rules: { 'max-lines-per-function': 'off' } },
 );

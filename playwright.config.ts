@@ -5,6 +5,8 @@ import { lightLaunch } from './tests/setup/chromium.ts';
 const builtPort = Number(process.env['SYNOD_E2E_PORT'] ?? 4273);
 const devPort = Number(process.env['SYNOD_E2E_DEV_PORT'] ?? 4274);
 const chromium = { ...devices['Desktop Chrome'], launchOptions: lightLaunch };
+const built = { ...chromium, baseURL: `http://localhost:${builtPort}` };
+const waiting = '**/succession.spec.ts';
 
 export default defineConfig({
   testDir: 'tests/e2e',
@@ -17,10 +19,12 @@ export default defineConfig({
   forbidOnly: true,
   outputDir: 'test-results',
   projects: [
+    // First, because these wait for minutes: at the end, nothing would run beside them.
+    { name: 'waiting', testMatch: waiting, use: built },
     {
       name: 'built',
-      testIgnore: '**/*.dev.spec.ts',
-      use: { ...chromium, baseURL: `http://localhost:${builtPort}` },
+      testIgnore: ['**/*.dev.spec.ts', waiting],
+      use: built,
     },
     {
       name: 'dev',
@@ -31,7 +35,7 @@ export default defineConfig({
   webServer: [
     {
       name: 'built',
-      command: `node --import tsx signaling/main.ts --port ${builtPort}`,
+      command: `node --import @oxc-node/core/register signaling/main.ts --port ${builtPort}`,
       url: `http://localhost:${builtPort}/health`,
       gracefulShutdown: { signal: 'SIGTERM', timeout: 3_000 },
     },

@@ -1,33 +1,42 @@
 import { playwright } from '@vitest/browser-playwright';
-import { defaultServerConditions } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { lightLaunch } from './tests/setup/chromium.ts';
 
 const browserTests = 'tests/**/*.browser.test.ts';
-/** Tests that replace a module. */
-const mocking = 'tests/room/succession*.test.ts';
-
-/** Tests in Node, with the protocols that only tests have. */
-const inNode = {
-  extends: './vite.config.ts' as const,
-  ssr: { resolve: { conditions: ['synod-tests', ...defaultServerConditions] } },
-};
+/** Tests that need Vite: they replace a module, or import components or documents. */
+const withVite = [
+  'tests/room/succession*.test.ts',
+  'tests/view/rule-text.test.ts',
+  'tests/components/words.test.ts',
+];
 
 export default defineConfig({
   test: {
     projects: [
       {
-        ...inNode,
         test: {
           name: 'unit',
           include: ['tests/**/*.test.ts'],
-          exclude: ['**/node_modules/**', browserTests, 'tests/e2e/**', mocking],
+          exclude: ['**/node_modules/**', browserTests, 'tests/e2e/**', ...withVite],
           testTimeout: 20_000,
           // So each module is compiled once, not once for each file.
           isolate: false,
+          // Node imports the modules itself. With Vite's runner, each call of an imported function calls a getter.
+          experimental: { viteModuleRunner: false, nodeLoader: false },
+          execArgv: [
+            '--import=@oxc-node/core/register',
+            // Adds the protocols that only tests have.
+            '--conditions=synod-tests',
+            // Simulations create many short-lived objects.
+            '--min-semi-space-size=32',
+            '--max-semi-space-size=32',
+          ],
         },
       },
-      { ...inNode, test: { name: 'unit, with mocks', include: [mocking], testTimeout: 20_000 } },
+      {
+        extends: './vite.config.ts',
+        test: { name: 'unit, with Vite', include: withVite, testTimeout: 20_000 },
+      },
       {
         extends: './vite.config.ts',
         test: {

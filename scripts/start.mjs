@@ -15,6 +15,5 @@ ensureNode();
 ensureDependencies();
 ensureBuild();
 // In this process, so that signals reach the server itself.
-const { register } = await import('tsx/esm/api');
-register();
+await import('@oxc-node/core/register');
 await import('../signaling/main.ts');

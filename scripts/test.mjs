@@ -90,22 +90,30 @@ const readReport = (file) => (existsSync(file) ? JSON.parse(readFileSync(file, '
 
 /** @param {Run} run */
 async function lint(run) {
-  const formatted = await run('prettier/bin/prettier.cjs', ['--check', '--log-level=warn', '.']);
-  const linted = await run('eslint/bin/eslint.js', ['.']);
-  return asOne(formatted && linted);
+  const formatted = await run('oxfmt/bin/oxfmt', ['--check']);
+  const linted = await run('oxlint/bin/oxlint', []);
+  const components = await run('eslint/bin/eslint.js', ['src']);
+  return asOne(formatted && linted && components);
 }
 
 const sync = () => runPackage('@sveltejs/kit/svelte-kit.js', ['sync']);
 
 /** @param {Run} run */
 async function types(run) {
-  const args = ['--tsconfig', './tsconfig.json', '--fail-on-warnings', '--output', 'human'];
+  const args = [
+    '--tsgo',
+    '--tsconfig',
+    './tsconfig.json',
+    '--fail-on-warnings',
+    '--output',
+    'human',
+  ];
   return asOne(sync() && (await run('svelte-check/bin/svelte-check', args)));
 }
 
 /**
  * @param {Run} run
- * @param {'unit' | 'unit*' | 'browser'} project
+ * @param {'unit*' | 'browser'} project
  * @param {readonly string[]} options
  */
 async function vitest(run, project, options = []) {
@@ -167,7 +175,7 @@ async function e2e(run) {
   const first = [
     // First, while other tests still run in the background.
     { options: alone, count: await playwright(run, alone) },
-    { options: others, count: await playwright(run, [...others, '--workers=3']) },
+    { options: others, count: await playwright(run, [...others, '--workers=2']) },
   ];
   const counts = [];
   for (const { options, count } of first) {
@@ -182,7 +190,7 @@ async function e2e(run) {
 }
 
 /** These tests use virtual clocks. */
-const timeless = ['tests/protocols', 'tests/simulator'];
+const timeless = ['tests/protocols', 'tests/simulator', 'tests/replay', 'tests/view'];
 const timely = readdirSync(join(root, 'tests'))
   .map((name) => `tests/${name}`)
   .filter((path) => !timeless.includes(path));
@@ -195,9 +203,9 @@ const stages = [
   { name: 'types', behind: true, run: types },
   {
     name: 'unit',
-    what: 'protocols and simulator',
+    what: 'virtual clocks',
     behind: true,
-    run: (run) => vitest(run, 'unit', [...timeless, everyProcessor, '--testTimeout=300000']),
+    run: (run) => vitest(run, 'unit*', [...timeless, everyProcessor, '--testTimeout=300000']),
   },
   {
     name: 'unit',

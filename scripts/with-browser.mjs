@@ -13,6 +13,5 @@ ensureDependencies();
 ensureBuild();
 say(`Chromium: ${ensureChromium()}`);
 process.argv.splice(1, process.argv.length, program, ...options);
-const { register } = await import('tsx/esm/api');
-register();
+await import('@oxc-node/core/register');
 await import(pathToFileURL(program).href);

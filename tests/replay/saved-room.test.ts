@@ -1,5 +1,5 @@
 /** A saved run as a stage shows it: all lives together, causes before effects. */
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { protocolNames } from '#protocols/registry.ts';
 import { inOrder, type Mark } from '#lib/replay/order.ts';
@@ -18,8 +18,13 @@ async function shown(
 }
 
 describe.each(protocolNames)('a saved run of %s', (name) => {
-  test('ends with the state that each replica had, and has a picture for each event', async () => {
-    const { replayed, run } = await shown(name, recorded(name));
+  let saved: Awaited<ReturnType<typeof shown>>;
+  beforeAll(async () => {
+    saved = await shown(name, recorded(name));
+  }, 300_000);
+
+  test('ends with the state that each replica had, and has a picture for each event', () => {
+    const { replayed, run } = saved;
     const last = run.moments.at(-1)?.picture;
     for (const { id, summary } of last?.seats ?? []) {
       const life = replayed.lives.findLast(({ head }) => head.member === id);
@@ -33,13 +38,14 @@ describe.each(protocolNames)('a saved run of %s', (name) => {
     expect(run.steps.get(1)?.chart.points.length).toBeGreaterThan(100);
   });
 
-  test('has no message that arrives before it left', async () => {
-    const { replayed } = await shown(name, recorded(name));
+  test('has no message that arrives before it left', () => {
+    const { replayed } = saved;
     const lives = replayed.lives.map(({ head, marks }) => ({ member: head.member, marks }));
     const taken = lives.map(() => 0);
     let receipts = 0;
     for (const { life } of inOrder(lives)) {
-      const { heard } = lives[life]?.marks[taken[life] ?? 0] as Mark;
+      const heard = lives[life]?.marks[taken[life] ?? 0]?.heard;
+      expect(heard).toBeDefined();
       taken[life] = (taken[life] ?? 0) + 1;
       if (!heard) continue;
       const steps = lives.map(({ member }, i) => (member === heard.from ? (taken[i] ?? 0) : 0));

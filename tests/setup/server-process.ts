@@ -27,7 +27,7 @@ export function spawnServer(
   args: readonly string[],
   settings: Settings = {},
 ): { child: ChildProcess; output: string[] } {
-  const command = ['--import', 'tsx', 'signaling/main.ts', ...args];
+  const command = ['--import', '@oxc-node/core/register', 'signaling/main.ts', ...args];
   const env = { ...process.env, PORT: '', ...settings };
   const child = spawn(process.execPath, command, { cwd: root, env, stdio: 'pipe' });
   const output: string[] = [];

@@ -183,7 +183,12 @@ describe('the command', () => {
   function run(lines: readonly string[] | null) {
     const file = join(folder, 'trace.ndjson');
     if (lines) writeFileSync(file, lines.join('\n'));
-    const args = ['--import', 'tsx', 'src/lib/verify/cli.ts', lines ? file : join(folder, 'none')];
+    const args = [
+      '--import',
+      '@oxc-node/core/register',
+      'src/lib/verify/cli.ts',
+      lines ? file : join(folder, 'none'),
+    ];
     return spawnSync(process.execPath, args, { encoding: 'utf8' });
   }
 

@@ -80,7 +80,7 @@ async function workOff<P extends Serializable, S>(
   portions: Iterator<P, void>,
   take: (share: S) => void,
 ): Promise<void> {
-  const child = fork(worker, args, { execArgv: execArgv() });
+  const child = fork(worker, args);
   const died = once(child, 'exit').then(([code]) => {
     throw new Error(`a process of the campaign ended with ${String(code)}`);
   });
@@ -91,10 +91,4 @@ async function workOff<P extends Serializable, S>(
     take(share);
   }
   child.disconnect();
-}
-
-/** The options that let the processes run TypeScript. */
-function execArgv(): string[] {
-  const understood = process.execArgv.some((argument) => argument.includes('tsx'));
-  return understood ? process.execArgv : [...process.execArgv, '--import', 'tsx'];
 }

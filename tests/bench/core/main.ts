@@ -5,8 +5,7 @@
  *
  * All subjects of `commits` get the same requests in the same closed loop. They use plain function calls, write at
  * once, and have their own services. This core and the npm package implement all of Raft; this core also takes
- * snapshots. The package is plain JavaScript. This core runs through tsx, which makes the creation of inner functions
- * slower.
+ * snapshots.
  *
  *   --repeat 5       repetitions
  *   --commands 40000 commands per measurement; with Ed25519, one decision for each 100, or each 400 in batches

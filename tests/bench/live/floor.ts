@@ -78,7 +78,6 @@ async function accept({ peer, remote }: { peer: number; remote: string }): Promi
   await new Promise<void>((resolve) => (channel.onopen = () => resolve()));
 }
 
-/* eslint max-lines-per-function: off -- a function that runs in a page must bring all that it needs. */
 function install(bytes: number): void {
   const kinds = { echo: 0, appendToPage: 1, appendToWorker: 2, protocol: 7, answer: 9 };
   const frameOf = (kind: number, seq = 0): Uint8Array<ArrayBuffer> => {
@@ -164,7 +163,6 @@ function install(bytes: number): void {
 
   const workerCode = `
     const bytes = ${bytes}, own = ${own};
-    const __name = (f) => f;
     const groupCommit = ${groupCommit.toString()};
     const tally = ${tally.toString()};
     const commitsFor = ${commitsFor.toString()};

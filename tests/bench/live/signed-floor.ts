@@ -41,7 +41,6 @@ export async function connectSigned(pages: readonly Page[], pattern: string): Pr
   for (const page of pages) await page.evaluate((all) => window.meetBareSigned(all), keys);
 }
 
-/* eslint max-lines-per-function: off -- a function that runs in a page must bring all that it needs. */
 async function install({
   self,
   n,

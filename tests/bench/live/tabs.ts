@@ -60,15 +60,12 @@ export async function openTabs(
 
 /** A Chromium with its profile on disk, so that IndexedDB really writes. */
 export async function launch(profile: string): Promise<BrowserContext> {
-  const context = await chromium.launchPersistentContext(profile, {
+  return chromium.launchPersistentContext(profile, {
     ...chromiumLaunch,
     viewport: { width: 1280, height: 720 },
     // The workers of the bare platform are created from text.
     bypassCSP: true,
   });
-  // The loader adds calls of this helper to every function. Functions sent to a page would not find it there.
-  await context.addInitScript('globalThis.__name = (f) => f');
-  return context;
 }
 
 async function enter(

@@ -60,8 +60,6 @@ function installProbe(): void {
   Object.assign(page, { probe });
 }
 
-// The loader's compiler adds calls of this helper to functions that are sent to the page.
-Object.assign(globalThis, { __name: (value: unknown) => value });
 tapWire();
 readJournals();
 watchSession();

@@ -12,6 +12,15 @@ const backToLive = (page: Page): Locator => page.getByRole('button', { name: /^B
 const goTo = (page: Page, text: RegExp): Promise<void> =>
   press(events(page).getByRole('button', { name: text }).last());
 
+const nextPicture = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    const lookBack = globalThis.synod.screen?.lookBack;
+    lookBack?.step(
+      1,
+      lookBack.run.moments.map(({ at }) => at),
+    );
+  });
+
 test('an old leader and its dropped entry are seen again while writes go on, on one screen and on all', async ({
   context,
 }) => {
@@ -34,14 +43,17 @@ test('an old leader and its dropped entry are seen again while writes go on, on 
   // Its client sends the write again, and the new leader takes it.
   await expectDone(old.page, 'put fate = dropped');
 
+  const droppedOn = (page: Page) => page.getByTitle(new RegExp(`^${old.name}, .*dropped`));
   // The old leader's screen knew all the time; the others heard only when its links were healed.
   await press(commandLine(old.page, 'put fate = dropped').getByRole('button'));
+  // The screen may have drawn the command before the trace of its entry came.
+  await expect(backToLive(old.page)).toBeVisible();
+  while (!(await droppedOn(old.page).isVisible())) await nextPicture(old.page);
   await goTo(next.page, new RegExp(`${next.name} leads term ${next.term}`));
   for (const { page } of [old, next]) {
     await expectStanding(page, old.name, /^leader/);
     await expectStanding(page, first.name, /^crashed/);
-    const dropped = page.getByTitle(new RegExp(`^${old.name}, .*dropped`));
-    await expect(dropped).toContainText(/removed .* later/);
+    await expect(droppedOn(page)).toContainText(/removed .* later/);
     await expect(bar(page)).toContainText('the room goes on');
     await expect(lever(page, 'Crash')).toBeDisabled();
   }

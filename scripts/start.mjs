@@ -15,5 +15,6 @@ ensureNode();
 ensureDependencies();
 ensureBuild();
 // In this process, so that signals reach the server itself.
+// @ts-expect-error It has no types, and exports nothing.
 await import('@oxc-node/core/register');
 await import('../signaling/main.ts');

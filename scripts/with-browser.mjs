@@ -13,5 +13,6 @@ ensureDependencies();
 ensureBuild();
 say(`Chromium: ${ensureChromium()}`);
 process.argv.splice(1, process.argv.length, program, ...options);
+// @ts-expect-error It has no types, and exports nothing.
 await import('@oxc-node/core/register');
 await import(pathToFileURL(program).href);

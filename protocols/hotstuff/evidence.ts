@@ -270,7 +270,7 @@ export function whoLiedIn(
 ) => Verdict<HotStuffStatement> {
   return (certificates, atHand, verification) => {
     const statements = [...atHand];
-    const findings = new Findings(kinds, verification);
+    const findings = new FoundEvidence(kinds, verification);
     const among = [...certificates, ...certificatesAmong(statements, verification)];
     for (const [first, second] of conflictsAmong(chain, among, certificates)) {
       findings.against(first, second);
@@ -317,7 +317,7 @@ function isTimeout({ body }: Signed<HotStuffStatement>): boolean {
 }
 
 /** Evidence found so far, one piece against each member. */
-class Findings {
+class FoundEvidence {
   readonly #kinds: readonly EvidenceKind<HotStuffStatement>[];
   readonly #verification: VerificationContext;
   readonly #byMember = new Map<string, Evidence<HotStuffStatement>>();

@@ -38,14 +38,14 @@ interface SignerRecord<S extends Statement> {
 export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
   readonly #rules: WatchRules<S>;
   readonly #verification: VerificationContext;
-  readonly #dossiers = new Map<string, SignerRecord<S>>();
+  readonly #records = new Map<string, SignerRecord<S>>();
   #suspects: Signed<S>[] = [];
 
   constructor(rules: WatchRules<S>, verification: VerificationContext) {
     this.#rules = rules;
     this.#verification = verification;
     for (const voter of verification.voters) {
-      this.#dossiers.set(voter, {
+      this.#records.set(voter, {
         small: new Map(),
         large: new Map(),
         unverified: new Map(),
@@ -63,28 +63,28 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
   hold(statement: Signed<S>): void {
     const { topicOf, isLarge } = this.#rules;
     const { body, signer } = statement;
-    const dossier = this.#dossiers.get(signer);
-    if (!dossier || isLarge(body)) return;
+    const record = this.#records.get(signer);
+    if (!record || isLarge(body)) return;
     const topic = topicOf(body);
-    const known = dossier.small.get(topic);
+    const known = record.small.get(topic);
     if (known) {
-      if (this.#couldConvict(dossier, [known, statement], topic)) this.#suspects.push(statement);
+      if (this.#couldConvict(record, [known, statement], topic)) this.#suspects.push(statement);
       return;
     }
-    const other = dossier.unverified.get(topic);
+    const other = record.unverified.get(topic);
     if (other) {
-      if (this.#couldConvict(dossier, [other, statement], topic)) {
-        dossier.unverified.delete(topic);
+      if (this.#couldConvict(record, [other, statement], topic)) {
+        record.unverified.delete(topic);
         this.#suspects.push(other, statement);
       }
       return;
     }
-    for (const rival of dossier.large.values()) {
-      if (!this.#isRival(dossier, rival, statement)) continue;
+    for (const rival of record.large.values()) {
+      if (!this.#isRival(record, rival, statement)) continue;
       this.#suspects.push(statement);
       return;
     }
-    keep(dossier.unverified, topic, statement, limits.statementsWatchedMax);
+    keep(record.unverified, topic, statement, limits.statementsWatchedMax);
   }
 
   takeSuspects(): readonly Signed<S>[] {
@@ -95,50 +95,50 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
 
   #seeOne(statement: Signed<S>, found: Evidence<S>[]): void {
     const { topicOf, isLarge, areRivals, rivalsAmong } = this.#rules;
-    const dossier = this.#dossiers.get(statement.signer);
-    if (!dossier) return;
+    const record = this.#records.get(statement.signer);
+    if (!record) return;
     const { body } = statement;
     const topic = topicOf(body);
-    const kept = isLarge(body) ? dossier.large : dossier.small;
-    this.#reviewUnverified(dossier, topic, statement);
+    const kept = isLarge(body) ? record.large : record.small;
+    this.#reviewUnverified(record, topic, statement);
     const known = kept.get(topic);
     // A valid signature belongs to only one body.
     if (known?.body === body || known?.signature === statement.signature) return;
     if (known) {
-      this.#try(dossier, [known, statement], topic, found);
+      this.#try(record, [known, statement], topic, found);
       return;
     }
     const max = isLarge(body) ? limits.largeStatementsWatchedMax : limits.statementsWatchedMax;
     keep(kept, topic, statement, max);
-    this.#try(dossier, [statement], topic, found);
+    this.#try(record, [statement], topic, found);
     const among = rivalsAmong(body);
     if (among === 'none') return;
-    for (const other of dossier[among].values()) {
-      if (areRivals(other.body, body)) this.#try(dossier, [other, statement], topic, found);
+    for (const other of record[among].values()) {
+      if (areRivals(other.body, body)) this.#try(record, [other, statement], topic, found);
     }
   }
 
   /** Compares the newly verified `statement` with the unverified ones. */
-  #reviewUnverified(dossier: SignerRecord<S>, topic: string, statement: Signed<S>): void {
-    const { unverified } = dossier;
+  #reviewUnverified(record: SignerRecord<S>, topic: string, statement: Signed<S>): void {
+    const { unverified } = record;
     if (unverified.size === 0) return;
     const same = unverified.get(topic);
     if (same) {
       unverified.delete(topic);
-      if (this.#couldConvict(dossier, [statement, same], topic)) this.#suspects.push(same);
+      if (this.#couldConvict(record, [statement, same], topic)) this.#suspects.push(same);
     }
     if (!this.#rules.isLarge(statement.body)) return;
     for (const [other, held] of unverified) {
-      if (!this.#isRival(dossier, statement, held)) continue;
+      if (!this.#isRival(record, statement, held)) continue;
       unverified.delete(other);
       this.#suspects.push(held);
     }
   }
 
-  #isRival(dossier: SignerRecord<S>, large: Signed<S>, small: Signed<S>): boolean {
+  #isRival(record: SignerRecord<S>, large: Signed<S>, small: Signed<S>): boolean {
     const { areRivals, topicOf } = this.#rules;
     if (!areRivals(large.body, small.body)) return false;
-    return this.#couldConvict(dossier, [large, small], topicOf(small.body));
+    return this.#couldConvict(record, [large, small], topicOf(small.body));
   }
 
   /** Whether `parts` would convict of something not yet reported if all their signatures were valid. */

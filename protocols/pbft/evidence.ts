@@ -371,15 +371,15 @@ export function whoLied(
   const [earlier, later] = [...certificates].sort((a, b) => viewOf(a) - viewOf(b));
   const [decided, other] = [earlier?.[0]?.body, later?.[0]?.body];
   if (!earlier || !later || decided?.kind !== 'COMMIT' || other?.kind !== 'COMMIT') {
-    return cannotTell(new Findings(verification), 'these are no commit certificates');
+    return cannotTell(new FoundEvidence(verification), 'these are no commit certificates');
   }
   if (decided.n !== other.n || decided.digest === other.digest) {
     return cannotTell(
-      new Findings(verification),
+      new FoundEvidence(verification),
       'the two certificates do not contradict each other',
     );
   }
-  const findings = new Findings(verification);
+  const findings = new FoundEvidence(verification);
   if (decided.view === other.view) {
     for (const [a, b] of shared(earlier, later)) findings.add([a, b]);
     return findings.verdict(`both certificates are of view ${decided.view}`, 'too few signed both');
@@ -395,7 +395,7 @@ interface AcrossViews {
   readonly atHand: Statements;
 }
 
-function acrossViews({ earlier, decided, until, atHand }: AcrossViews, findings: Findings) {
+function acrossViews({ earlier, decided, until, atHand }: AcrossViews, findings: FoundEvidence) {
   const { view, n } = decided;
   const turns = atHand
     .filter(isNewView)
@@ -443,7 +443,7 @@ function departs({ viewChanges, prePrepares }: NewView, { n, digest }: Commit): 
 }
 
 /** The evidence found so far, one piece for each accused member. */
-class Findings {
+class FoundEvidence {
   readonly #verification: VerificationContext;
   readonly #byMember = new Map<string, Evidence<PbftStatement>>();
 
@@ -482,7 +482,7 @@ class Findings {
   }
 }
 
-function cannotTell({ evidence }: Findings, because: string): Verdict<PbftStatement> {
+function cannotTell({ evidence }: FoundEvidence, because: string): Verdict<PbftStatement> {
   return { verdict: 'cannot tell', evidence, because };
 }
 

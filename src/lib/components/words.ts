@@ -66,14 +66,14 @@ export const isGone = ({ condition }: SeatView): boolean =>
 const freshMs = 1_500;
 
 /** `Ana leads term 3.` It also names others that led or still believe they lead. */
-export function leaderSentence(seats: readonly SeatView[], lexicon: Terms): string {
+export function leaderSentence(seats: readonly SeatView[], terms: Terms): string {
   const leading = seats
     .filter(isLeading)
     .sort((a, b) => (b.summary?.term ?? 0) - (a.summary?.term ?? 0));
   if (leading.length === 0) {
-    return seats.some(isUnheard) ? 'Nobody has said yet who leads.' : lexicon.nobodyLeads;
+    return seats.some(isUnheard) ? 'Nobody has said yet who leads.' : terms.nobodyLeads;
   }
-  const { leads, led, stillLeads } = lexicon;
+  const { leads, led, stillLeads } = terms;
   const claims = (stillLeads ? leading : leading.slice(0, 1)).map((seat, i) => {
     const [name, term, ago] = [seat.name, seat.summary?.term ?? 0, seat.heardAgoMs ?? 0];
     const isPast = i === 0 ? seat.stale : ago > freshMs;

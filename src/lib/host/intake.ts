@@ -11,7 +11,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import type { Use } from '#protocols/contract/protocol.ts';
 import type { Signed, Standing } from '#protocols/kit/signed.ts';
-import { Ballots } from './ballots.ts';
+import { VoteQueue } from './ballots.ts';
 import { claimsIn, soleStatementIn, type Claims } from './claims.ts';
 import type { Arrival, Envelope } from './environment.ts';
 import { isLater, type Eventually, type Verifier } from './signer.ts';
@@ -29,7 +29,7 @@ export interface IntakeOptions<M> {
 }
 
 /** A message that is a vote by its sender. */
-interface Ballot<M> {
+interface QueuedVote<M> {
   readonly message: M;
   readonly statement: Signed;
   readonly countsFor: string;
@@ -54,13 +54,13 @@ const badSignature = 'an invalid signature';
 export class Intake<M> {
   readonly #options: IntakeOptions<M>;
   readonly #lanes = new Map<MemberId, Lane<M>>();
-  readonly #ballots: Ballots<Ballot<M>>;
+  readonly #voteQueue: VoteQueue<QueuedVote<M>>;
   /** By sender: votes that are being verified. */
   readonly #voting = new Map<MemberId, number>();
 
   constructor(options: IntakeOptions<M>) {
     this.#options = options;
-    this.#ballots = new Ballots({
+    this.#voteQueue = new VoteQueue({
       useOf: ({ message }) => options.useOf(message),
       decided: (from, ballot, use) => {
         if (use === 'settled') this.#letIn(from, ballot.envelope, [ballot], 'unverified');
@@ -80,14 +80,14 @@ export class Intake<M> {
 
   /** Call it after each turn of the replica, when its state includes everything delivered before. */
   turned(): void {
-    this.#ballots.turned();
+    this.#voteQueue.turned();
   }
 
   #sort(from: MemberId, arrival: Extract<Arrival<M>, { type: 'envelope' }>): void {
     const { envelope } = arrival;
     const rest: M[] = [];
-    const settled: Ballot<M>[] = [];
-    const votes: Ballot<M>[] = [];
+    const settled: QueuedVote<M>[] = [];
+    const votes: QueuedVote<M>[] = [];
     for (const message of envelope.messages) {
       const use = this.#options.useOf(message);
       // The link proves the sender, so nobody can block or fake another replica's vote.
@@ -97,7 +97,7 @@ export class Intake<M> {
       else {
         const vote = { message, statement, countsFor: use.countsFor, envelope };
         const isBusy = (this.#voting.get(from) ?? 0) + votes.length >= limits.verifyingAtOnceMax;
-        const place = isBusy ? 'needed' : this.#ballots.place(from, vote, use);
+        const place = isBusy ? 'needed' : this.#voteQueue.place(from, vote, use);
         if (place === 'verify') votes.push(vote);
         else if (place === 'needed') rest.push(message);
       }
@@ -108,14 +108,14 @@ export class Intake<M> {
     else if (rest.length > 0) this.#takeIn(from, arrivalOf(from, envelope, rest));
   }
 
-  #verifyVotes(from: MemberId, envelope: Envelope<M>, votes: readonly Ballot<M>[]): void {
+  #verifyVotes(from: MemberId, envelope: Envelope<M>, votes: readonly QueuedVote<M>[]): void {
     const statements = votes.map(({ statement }) => statement);
     const claims = { statements, requests: [], aggregates: [] };
     const verdict = verifyAll(this.#options.verifier as Verifier, claims);
     const settle = (isGood: boolean): void => {
       for (const { countsFor } of votes) {
-        if (isGood) this.#ballots.verified(from, countsFor);
-        else this.#ballots.refused(from, countsFor);
+        if (isGood) this.#voteQueue.verified(from, countsFor);
+        else this.#voteQueue.refused(from, countsFor);
       }
       if (isGood) this.#letIn(from, envelope, votes, 'verified');
       else this.#options.refused(from, badSignature);
@@ -134,7 +134,7 @@ export class Intake<M> {
   #letIn(
     from: MemberId,
     envelope: Envelope<M>,
-    votes: readonly Ballot<M>[],
+    votes: readonly QueuedVote<M>[],
     standing: Standing,
   ): void {
     const { deliver, watch } = this.#options;

@@ -8,7 +8,7 @@ import type { LobbyMember } from './types.ts';
 export type Tone = 'ok' | 'unknown' | 'fail';
 
 /** Two members; `a` stands before `b`. */
-export interface PairWeather {
+export interface PairQuality {
   readonly a: LobbyMember;
   readonly b: LobbyMember;
   /** The slower of the two ends' last round trips, in ms; `null`: not linked, or not measured yet. */
@@ -40,7 +40,7 @@ function larger(...values: readonly (number | undefined)[]): number | null {
   return known.length === 0 ? null : Math.max(...known);
 }
 
-function pairOf(a: LobbyMember, b: LobbyMember): PairWeather {
+function pairOf(a: LobbyMember, b: LobbyMember): PairQuality {
   const [ofA, ofB] = [told(a, b), told(b, a)];
   const tripMs = larger(ofA?.tripMs, ofB?.tripMs);
   const path = ofA?.path ?? ofB?.path ?? null;
@@ -60,14 +60,14 @@ export function devicesOf(members: readonly LobbyMember[]): readonly LobbyMember
 }
 
 /** Every pair once, in the order of the members. */
-export const pairsOf = (members: readonly LobbyMember[]): readonly PairWeather[] =>
+export const pairsOf = (members: readonly LobbyMember[]): readonly PairQuality[] =>
   members.flatMap((a, i) => members.slice(i + 1).map((b) => pairOf(a, b)));
 
 /** The worst first: without a link, then through the server, then the slowest. */
-export const worstFirst = (pairs: readonly PairWeather[]): readonly PairWeather[] =>
+export const worstFirst = (pairs: readonly PairQuality[]): readonly PairQuality[] =>
   [...pairs].sort((one, other) => badness(other) - badness(one));
 
-function badness({ linked, path, tripMs }: PairWeather): number {
+function badness({ linked, path, tripMs }: PairQuality): number {
   if (!linked) return 2e6;
   return (path === 'relayed' ? 1e6 : 0) + (tripMs ?? 0);
 }
@@ -83,7 +83,7 @@ const hotspot =
   'For a better link, put everybody on one phone’s hotspot, or start the server with a TURN server (ICE_SERVERS)';
 
 /** The room in a sentence, by its worst pair. */
-export function verdictOf(pairs: readonly PairWeather[]): Verdict {
+export function verdictOf(pairs: readonly PairQuality[]): Verdict {
   const [worst] = worstFirst(pairs);
   if (!worst) return { tone: 'unknown', text: 'Nobody else is here yet.', remedy: '' };
   const names = `${worst.a.name} – ${worst.b.name}`;
@@ -136,7 +136,7 @@ export function deviceNotes(members: readonly LobbyMember[]): readonly string[] 
 }
 
 /** The pace for the slowest round trip between members who take a seat; `null` before it is measured. */
-export function proposalOf(pairs: readonly PairWeather[]): MeasuredPace | null {
+export function proposalOf(pairs: readonly PairQuality[]): MeasuredPace | null {
   const seated = pairs.filter(({ a, b }) => a.wantsSeat && b.wantsSeat);
   const worst = larger(...seated.map(({ worstMs }) => worstMs ?? undefined));
   if (worst === null) return null;
@@ -153,14 +153,14 @@ const pathMarks: Readonly<Record<Path, string>> = {
 };
 
 /** A cell of the table: `12`, `48 R`, `–`. R: relayed by the server; T: by a TURN server. */
-export function cellText({ linked, tripMs, path }: PairWeather): string {
+export function cellText({ linked, tripMs, path }: PairQuality): string {
   if (!linked) return '–';
   const mark = path === null ? '' : pathMarks[path];
   return [tripMs === null ? '…' : String(tripMs), mark].filter((part) => part !== '').join(' ');
 }
 
 /** `48 ms, through the server, because no direct link works`: the cell in words. */
-export function pairWords({ linked, tripMs, path }: PairWeather): string {
+export function pairWords({ linked, tripMs, path }: PairQuality): string {
   if (!linked) return 'not connected';
   const trip = tripMs === null ? 'measuring' : `${tripMs} ms`;
   return path === null ? trip : `${trip}, ${pathWords[path]}`;

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { LobbyMember } from '../../view/types.ts';
-  import { cellText, pairWords, type PairWeather } from '../../view/link-quality.ts';
+  import { cellText, pairWords, type PairQuality } from '../../view/link-quality.ts';
   import { initials } from '../words.ts';
 
   /** A table of the round trips between all pairs, as colours and numbers in ms. */
   interface Props {
     readonly members: readonly LobbyMember[];
-    readonly pairs: readonly PairWeather[];
+    readonly pairs: readonly PairQuality[];
   }
   const { members, pairs }: Props = $props();
   const pairOf = $derived(

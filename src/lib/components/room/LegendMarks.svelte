@@ -4,11 +4,11 @@
 
   /** Explains links, entries, terms, and messages without letters. */
   const room = roomProtocol();
-  const lexicon = $derived(room.screen.terms);
+  const terms = $derived(room.screen.terms);
 </script>
 
 <ul>
-  {#each lexicon.dots as dot (dot.means)}
+  {#each terms.dots as dot (dot.means)}
     <li>
       <svg viewBox="-12 -12 24 24" class="dot {dot.shape}" aria-hidden="true">
         {#if dot.heavy}<rect
@@ -17,11 +17,11 @@
             width="16"
             height="12.8"
             rx="2.5"
-            fill={eraColour(3, lexicon.firstEra)}
+            fill={eraColour(3, terms.firstEra)}
           />
         {:else}<circle
             r={dot.shape === 'request' ? 5 : 7}
-            fill={eraColour(3, lexicon.firstEra)}
+            fill={eraColour(3, terms.firstEra)}
           />{/if}
         {#if dot.shape === 'granted'}<path d="M-3.5 0H3.5M0-3.5V3.5" />{/if}
         {#if dot.shape === 'refused'}<path d="M-3.5 0H3.5" />{/if}
@@ -30,18 +30,18 @@
     </li>
   {/each}
   <li>
-    <svg viewBox="0 0 48 24" aria-hidden="true"
-      ><path class="cut" d="M2 12H18M30 12H46" /><path class="bar" d="M19 4V20M29 4V20" /></svg
-    >
+    <svg viewBox="0 0 48 24" aria-hidden="true">
+      <path class="cut" d="M2 12H18M30 12H46" /><path class="bar" d="M19 4V20M29 4V20" />
+    </svg>
     Link cut both ways
   </li>
   <li>
-    <svg viewBox="0 0 48 24" aria-hidden="true"
-      ><path class="cut" d="M2 12H14M34 12H46" /><path
+    <svg viewBox="0 0 48 24" aria-hidden="true">
+      <path class="cut" d="M2 12H14M34 12H46" /><path
         class="bar"
         d="M15 12H25M21 7l5 5-5 5M31 4V20"
-      /></svg
-    >
+      />
+    </svg>
     Link cut in this direction only
   </li>
   <li>
@@ -50,17 +50,18 @@
   </li>
   <li>
     <span class="entry solid">put x = 1</span>
-    <span><span class="word">{lexicon.done}</span>, as this replica reports</span>
+    <span><span class="word">{terms.done}</span>, as this replica reports</span>
   </li>
-  <li><span class="entry">put x = 1</span> In the {lexicon.log}, not yet {lexicon.done}</li>
+  <li><span class="entry">put x = 1</span> In the {terms.log}, not yet {terms.done}</li>
   <li>
-    <span class="terms"
-      >{#each { length: eraColours } as _, i (i)}<i
-          style:background={eraColour(lexicon.firstEra + i, lexicon.firstEra)}
-          >{lexicon.firstEra + i}</i
-        >{/each}</span
-    >
-    <span><span class="word">{lexicon.eras}</span>; the colours repeat after six</span>
+    <span class="terms">
+      {#each { length: eraColours } as _, i (i)}<i
+          style:background={eraColour(terms.firstEra + i, terms.firstEra)}
+        >
+          {terms.firstEra + i}
+        </i>{/each}
+    </span>
+    <span><span class="word">{terms.eras}</span>; the colours repeat after six</span>
   </li>
 </ul>
 

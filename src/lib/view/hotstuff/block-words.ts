@@ -44,12 +44,12 @@ function ballotFor(
   const phases = Object.keys(phaseWords);
   const rank = ({ phase }: Pick<BallotSummary, 'phase'>): number => phases.indexOf(phase);
   const have = certificate ? rank(certificate) : -1;
-  const ballots = witnesses.flatMap(({ tree: { collected } }) =>
+  const collections = witnesses.flatMap(({ tree: { collected } }) =>
     collected?.block === digest && rank(collected) > have ? [collected] : [],
   );
   const later = (a: BallotSummary, b: BallotSummary): number =>
     rank(b) - rank(a) || b.signers.length - a.signers.length;
-  return ballots.toSorted(later)[0] ?? null;
+  return collections.toSorted(later)[0] ?? null;
 }
 
 /** `QC 3 of 4: Ana, Ben and Cleo`. */

@@ -102,6 +102,8 @@ const sync = () => runPackage('@sveltejs/kit/svelte-kit.js', ['sync']);
 async function types(run) {
   const args = [
     '--tsgo',
+    // Without this, it keeps checking its copies of deleted components.
+    '--incremental',
     '--tsconfig',
     './tsconfig.json',
     '--fail-on-warnings',

@@ -15,6 +15,6 @@ ensureNode();
 ensureDependencies();
 ensureBuild();
 // In this process, so that signals reach the server itself.
-const { register } = await import('tsx/esm/api');
-register();
+// @ts-expect-error It has no types, and exports nothing.
+await import('@oxc-node/core/register');
 await import('../signaling/main.ts');

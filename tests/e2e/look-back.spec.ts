@@ -1,17 +1,7 @@
 /** The time bar: a room's past while the room goes on, on one screen and on all. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import {
-  at,
-  commandLine,
-  expectDone,
-  lever,
-  openRoom,
-  patienceMs,
-  press,
-  send,
-  stored,
-} from './room.ts';
+import { at, commandLine, expectDone, lever, openRoom, patienceMs, press, stored } from './room.ts';
 import { waitForLeader, without, write } from './room.ts';
 import { events, expectStanding, view } from './screen.ts';
 
@@ -22,6 +12,15 @@ const backToLive = (page: Page): Locator => page.getByRole('button', { name: /^B
 const goTo = (page: Page, text: RegExp): Promise<void> =>
   press(events(page).getByRole('button', { name: text }).last());
 
+const nextPicture = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    const lookBack = globalThis.synod.screen?.lookBack;
+    lookBack?.step(
+      1,
+      lookBack.run.moments.map(({ at }) => at),
+    );
+  });
+
 test('an old leader and its dropped entry are seen again while writes go on, on one screen and on all', async ({
   context,
 }) => {
@@ -31,8 +30,11 @@ test('an old leader and its dropped entry are seen again while writes go on, on 
   await press(lever(first.page, 'Crash'));
   const rest = without(tabs, first);
   const old = await waitForLeader(rest);
-  await press(lever(old.page, 'Cut all my links'));
-  await send(old.page, 'put fate = dropped');
+  // Both at once: a leader without links steps down after one election timeout, and then appends nothing.
+  await lever(old.page, 'Cut all my links').evaluate((button: HTMLElement) => {
+    button.click();
+    globalThis.synod.screen?.send({ op: 'put', key: 'fate', value: 'dropped' });
+  });
   const others = without(rest, old);
   const next = await waitForLeader(others);
   await write(next.page, 'fate', 'kept');
@@ -41,14 +43,17 @@ test('an old leader and its dropped entry are seen again while writes go on, on 
   // Its client sends the write again, and the new leader takes it.
   await expectDone(old.page, 'put fate = dropped');
 
+  const droppedOn = (page: Page) => page.getByTitle(new RegExp(`^${old.name}, .*dropped`));
   // The old leader's screen knew all the time; the others heard only when its links were healed.
   await press(commandLine(old.page, 'put fate = dropped').getByRole('button'));
+  // The screen may have drawn the command before the trace of its entry came.
+  await expect(backToLive(old.page)).toBeVisible();
+  while (!(await droppedOn(old.page).isVisible())) await nextPicture(old.page);
   await goTo(next.page, new RegExp(`${next.name} leads term ${next.term}`));
   for (const { page } of [old, next]) {
     await expectStanding(page, old.name, /^leader/);
     await expectStanding(page, first.name, /^crashed/);
-    const dropped = page.getByTitle(new RegExp(`^${old.name}, .*dropped`));
-    await expect(dropped).toContainText(/removed .* later/);
+    await expect(droppedOn(page)).toContainText(/removed .* later/);
     await expect(bar(page)).toContainText('the room goes on');
     await expect(lever(page, 'Crash')).toBeDisabled();
   }

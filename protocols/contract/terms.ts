@@ -100,6 +100,8 @@ export interface Terms {
   readonly legend: Readonly<Record<'leader' | 'candidate' | 'follower', string>>;
   /** The timers that the arc round a node shows: how long it waits for a leader. */
   readonly patience: readonly string[];
+  /** What the sender of a message does, for its receiver: `asks for your vote`. Screens show others by name. */
+  readonly says?: (message: MessageSummary) => string | undefined;
   /** By name. Screens show other timers with their names. */
   readonly timers: Readonly<Record<string, TimerMeaning>>;
   /**

@@ -138,6 +138,15 @@ const shared: Omit<Terms, 'letters'> = {
     candidate: 'Gave up the view: 2 of 5 have, the tick is the quorum',
     follower: 'Votes; the arc is the time left for the view',
   },
+  says: ({ name }) =>
+    ({
+      REQUEST: 'forwards a command',
+      PROPOSAL: 'proposes a block',
+      VOTE: 'votes for a block',
+      TIMEOUT: 'gives up the view',
+      'NEW-VIEW': 'enters a new view',
+      FETCH: 'asks for a block',
+    })[name],
   patience: [timers.view],
   timers: {
     [timers.view]: { does: 'Give up the view' },

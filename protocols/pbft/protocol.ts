@@ -102,6 +102,16 @@ const terms: Terms = {
     candidate: 'Asks for the next view: 2 of 5 do, the tick is the quorum',
     follower: 'Backup; the arc is its patience with the primary',
   },
+  says: ({ name }) =>
+    ({
+      REQUEST: 'forwards a command',
+      'PRE-PREPARE': 'proposes a batch',
+      PREPARE: 'accepts the proposal',
+      COMMIT: 'is ready to commit',
+      'VIEW-CHANGE': 'asks for a new view',
+      'NEW-VIEW': 'begins a new view',
+      STATUS: 'reports progress',
+    })[name],
   patience: [timers.request, timers.newView],
   timers: {
     [timers.request]: { does: 'Suspect the primary' },

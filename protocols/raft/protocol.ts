@@ -17,6 +17,17 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   promise: 'For machines that crash, sleep or are cut off. All are trusted: one liar can break it.',
   terms: {
     ...crashTerms,
+    says: ({ name, shape, heavy }) =>
+      ({
+        PreVote: 'asks if you would vote',
+        PreVoteResponse: shape === 'granted' ? 'would vote for you' : 'would not vote for you',
+        RequestVote: 'asks for your vote',
+        RequestVoteResponse: shape === 'granted' ? 'votes for you' : 'refuses the vote',
+        AppendEntries: heavy ? 'sends entries' : 'sends a heartbeat',
+        AppendEntriesResponse: shape === 'granted' ? 'confirms your log' : 'refuses your entries',
+        ForwardRequests: 'forwards a command',
+        ForwardReplies: 'answers a command',
+      })[name],
     timers: {
       [timers.election]: { does: 'Stand for election', after: [timers.lease, timers.leaderHeard] },
       [timers.heartbeat]: { does: 'Send a heartbeat' },

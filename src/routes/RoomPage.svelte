@@ -12,6 +12,7 @@
   // Loaded together with this page, not after it.
   import '#lib/view/page/app.svelte.ts';
   import { saveRun, saveTranscript } from '$lib/view/export.ts';
+  import { stepByHand } from '$lib/view/hand.ts';
   import type { Orders } from '$lib/view/orders.ts';
   import { recordedSteps } from '$lib/view/space-time/recorded-steps.ts';
   import type { RoomScreen } from '$lib/view/room-screen.svelte.ts';
@@ -60,6 +61,7 @@
       else if (lever !== 'openAnother') screen.pull(lever);
     },
     operate: (operation) => screen.operate(operation),
+    stepByHand: (step) => stepByHand(screen.session, step),
     setFault: (fault) => screen.setFault(fault),
     send: (command) => screen.send(command),
     inquire: (local) => screen.inquire(local),

@@ -1,9 +1,10 @@
 /** Bots in the facilitator's tab hold free seats until people take them over. */
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
+import { handTimeOver, waiting } from './hand.ts';
 import { lie } from './conduct.ts';
 import { chooseProtocol, comeLate, expectEpoch, joinRoom, lever, patienceMs } from './room.ts';
-import { press, startEpoch, startRoom, stored, waitCommitted, write } from './room.ts';
+import { press, send, startEpoch, startRoom, stored, waitCommitted, write } from './room.ts';
 import { expectStanding, nodes, view } from './screen.ts';
 
 const choose = (page: Page, name: string) => press(page.getByRole('radio', { name, exact: true }));
@@ -15,7 +16,7 @@ async function seatIds(page: Page): Promise<readonly string[]> {
   return (await view(page)).seats.map(({ id }) => id);
 }
 
-test('a lone person runs PBFT with three bots, sees their screens, and still has them after a reload', async ({
+test('a lone person runs PBFT with three bots, sees their screens, steps them by hand, and still has them after a reload', async ({
   page,
 }) => {
   await startRoom(page, 'Leo');
@@ -23,7 +24,16 @@ test('a lone person runs PBFT with three bots, sees their screens, and still has
   await fillUp(page, 4);
   await expect(page.getByText('1 here and 3 bots, 4 seats')).toBeVisible({ timeout: patienceMs });
   await startEpoch({ tabs: [{ name: 'Leo', page }] });
-  await write(page, 'one', 'person');
+  await handTimeOver(page);
+  await send(page, 'put one = person');
+  await press(waiting(page, 'A command of Leo'));
+  await choose(page, 'Bot 1');
+  await press(waiting(page, 'Leo proposes a batch'));
+  await choose(page, 'Leo');
+  await expect(waiting(page, 'Bot 1 accepts the proposal')).toBeVisible();
+  await expect(waiting(page, 'Bot 2 accepts the proposal')).toBeHidden();
+  await press(lever(page, 'Let time run again'));
+  await expect(stored(page, 'one')).toHaveText('person', { timeout: patienceMs });
   await choose(page, 'Bot 2');
   await press(lever(page, 'Crash'));
   await expectStanding(page, 'Bot 2', /^crashed/);

@@ -1,8 +1,12 @@
 /** What the facilitator controls: epochs, time, healing, the signaling server and the members. */
+import { readFileSync } from 'node:fs';
+import { replay } from '#lib/replay/replay.ts';
+import { replayWords } from '#lib/replay/words.ts';
 import { profiles } from '#protocols/contract/timing.ts';
 import type { Page } from '@playwright/test';
 import { epochsOf } from './epochs.ts';
 import { expect, test } from './fixtures.ts';
+import { handTimeOver, waiting } from './hand.ts';
 import {
   at,
   comeLate,
@@ -23,7 +27,7 @@ import {
   without,
   write,
 } from './room.ts';
-import { expectSameLogs, memberId, seat, vitals } from './screen.ts';
+import { expectSameLogs, expectStanding, memberId, seat, vitals } from './screen.ts';
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 
@@ -126,6 +130,42 @@ test('freezing stops every clock, and time continues from there', async () => {
   await expectDone(ben.page, 'put while = frozen');
   const after = await waitForLeader(tabs);
   expect(after).toMatchObject({ name: before.name, term: before.term });
+});
+
+test('a frozen room of three tabs in which each person delivers by hand until something is committed', async () => {
+  const { tabs } = await begin();
+  const { page } = at(tabs, 0);
+  const old = await waitForLeader(tabs);
+  await expectSameLogs([page]);
+  const [next, voter] = [at(without(tabs, old), 0), at(without(tabs, old), 1)];
+  await handTimeOver(page);
+  await press(lever(next.page, 'Let it expire: Stand for election'));
+  await press(lever(voter.page, 'Let it expire: Allow an election'));
+  await press(waiting(voter.page, `${next.name} asks if you would vote`));
+  await press(waiting(next.page, `${voter.name} would vote for you`));
+  await press(waiting(voter.page, `${next.name} asks for your vote`));
+  await press(waiting(next.page, `${voter.name} votes for you`));
+  // The old leader has let nothing in, and everybody sees that.
+  await expectStanding(voter.page, old.name, /^leader, [3-9] waiting/);
+  await send(next.page, 'put by = hand');
+  await press(waiting(next.page, `A command of ${next.name}`));
+  await expect(commandLine(next.page, 'put by = hand')).toContainText('waiting');
+  // First the no-op of the new term, then the command.
+  for (let round = 0; round < 2; round++) {
+    await press(waiting(old.page, `${next.name} sends entries`));
+    await press(waiting(next.page, `${old.name} confirms your log`));
+    await expect(waiting(next.page, `${old.name} confirms your log`)).toBeHidden();
+  }
+  await expectDone(next.page, 'put by = hand');
+  await expect(stored(voter.page, 'by')).toHaveCount(0);
+  await press(lever(page, 'Let time run again'));
+  await waitCommitted(tabs, 'by', 'hand');
+
+  const saved = page.waitForEvent('download');
+  await press(lever(page, 'Save this run'));
+  const file = new Uint8Array(readFileSync(await (await saved).path()));
+  const outcome = await replay(file, () => undefined);
+  expect(outcome.ok && replayWords(outcome, '')).toMatchObject({ state: 'equal', gaps: [] });
 });
 
 test('a replica that is cut off thaws with the room on all screens', async () => {

@@ -3,6 +3,7 @@ import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Effect, Write } from '#protocols/contract/replica.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import type { Arrival } from '#lib/host/environment.ts';
+import { Gate } from '#lib/host/gate.ts';
 import { peer, self, third, World, type Script } from './world.ts';
 
 const put = (key: string): Write => ({ type: 'put', key, value: 1 });
@@ -24,6 +25,15 @@ const from = (message: string, incarnation = 1, cluster = 'c'): Arrival<string> 
   from: peer,
   envelope: { cluster, incarnation, lamport: 5, clock: [0, 7, 0], messages: [message] },
 });
+
+/** Freezes as a replica's worker does. */
+function freeze({ host }: World): Gate<string> {
+  const gate = new Gate<string>((_, arrival) => host.receive(arrival));
+  gate.close();
+  host.freeze();
+  return gate;
+}
+
 const kinds = (world: World): string[] => world.events.map(({ type }) => type);
 const received = (world: World): string[] =>
   world.events.flatMap((event) => (event.type === 'receive' ? [event.message] : []));
@@ -147,11 +157,12 @@ describe('stopped time', () => {
   test('a freeze stops the clock: afterwards the timer has the same time left', () => {
     const world = new World(ticking).start();
     world.pass(60);
-    world.host.freeze();
-    world.host.receive(from('held'));
+    const gate = freeze(world);
+    gate.receive(peer, from('held'));
     world.pass(10_000);
     expect(kinds(world)).toEqual(['start']);
     world.host.unfreeze();
+    gate.open();
     expect(kinds(world)).toEqual(['start', 'receive']);
     world.pass(39);
     expect(kinds(world)).not.toContain('timeout');
@@ -188,5 +199,55 @@ describe('checks of incoming messages', () => {
       { number: 1, lamport: 1, clock: [1, 0, 0], cause: { type: 'start' } },
       { number: 2, lamport: 6, clock: [2, 7, 0], cause: { type: 'receive', from: peer } },
     ]);
+  });
+});
+
+describe('by hand, during a freeze', () => {
+  const script: Script<string> = (event) => {
+    if (event.type === 'start') return [timer('a', 100), timer('b', 200), timer('c', 50)];
+    const isAsked = event.type === 'receive' && event.message === 'ask';
+    return isAsked ? [persist('vote'), send('yes', peer, self)] : [];
+  };
+
+  test('one message of an envelope passes once, and the others keep their order', () => {
+    const world = new World(script).start();
+    const gate = freeze(world);
+    const head = { cluster: 'c', incarnation: 1, lamport: 5, clock: [] };
+    const envelope = { ...head, messages: ['x', 'y', 'z'] };
+    gate.receive(peer, { type: 'envelope', from: peer, envelope });
+    gate.pass([2]);
+    gate.pass([2]);
+    expect(received(world)).toEqual(['y']);
+    gate.open();
+    expect(received(world)).toEqual(['y', 'x', 'z']);
+  });
+
+  test('a step writes, then sends, and its message to itself needs no hand', () => {
+    const world = new World(script).start();
+    const gate = freeze(world);
+    gate.receive(peer, from('ask'));
+    gate.pass([1]);
+    expect(world.log).toEqual(['write vote']);
+    world.written();
+    expect(world.log).toEqual(['write vote', '2: yes']);
+    expect(received(world)).toEqual(['ask', 'yes']);
+    expect(world.alarmAt).toBeNull();
+  });
+
+  test('timers expire in the chosen order, and no time passes for the others', () => {
+    const world = new World(script).start();
+    world.pass(20);
+    freeze(world);
+    world.pass(10_000);
+    world.host.expire(['b', 'not running', 'a']);
+    expect(world.events.slice(1)).toMatchObject([{ timer: 'b' }, { timer: 'a' }]);
+    expect(world.host.runningTimers).toEqual([{ name: 'c', ticks: 50, leftTicks: 30 }]);
+  });
+
+  test('a flood loses its oldest messages', () => {
+    const gate = freeze(new World(script).start());
+    for (let i = 0; i <= limits.inboxEnvelopesMax; i++) gate.receive(peer, from('x'));
+    expect(gate.held).toHaveLength(limits.inboxEnvelopesMax);
+    expect(gate.held?.[0]?.id).toBe(2);
   });
 });

@@ -5,6 +5,7 @@ import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { PeerPlace } from '../room/entry/rendezvous.ts';
 import type { SaveOptions } from '../room/recording/saved-run.ts';
+import type { HandStep } from '../tab/waiting.ts';
 import type { Orders } from '../view/orders.ts';
 import type { FindStep } from '../view/space-time/recorded-steps.ts';
 import type { ClientCommand, LeverId, LinkFaultView } from '../view/types.ts';
@@ -41,6 +42,8 @@ export interface RoomActions extends Orders {
   pull(lever: LeverId): void;
   /** Asks this tab's replica, which leads, to hand over or to change who votes. */
   operate(operation: Operation): void;
+  /** While the room is played by hand: lets messages in, or a timer expire. */
+  stepByHand(step: HandStep): void;
   /** Replaces all faults of this tab's link to `fault.peer`. */
   setFault(fault: LinkFaultView): void;
   send(command: ClientCommand): void;

@@ -94,7 +94,8 @@ export function standing(seat: SeatView, { roles }: Terms): string {
   if (seat.stale) return seat.heardAgoMs === null ? 'stale' : `stale ${duration(seat.heardAgoMs)}`;
   const own = seat.summary && roles[seat.summary.role];
   const role = seat.membership === 'voter' ? own : seat.membership;
-  if (seat.condition === 'frozen') return `${role ?? 'replica'}, frozen`;
+  if (seat.condition === 'frozen' && seat.waiting === undefined)
+    return `${role ?? 'replica'}, frozen`;
   if (seat.heardLaterMs > 0) return `${role}, log heard ${duration(seat.heardLaterMs)} later`;
   const late = slow ? `, ${slowWords.late} ${duration(slow.ms)}` : '';
   return `${role ?? conditionWords.unknown}${late}`;
@@ -135,6 +136,7 @@ export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolScr
   const { summary } = seat;
   const who = seat.mine ? ' (you)' : seat.bot === '' ? '' : ` (${seat.bot})`;
   const parts = [`${seat.name}${who}`, standing(seat, words)];
+  if (seat.waiting) parts.push(`${seat.waiting} waiting`);
   if (summary !== null) {
     parts.push(`${words.era} ${summary.term}`);
     if (summary.role === 'candidate') parts.push(words.votes(summary.votes.length, quorum));
@@ -187,7 +189,10 @@ export function betweenSentence({ epoch, facilitator }: RoomHeader): string {
 
 /** Says how long a frozen room stays frozen. */
 export function thawSentence({ facilitator, facilitatorName, facilitation }: RoomHeader): string {
-  const { absences, frozenUntil } = facilitation;
+  const { absences, frozenUntil, isByHand } = facilitation;
+  if (isByHand) {
+    return `Time is in your hands: each replica waits for its person. If nobody steps, time runs again at ${clock(frozenUntil ?? 0)}.`;
+  }
   const isGone = absences.some(({ home }) => home === '');
   const who = facilitator
     ? 'you resume it'

@@ -22,7 +22,7 @@ import { MachineClock } from './machine-clock.ts';
 import type { Outbox } from './outbox.ts';
 import { Senders } from './senders.ts';
 import { Signing } from './signing.ts';
-import { Timers } from './timers.ts';
+import { Timers, type RunningTimer } from './timers.ts';
 import type { TracedCause, TracedEffect } from './trace.ts';
 
 export class Host<M, S, N> {
@@ -56,12 +56,9 @@ export class Host<M, S, N> {
 
   /** The first call after a start: gives the core its durable state. */
   start(durable: DurableState): void {
-    const { incarnation } = this.#options;
+    const start = { type: 'start', incarnation: this.#options.incarnation } as const;
     this.#busy = true;
-    this.#step(
-      { type: 'start', durable, incarnation },
-      { type: 'start', incarnation, records: durable.size },
-    );
+    this.#step({ ...start, durable }, { ...start, records: durable.size });
     this.#finishTurn();
   }
 
@@ -92,8 +89,7 @@ export class Host<M, S, N> {
   /** Call it when the state is shown. This state includes all steps so far; later steps belong to the next interval. */
   endInterval(): Pick<LogicalClock, 'lamport' | 'heard'> {
     this.#clock.beginInterval();
-    const { lamport, heard } = this.#clock;
-    return { lamport, heard };
+    return { lamport: this.#clock.lamport, heard: this.#clock.heard };
   }
 
   /** Stops this replica's clock and inbox; the rest of the room goes on. */
@@ -108,7 +104,7 @@ export class Host<M, S, N> {
     this.#run();
   }
 
-  /** Stops the time of the whole room. */
+  /** Stops the clock. Input is still processed: in a frozen room, a gate holds it back (`gate.ts`). */
   freeze(): void {
     this.#time.freeze();
     this.#setAlarm();
@@ -120,15 +116,21 @@ export class Host<M, S, N> {
     this.#run();
   }
 
-  get #atRest(): boolean {
-    return this.#halted || this.#time.atRest;
+  get runningTimers(): readonly RunningTimer[] {
+    return this.timers.running(this.#time.now());
+  }
+
+  /** Lets those of `names` that run expire now, in this order. */
+  expire(names: readonly string[]): void {
+    names.forEach((name, i) => this.timers.expire(name, this.#time.now() + i + 1 - names.length));
+    this.#run();
   }
 
   /** Runs turns until there is no work left, or until the disk or the signer has to finish. */
   #run(): void {
     if (this.#running) return;
     this.#running = true;
-    while (!this.#busy && !this.#atRest && this.#hasWork()) {
+    while (!this.#busy && !this.#halted && !this.#time.isPaused && this.#hasWork()) {
       this.#busy = true;
       this.#turn();
       this.#options.turned?.();
@@ -139,8 +141,7 @@ export class Host<M, S, N> {
   }
 
   #hasWork(): boolean {
-    if (this.#inbox.length > 0 || this.#loopback.length > 0) return true;
-    if (this.#time.hasLost) return true;
+    if (this.#inbox.length > 0 || this.#loopback.length > 0 || this.#time.hasLost) return true;
     const next = this.timers.next();
     return next !== null && next <= this.#time.now();
   }
@@ -290,7 +291,7 @@ export class Host<M, S, N> {
   }
 
   #setAlarm(): void {
-    const next = this.#atRest ? null : this.timers.next();
+    const next = this.#halted || this.#time.atRest ? null : this.timers.next();
     const at = next === null ? null : this.#time.machineTime(next);
     if (at === this.#alarmAt) return;
     this.#alarmAt = at;

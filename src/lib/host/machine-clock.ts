@@ -23,8 +23,12 @@ export class MachineClock {
     return ticks + this.#skipped;
   }
 
+  get isPaused(): boolean {
+    return this.#pausedAt !== null;
+  }
+
   get atRest(): boolean {
-    return this.#pausedAt !== null || this.#frozenAt !== null;
+    return this.isPaused || this.#frozenAt !== null;
   }
 
   pause(): void {

@@ -43,7 +43,7 @@ export const botsMax = 15;
 const signatureSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{128}$/));
 
 export const charterSchema = v.strictObject({
-  version: v.literal(3),
+  version: v.literal(4),
   room: codeSchema,
   /** Settings of the next epoch, shown in the lobby. */
   profile: paceSchema,
@@ -53,6 +53,8 @@ export const charterSchema = v.strictObject({
   genesis: v.nullable(v.strictObject({ genesis: genesisSchema, signature: signatureSchema })),
   /** Since when the room is frozen, by the facilitator's clock; `null`: it is not. */
   frozen: v.nullable(integerSchema),
+  /** Whether people deliver messages and let timers expire by hand during this freeze. */
+  byHand: v.boolean(),
   /** Grows by one with each "heal all": everybody then drops the faults of their links. */
   heals: integerSchema,
   locked: v.boolean(),
@@ -85,13 +87,14 @@ export type SignedCharter = v.InferOutput<typeof signedCharterSchema>;
 /** The charter of a room that has just been opened. */
 export function firstCharter(room: string): Charter {
   return {
-    version: 3,
+    version: 4,
     room,
     profile: 'wifi',
     protocol: 'raft',
     switches: [],
     genesis: null,
     frozen: null,
+    byHand: false,
     heals: 0,
     locked: false,
     lies: true,

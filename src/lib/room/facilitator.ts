@@ -112,7 +112,12 @@ export class Facilitator {
   }
 
   freeze(frozen: boolean): Promise<void> {
-    return this.#order(() => ({ frozen: frozen ? Date.now() : null }));
+    return this.#order(() => ({ frozen: frozen ? Date.now() : null, byHand: false }));
+  }
+
+  /** A freeze through which people let single steps of their replicas pass. */
+  playByHand(): Promise<void> {
+    return this.#order(() => ({ frozen: Date.now(), byHand: true }));
   }
 
   /** Ends the faults of all links. Crashed replicas stay crashed: only their own people restart them. */
@@ -185,7 +190,7 @@ export class Facilitator {
       // Drop bots of earlier facilitators that no longer have a seat.
       const isSeated = (id: string): boolean => plan.seats.some((seat) => seat.id === id);
       const bots = before.bots.filter(({ id, tab }) => tab === this.#session.id || isSeated(id));
-      return { genesis: signed, protocol, profile, switches, bots, frozen: null };
+      return { genesis: signed, protocol, profile, switches, bots, frozen: null, byHand: false };
     });
     return { ok: true };
   }

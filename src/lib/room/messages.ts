@@ -83,6 +83,8 @@ export const roomMessageSchema = v.variant('type', [
     behaviours: behavioursSchema,
   }),
   diskLostSchema,
+  /** The sender's person took a step by hand. Even members that are cut off get this, and stay frozen. */
+  v.strictObject({ type: v.literal('stepped') }),
   /** Evidence against a replica. The protocol defines its form and checks it. */
   v.strictObject({ type: v.literal('evidence'), cluster: clusterSchema, evidence: v.unknown() }),
   /** Asks for the votes by which the receiver's replica decided a slot. */
@@ -180,6 +182,8 @@ export const machineReportSchema = v.strictObject({
   faults: faultsSchema,
   /** `null` where several replicas share one page. */
   pace: v.nullable(paceSchema),
+  /** Messages that wait for its replica; only in a frozen room. */
+  waiting: v.optional(integerSchema),
 });
 export type MachineReport = v.InferOutput<typeof machineReportSchema>;
 

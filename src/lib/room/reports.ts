@@ -34,6 +34,7 @@ export function machineReport(
     incarnation: run.machine?.incarnation ?? 0,
     faults: declaredFaults(run, mesh),
     pace,
+    ...(run.waiting && { waiting: run.waiting.total }),
   };
 }
 

@@ -67,6 +67,7 @@ export class RoomSession {
         if (cluster === this.run?.setting.cluster) this.#tell({ type: 'faults', from, faults });
       },
       lookBack: (order) => this.#tell(order),
+      steppedByHand: () => this.freeze.prolong(),
       histories: (from, said) => void this.inquiry?.take(from, said),
       conduct: (from, message) => this.conduct.receive(from, message),
       known: () => this.conduct.known(),
@@ -102,11 +103,6 @@ export class RoomSession {
 
   get charter(): Charter | null {
     return this.gossip.keeper.newest?.charter ?? null;
-  }
-
-  /** Whether the room is frozen for this tab. */
-  get frozen(): boolean {
-    return this.freeze.frozen;
   }
 
   /** Calls `listener` with all news. Returns a function that stops this. */
@@ -224,7 +220,7 @@ export class RoomSession {
     if (before && charter.heals > before.heals) this.heal();
     if (charter.genesis) this.#enter(charter.genesis.genesis);
     if (!charter.lies && this.conduct.isLying) this.conduct.behave([]);
-    this.freeze.order(charter.frozen);
+    this.freeze.order(charter);
     this.#tell({ type: 'charter', ...news });
     this.#changed();
   }
@@ -240,7 +236,7 @@ export class RoomSession {
     this.run = run;
     this.inquiry = new Inquiry(this.id, this.gossip, run);
     this.conduct.begin(run);
-    run.setFrozen(this.frozen);
+    run.setFrozen(this.freeze.frozen);
     const { carried } = genesis;
     void run.begin((stopped) =>
       carried ? this.gossip.bases.obtain(carried.state, stopped) : Promise.resolve(null),
@@ -256,7 +252,8 @@ export class RoomSession {
         }
         return;
       case 'condition':
-        this.machine = news.state;
+      case 'waiting':
+        if (news.type === 'condition') this.machine = news.state;
         this.report();
         return this.#changed();
       case 'trace':

@@ -73,6 +73,15 @@ export class ClientMachine {
     this.#worker.postMessage({ type: 'replica', port: port2 } satisfies ToClient, [port2]);
   }
 
+  setFrozen(frozen: boolean): void {
+    this.#post({ type: frozen ? 'freeze' : 'unfreeze' });
+  }
+
+  /** Sends the unanswered commands again. */
+  retry(): void {
+    this.#post({ type: 'retry' });
+  }
+
   deliver(from: ReplicaId, bytes: Uint8Array): void {
     this.#post({ type: 'reply', from, bytes });
   }

@@ -1,5 +1,5 @@
 /** The program of the client's worker: the pure client, its timer, and its connections to the replicas. */
-import { Client } from '#protocols/client/core.ts';
+import { Client, timersPerRetry } from '#protocols/client/core.ts';
 import type { ClientEffect, Command, Result, Served } from '#protocols/contract/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
@@ -38,6 +38,9 @@ export class ClientProcess {
   #signing: Promise<RequestSigning> | null = null;
   /** Resolves when all earlier messages are signed and sent. */
   #handedOn: Promise<void> = Promise.resolve();
+  #frozen = false;
+  /** The client's timer; it does not run during a freeze. */
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(post: (message: FromClient) => void) {
     this.#post = post;
@@ -62,11 +65,25 @@ export class ClientProcess {
         return;
       case 'reply':
         return this.#receive(message.from, message.bytes);
+      case 'freeze':
+        this.#frozen = true;
+        return clearTimeout(this.#timer);
+      case 'unfreeze':
+        this.#frozen = false;
+        return this.#onTimer();
+      case 'retry':
+        for (let i = 0; i < timersPerRetry; i++) this.#onTimer();
+        return;
       case 'history': {
         const page = this.#history.page(message.first);
         return this.#post({ type: 'history', id: message.id, page });
       }
     }
+  }
+
+  #onTimer(): void {
+    clearTimeout(this.#timer);
+    if (this.#client) this.#perform(this.#client.onTimer());
   }
 
   #submit(id: number | null, commands: readonly Command[]): void {
@@ -151,7 +168,7 @@ export class ClientProcess {
         case 'setTimer': {
           // Wait 1 to 1.5 times as long, at random, so that clients do not retry together.
           const wait = effect.ticks * (1 + Math.random() / 2);
-          setTimeout(() => this.#client && this.#perform(this.#client.onTimer()), wait);
+          if (!this.#frozen) this.#timer = setTimeout(() => this.#onTimer(), wait);
           break;
         }
         case 'settled': {

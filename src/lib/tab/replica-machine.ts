@@ -121,6 +121,10 @@ export class ReplicaMachine {
     this.#post({ type: frozen ? 'freeze' : 'unfreeze' });
   }
 
+  step(step: Extract<ToReplica, { type: 'deliver' | 'expire' }>): void {
+    this.#post(step);
+  }
+
   deliver(from: MemberId, sections: readonly Section[]): void {
     this.#worker?.postMessage({ type: 'sections', from, sections } satisfies ToReplica);
   }

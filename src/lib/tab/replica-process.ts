@@ -9,6 +9,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import type { GenericSchema } from 'valibot';
 import { answering } from '../host/aggregating.ts';
 import { Envelopes } from '../host/envelopes.ts';
+import { Gate } from '../host/gate.ts';
 import { Host } from '../host/host.ts';
 import { Intake } from '../host/intake.ts';
 import type { Signer, Verifier } from '../host/signer.ts';
@@ -24,6 +25,7 @@ import { Recorder } from './recorder.ts';
 import { ScreenFeed } from './screen-feed.ts';
 import { TabEnvironment } from './tab-environment.ts';
 import { Turnable, type AnyReplica } from './turnable.ts';
+import { waitingOf } from './waiting.ts';
 import { Witness } from './witness.ts';
 import {
   type FromReplica,
@@ -42,7 +44,7 @@ type Live = Exclude<ToReplica, { type: 'boot' | 'traceTaken' }>;
 /** A running replica that has read its disk. */
 interface Running {
   readonly host: Host<unknown, unknown, unknown>;
-  readonly intake: Intake<unknown>;
+  readonly gate: Gate<unknown>;
   readonly envelopes: Envelopes<unknown>;
   readonly requests: GenericSchema<unknown, RequestEnvelope>;
   readonly environment: TabEnvironment<unknown, unknown>;
@@ -73,6 +75,8 @@ export class ReplicaProcess {
   /** The newest executed slot, and the slots that the page does not know yet. */
   #executed = 0;
   #untold: ExecutedSlot[] = [];
+  /** The waiting messages and timers that the page knows, as text. */
+  #waiting = 'null';
 
   constructor(post: (message: FromReplica) => void) {
     this.#post = post;
@@ -155,24 +159,33 @@ export class ReplicaProcess {
     });
     const requests = requestEnvelopeSchema(protocol.clientMessage);
     const another = (): AnyReplica => create(new Service());
-    const ways = { host, intake, envelopes, requests, environment, feed };
-    this.#running = { ...ways, witness, core, recorder, another };
+    const gate = new Gate<unknown>((from, arrival) => intake.receive(from, arrival));
+    const ways = { host, gate, envelopes, requests, environment, feed };
+    this.#begin({ ...ways, witness, core, recorder, another }, durable);
+  }
+
+  #begin(running: Running, durable: DurableState): void {
+    const { frozen, epoch } = this.#boot as Boot;
+    const { host, gate, feed, recorder } = (this.#running = running);
     this.#post({ type: 'booted' });
-    if (boot.frozen) host.freeze();
+    if (frozen) this.#handle(running, { type: 'freeze' });
     host.start(durable);
-    for (const message of this.#early) this.#handle(this.#running, message);
+    for (const message of this.#early) this.#handle(running, message);
     this.#early = [];
     const every = epoch.timing.flightTicks > 0 ? publishMs.lecture : publishMs.live;
     setInterval(() => {
       this.#publishNews();
+      this.#publishWaiting(running);
+      // Screens show each step by hand at once, even a routine one.
+      if (gate.held) feed.follow();
       feed.look();
       recorder.look();
     }, every);
   }
 
   #handle(running: Running, message: Live): void {
-    const { host, intake, environment, witness } = running;
-    const { self } = this.#boot as Boot;
+    const { host, gate, environment, witness } = running;
+    const { self, epoch } = this.#boot as Boot;
     switch (message.type) {
       case 'sections':
         for (const section of message.sections) this.#receive(running, message.from, section);
@@ -180,10 +193,10 @@ export class ReplicaProcess {
       case 'client':
         environment.client = message.port;
         message.port.onmessage = ({ data }: MessageEvent<LineToReplica>) =>
-          intake.receive(self, { type: 'requests', requests: data });
+          gate.receive(self, { type: 'requests', requests: data });
         return;
       case 'operate':
-        return host.receive({ type: 'operation', operation: message.operation });
+        return gate.receive(self, { type: 'operation', operation: message.operation });
       case 'behave':
         return void this.#behave(running, message.behaviours);
       case 'testify':
@@ -197,23 +210,31 @@ export class ReplicaProcess {
       case 'wake':
         return host.wake();
       case 'freeze':
+        gate.close();
         return host.freeze();
       case 'unfreeze':
-        return host.unfreeze();
+        host.unfreeze();
+        return gate.open();
+      case 'deliver':
+        return gate.pass(message.ids);
+      case 'expire': {
+        const before = protocolNamed(epoch.protocol).terms.timers[message.timer]?.after ?? [];
+        return host.expire([...before, message.timer]);
+      }
     }
   }
 
-  #receive({ intake, envelopes, ...running }: Running, from: MemberId, section: Section): void {
+  #receive({ gate, envelopes, ...running }: Running, from: MemberId, section: Section): void {
     if (section.kind === 'consensus') {
       const decoded = envelopes.decode(section.bytes);
-      if (decoded.ok) intake.receive(from, { type: 'envelope', from, envelope: decoded.value });
+      if (decoded.ok) gate.receive(from, { type: 'envelope', from, envelope: decoded.value });
       else this.#post({ type: 'refused', from, error: decoded.error });
       return;
     }
     const decoded = decodeRequests(running.requests, section.bytes, from);
     if (!decoded.ok) return this.#post({ type: 'refused', from, error: decoded.error });
     const { cluster, requests } = decoded.value;
-    if (cluster === this.#boot?.epoch.cluster) intake.receive(from, { type: 'requests', requests });
+    if (cluster === this.#boot?.epoch.cluster) gate.receive(from, { type: 'requests', requests });
   }
 
   #behave({ core, recorder, another }: Running, behaviours: readonly Behaviour[]): Promise<void> {
@@ -231,6 +252,14 @@ export class ReplicaProcess {
       };
       return turned(honest, { protocol, behaviours, tools, tell });
     });
+  }
+
+  #publishWaiting({ gate: { held }, host }: Running): void {
+    const protocol = protocolNamed((this.#boot as Boot).epoch.protocol);
+    const waiting = held && waitingOf(protocol, held, host.runningTimers);
+    const text = JSON.stringify(waiting);
+    if (text !== this.#waiting) this.#post({ type: 'waiting', waiting });
+    this.#waiting = text;
   }
 
   #publishNews(): void {

@@ -18,6 +18,7 @@ import type { Timing } from '#protocols/contract/timing.ts';
 import type { Section } from '../mesh/transport.ts';
 import type { HistoryPage } from './client-history.ts';
 import type { LoadOptions } from './load.ts';
+import type { HandStep, Waiting } from './waiting.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 
 /** The epoch of a replica or a client. */
@@ -58,6 +59,7 @@ export type ToReplica =
   /** A direct connection to the client worker of the same tab. */
   | { readonly type: 'client'; readonly port: MessagePort }
   | { readonly type: 'pause' | 'wake' | 'freeze' | 'unfreeze' | 'stopRecording' }
+  | Exclude<HandStep, { readonly type: 'retry' }>
   /** An order of its person. */
   | { readonly type: 'operate'; readonly operation: Operation }
   /** Sets its lies from now on. An empty list makes it honest; earlier lies are not taken back. */
@@ -110,6 +112,8 @@ export type FromReplica =
   | ({ readonly type: 'testimony' } & Testimony)
   /** The newest lies since the last message, at most {@link liesShownMax}; `total`: all lies of this incarnation. */
   | { readonly type: 'lies'; readonly lies: readonly LieShown[]; readonly total: number }
+  /** In a frozen room, at each change; `null` when the freeze has ended. */
+  | { readonly type: 'waiting'; readonly waiting: Waiting | null }
   /** The disk was read and the core started. */
   | { readonly type: 'booted' }
   /** The replica stopped. `damaged`: its disk can never be used again. */
@@ -156,6 +160,8 @@ export type ToClient =
   /** The direct connection to the tab's own replica; `null` if it does not run. */
   | { readonly type: 'replica'; readonly port: MessagePort | null }
   | { readonly type: 'submit'; readonly id: number; readonly command: Command }
+  /** In a frozen room, the client sends commands again only at `retry`. */
+  | { readonly type: 'freeze' | 'unfreeze' | 'retry' }
   /** A `get` without a log entry. */
   | {
       readonly type: 'query';

@@ -49,9 +49,9 @@ export class ClusterFold {
 
   /** Whether `news` only confirm the picture: heartbeats, and the usual report of a machine without faults. */
   isRepeated(news: SeatNews): boolean {
-    const { summary, condition, faults } = this.seats.of(news.from);
+    const { summary, condition, faults, waiting } = this.seats.of(news.from);
     if (news.type === 'steps') return summary !== null && news.batch.events.every(isHeartbeat);
-    if (news.type !== 'machine') return false;
+    if (news.type !== 'machine' || (news.report.waiting ?? 0) !== waiting) return false;
     return news.report.condition === condition && news.report.faults.length + faults.length === 0;
   }
 

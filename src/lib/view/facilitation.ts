@@ -28,6 +28,8 @@ export interface FacilitationView {
   readonly isBetweenEpochs: boolean;
   /** When a freeze ends by itself, in ms since 1970; `null`: the room is not frozen. */
   readonly frozenUntil: number | null;
+  /** Whether people take the steps of their replicas by hand during this freeze. */
+  readonly isByHand: boolean;
 }
 
 /** Shorter absences and gaps between epochs are not shown, in ms: a reload and a new epoch take a moment. */
@@ -47,6 +49,7 @@ export function facilitationOf({
     mayTakeBack: gossip.keeper.mayTakeBack,
     isBetweenEpochs: end !== null && options.clock.now() - end.heardAt >= saidAfterMs,
     frozenUntil: freeze.until,
+    isByHand: freeze.isByHand,
   };
 }
 

@@ -25,6 +25,8 @@ export interface Orders {
   /** Calls the groups back to this room. */
   callBack(): Promise<void>;
   freeze(frozen: boolean): Promise<void>;
+  /** Everybody takes the steps of their own replica, until the next `freeze`. */
+  playByHand(): Promise<void>;
   healAll(): Promise<void>;
   lock(locked: boolean): Promise<void>;
   /** Whether people may have their own replicas lie. */
@@ -63,6 +65,7 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
     split: (groups) => facilitator.split(groups),
     callBack: () => facilitator.callBack(),
     freeze: (frozen) => facilitator.freeze(frozen),
+    playByHand: () => facilitator.playByHand(),
     healAll: () => facilitator.healAll(),
     lock: (locked) => facilitator.lock(locked),
     allowLies: (allowed) => facilitator.allowLies(allowed),

@@ -24,7 +24,7 @@ import type {
 } from './types.ts';
 
 export function seatsOf(session: RoomSession, folds: SeatFolds, now: number): readonly SeatView[] {
-  const { run, frozen } = session;
+  const { run, freeze } = session;
   if (!run) return [];
   const links = linksOf(session);
   const { membership } = run;
@@ -54,9 +54,10 @@ export function seatsOf(session: RoomSession, folds: SeatFolds, now: number): re
       slow: slownessOf({ pace: fold.pace, stale: isSilent, heardAgoMs, link }),
       pace: fold.pace,
       summary: fold.summary,
-      timer: running && !frozen ? arcOf(fold, run.setting.timing) : null,
+      timer: running && !freeze.frozen ? arcOf(fold, run.setting.timing) : null,
       link,
       faults: fold.faults,
+      ...(freeze.isByHand && { waiting: fold.waiting }),
     };
   });
 }
@@ -69,7 +70,7 @@ function conditionOf(session: RoomSession, id: ReplicaId, fold: SeatFold): Condi
   if (said !== 'running') return said;
   // It runs, but its first steps have not arrived here yet.
   if (!fold.isSummaryCurrent) return mine || fold.summary ? 'starting' : 'unknown';
-  return session.frozen ? 'frozen' : 'running';
+  return session.freeze.frozen ? 'frozen' : 'running';
 }
 
 /** By peer. */
@@ -145,7 +146,7 @@ export function headerOf(
     facilitator: mayOrder,
     facilitatorName: facilitator,
     facilitation,
-    frozen: session.frozen,
+    frozen: session.freeze.frozen,
     locked: charter?.locked ?? false,
     lies: charter?.lies ?? true,
     recorded: charter?.recorded ?? true,

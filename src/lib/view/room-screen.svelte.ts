@@ -19,6 +19,7 @@ import { ClusterFold } from './cluster-fold.ts';
 import { conductIn } from './conduct.ts';
 import { EventBook } from './story/event-book.ts';
 import { facilitationOf } from './facilitation.ts';
+import { handOf } from './hand.ts';
 import { Measured } from './measured.ts';
 import { type Orders, ordersOf } from './orders.ts';
 import { leadershipOf } from './leadership.ts';
@@ -140,11 +141,8 @@ export class RoomScreen {
   /** Checks whether one order explains what all clients saw. `local`: includes reads by `local`. */
   inquire(local: boolean): void {
     const told = () => this.#redraw.soon();
-    void this.#measured.inquire(this.session.inquiry, {
-      local,
-      told,
-      name: (id) => this.#name(id),
-    });
+    const name = (id: MemberId): string => this.#name(id);
+    void this.#measured.inquire(this.session.inquiry, { local, told, name });
   }
 
   setFault({ peer, cut, delayMs, jitterMs, loss, duplicate, reorder }: LinkFaultView): void {
@@ -256,6 +254,7 @@ export class RoomScreen {
       steps: this.#cluster?.steps ?? null,
       commands: this.#commands.lines,
       store: storeOf(session, this.#cluster?.store ?? null),
+      hand: handOf(session),
       levers: this.#levers(header),
       leadership: leadershipOf(session, seats),
       asked: this.#cluster?.asked.text ?? '',
@@ -274,7 +273,7 @@ export class RoomScreen {
   }
 
   #levers({ voters, quorum, alive, unheard }: RoomHeader): readonly LeverView[] {
-    const { run, machine, frozen, id } = this.session;
+    const { run, machine, freeze, id } = this.session;
     if (!run?.seated) return [];
     return leversOf({
       voters,
@@ -283,7 +282,7 @@ export class RoomScreen {
       machine,
       leads: this.#folds.of(id).summary?.role === 'leader',
       faulty: this.#folds.of(id).faults.length > 0,
-      frozen,
+      frozen: freeze.frozen,
       diskKeptBecause: diskKeptBecause(this.session),
       electionMsMax: timingOf(run.genesis.profile).electionTicksMax,
       words: protocolNamed(run.setting.protocol).terms,

@@ -25,6 +25,8 @@ export class SeatFold {
   faults: readonly LinkFaultView[] = [];
   /** How well its tab runs, by its last report. */
   pace: TabPace | null = null;
+  /** Messages that wait for it in a frozen room. */
+  waiting = 0;
   /** `performance.now()` of the last news; `null` before the first. */
   heardAt: number | null = null;
   /** Messages sent before its last restart, as far as this screen knows. */
@@ -84,6 +86,7 @@ export class SeatFold {
     this.heardAt = now;
     this.condition = report.condition;
     this.pace = report.pace;
+    this.waiting = report.waiting ?? 0;
     this.takeFaults(report.faults);
   }
 

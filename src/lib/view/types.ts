@@ -16,6 +16,7 @@ import type { BotsView, SeatGift } from './bots.ts';
 import type { CountsView, InquiryView } from './measured-types.ts';
 import type { ConductView } from './conduct-types.ts';
 import type { FlightView } from './flights.ts';
+import type { HandView } from './hand.ts';
 import type { Silence } from './seat-fold.ts';
 import type { Slowness } from './slowness.ts';
 import type { FacilitationView } from './facilitation.ts';
@@ -74,6 +75,8 @@ export interface SeatView {
   readonly timer: { readonly setAt: number; readonly ticks: number } | null;
   /** The tab-to-tab link from this tab; `null` for the own seat and in a room of one tab. */
   readonly link: LinkStatus | null;
+  /** Messages that wait for it; only while a room is played by hand. */
+  readonly waiting?: number;
   /** Faults that its person set on its links. */
   readonly faults: readonly LinkFaultView[];
 }
@@ -266,6 +269,8 @@ export interface RoomView {
   readonly steps: StepsView | null;
   readonly commands: readonly CommandLine[];
   readonly store: StoreView;
+  /** `null` unless the room is played by hand. */
+  readonly hand: HandView | null;
   readonly levers: readonly LeverView[];
   /** What the leader's person can do with the members; `null` on other screens. */
   readonly leadership: readonly LeadershipMember[] | null;

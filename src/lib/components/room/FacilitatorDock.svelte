@@ -38,6 +38,18 @@
   {header.frozen ? 'Let time run again' : 'Freeze the room'}
 </button>
 
+{#if header.frozen}
+  {@const { isByHand } = header.facilitation}
+  <button
+    type="button"
+    title="Everybody lets the messages and timers of their own replica happen, one by one"
+    onclick={() => (isByHand ? actions.freeze(true) : actions.playByHand())}
+  >
+    <Icon name={isByHand ? 'snow' : 'groups'} />
+    {isByHand ? 'Take time back' : 'Hand time to the people'}
+  </button>
+{/if}
+
 <div class="row">
   <button type="button" onclick={actions.healAll}><Icon name="heal" />Heal all links</button>
   <button type="button" onclick={() => actions.lock(!header.locked)}>

@@ -3,6 +3,8 @@
   import type { ReplicaId } from '#protocols/contract/ids.ts';
   import type { RoomActions } from '../actions.ts';
   import { keyAction } from '../keys.ts';
+  import HandSeats from '../panels/HandSeats.svelte';
+  import HandSteps from '../panels/HandSteps.svelte';
   import RoomBar from './RoomBar.svelte';
   import RoomDock from './RoomDock.svelte';
   import RoomNotes from './RoomNotes.svelte';
@@ -29,6 +31,12 @@
   let sheet = $state<OpenSheet | null>(null);
   const open = (seat: ReplicaId) => (sheet = { kind: 'seat', seat });
 
+  const hand = $derived(past ? null : view.hand);
+  const isByHand = $derived(view.hand !== null);
+  $effect(() => {
+    if (isByHand) tab = 'mine';
+  });
+
   function onkeydown(event: KeyboardEvent) {
     const action = keyAction(event, event.target);
     if (action === null || sheet !== null) return;
@@ -50,7 +58,7 @@
 
 <svelte:window {onkeydown} />
 
-<div class="room" class:past data-tab={tab}>
+<div class="room" class:past class:hand data-tab={tab}>
   <RoomBar
     header={view.header}
     seats={view.seats}
@@ -64,7 +72,15 @@
     <TimeFrame header={view.header}>
       <RoomStage {view} events={view.events} {past} onOpen={open} />
     </TimeFrame>
-    <RoomDock {view} {actions} />
+    <div class="side">
+      {#if hand}
+        <div class="steps" data-panel="mine">
+          <HandSeats seats={view.seats} quorum={view.header.quorum} onOpen={open} />
+          <HandSteps {hand} {view} onStep={actions.stepByHand} />
+        </div>
+      {/if}
+      <RoomDock {view} {actions} />
+    </div>
   </main>
   <RoomTabs
     chosen={tab}
@@ -89,6 +105,26 @@
     min-height: 0;
   }
 
+  .side {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+
+  /* Its height is fixed, so that the controls below do not move when a message arrives. */
+  .steps {
+    flex: 0 0 58%;
+    overflow: auto;
+    border-bottom: 1px solid var(--line-strong);
+    scrollbar-width: thin;
+  }
+
+  @media (max-width: 760px) and (orientation: portrait) {
+    .hand[data-tab='mine'] :global([aria-label='Cluster']) {
+      display: none;
+    }
+  }
+
   @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {
     .room {
       --tabs-below: 61px;
@@ -105,7 +141,8 @@
       --ring: 36dvh;
     }
 
-    main {
+    main,
+    .side {
       display: block;
     }
 

@@ -10,7 +10,7 @@
     readonly onTakeOver?: ((home: boolean) => void) | undefined;
   }
   const { header, onTakeOver }: Props = $props();
-  const { absences, frozenUntil, isBetweenEpochs } = $derived(header.facilitation);
+  const { absences, frozenUntil, isBetweenEpochs, isByHand } = $derived(header.facilitation);
 </script>
 
 {#if header.problem !== ''}<p class="note problem" role="alert">{header.problem}</p>{/if}
@@ -29,7 +29,7 @@
   <p class="note gone"><Icon name="epoch" size={18} /><span>{betweenSentence(header)}</span></p>
 {/if}
 {#if frozenUntil !== null}
-  <p class="note">
+  <p class="note" class:hand={isByHand}>
     <Icon name="snow" size={18} /><span class="number">{thawSentence(header)}</span>
   </p>
 {/if}
@@ -52,6 +52,12 @@
 
   .gone {
     color: var(--unknown);
+  }
+
+  .hand {
+    color: var(--surface);
+    background: var(--ok);
+    border-radius: 0;
   }
 
   .problem {

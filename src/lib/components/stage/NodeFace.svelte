@@ -90,6 +90,13 @@
   </g>
 {/if}
 
+{#if seat.waiting}
+  <g transform="translate({radius * 0.85} {-radius * 0.74}) scale({Math.max(0.85, radius / 30)})">
+    <circle class="badge waiting" r="12" />
+    <text class="you" font-size="14">{seat.waiting > 9 ? '9+' : seat.waiting}</text>
+  </g>
+{/if}
+
 {#if seat.summary?.assumptionBroken}
   <g transform="translate({-radius * 0.74} {radius * 0.74}) scale({Math.max(0.7, radius / 36)})">
     <circle class="badge broken" r="11" />
@@ -145,6 +152,10 @@
     fill: var(--ink);
     stroke: var(--surface);
     stroke-width: 2;
+  }
+
+  .badge.waiting {
+    fill: var(--ok);
   }
 
   .badge.broken {

@@ -10,6 +10,7 @@ import type { HistoryPage } from '../../tab/client-history.ts';
 import { ClientMachine, type ClientNews } from '../../tab/client-machine.ts';
 import { type MachineNews, type MachineState, ReplicaMachine } from '../../tab/replica-machine.ts';
 import type { LoadOptions } from '../../tab/load.ts';
+import type { HandStep, Waiting } from '../../tab/waiting.ts';
 import type { EpochSetting, LoadReport } from '../../tab/worker-messages.ts';
 import { settingOf, versionProblem, type Genesis } from './genesis.ts';
 import type { Seat } from '../seats/seats.ts';
@@ -29,6 +30,8 @@ export class EpochRun {
   readonly intake: TraceIntake;
   /** `null` in a tab without a replica, and until the initial state of the epoch has arrived. */
   machine: ReplicaMachine | null = null;
+  /** `null` unless the room is frozen and the replica is up. */
+  waiting: Waiting | null = null;
   /** Aborted when the epoch is over for this tab. */
   readonly #over = new AbortController();
   readonly #seat: Seat;
@@ -115,6 +118,12 @@ export class EpochRun {
   setFrozen(frozen: boolean): void {
     this.#frozen = frozen;
     this.machine?.setFrozen(frozen);
+    this.#client.setFrozen(frozen);
+  }
+
+  step(step: HandStep): void {
+    if (step.type === 'retry') this.#client.retry();
+    else this.machine?.step(step);
   }
 
   /** Delivers the sections of one frame to the replica and the client of this tab. */
@@ -149,6 +158,7 @@ export class EpochRun {
 
   #take(news: MachineNews): void {
     if (news.type === 'condition') return this.#onCondition(news.state);
+    if (news.type === 'waiting') this.waiting = news.waiting;
     if (news.type !== 'recorded') return this.#tell(news);
     if (!this.#lives.add(news.incarnation, news.text)) this.machine?.stopRecording();
   }
@@ -158,6 +168,7 @@ export class EpochRun {
     if (state.condition === 'starting' && this.machine) this.#onStart(this.machine);
     if (state.condition === 'crashed' || state.condition === 'halted') {
       this.#client.connect(null);
+      this.waiting = null;
       this.#lives.end('crashed');
     }
     this.#tell({ type: 'condition', state });

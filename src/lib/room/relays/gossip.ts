@@ -42,6 +42,7 @@ const subjectOf: Partial<Record<RoomMessage['type'], Subject>> = {
   declared: 'declared',
   ended: 'ended',
   lookBack: 'other',
+  stepped: 'other',
 };
 
 export interface GossipOptions {
@@ -61,6 +62,7 @@ export interface GossipOptions {
   readonly histories: (from: MemberId, said: HistoryMessage) => void;
   /** The facilitator shows a moment of the past. */
   readonly lookBack: (order: Extract<RoomMessage, { type: 'lookBack' }>) => void;
+  readonly steppedByHand: () => void;
   /** Returns what is wrong with it, `null` if nothing is. */
   readonly conduct: (from: MemberId, message: ConductMessage) => Eventually<string | null>;
   /** What a latecomer must hear of the running epoch. */
@@ -242,17 +244,18 @@ export class Gossip {
         this.members.note(from, { device: message });
         this.#options.changed();
         return null;
-      case 'ended': {
-        const { cluster, index, state } = message;
-        this.#noteEnd({ from, cluster, index, state });
+      case 'ended':
+        this.#noteEnd({ ...message, from });
         return null;
-      }
       case 'faults':
         this.#options.declared(from, message.cluster, message.faults);
         return null;
       case 'lookBack':
         if (from !== this.keeper.facilitator) return 'an order that is not the facilitator’s';
         this.#options.lookBack(message);
+        return null;
+      case 'stepped':
+        this.#options.steppedByHand();
         return null;
       case 'stateWanted': {
         const { state } = message;
@@ -294,7 +297,4 @@ export class Gossip {
   }
 }
 
-const sectionOf = (message: RoomMessage): Section => ({
-  kind: 'room',
-  bytes: encodeJson(message),
-});
+const sectionOf = (said: RoomMessage): Section => ({ kind: 'room', bytes: encodeJson(said) });

@@ -213,6 +213,8 @@ export class EventWriter {
       this.#book.add(`${facilitator} ${text}`, 'room', []);
     };
     if (after.frozen && !before?.frozen) say('froze the room: all clocks stand still');
+    if (after.byHand && !before?.byHand) say('handed time to the people: they take each step');
+    if (after.frozen && !after.byHand && before?.byHand) say('took time back');
     if (!after.frozen && before?.frozen) say('let time go on');
     if (before && after.heals > before.heals) say('healed all links');
     if (before && after.locked !== before.locked) {

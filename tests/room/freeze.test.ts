@@ -1,0 +1,22 @@
+/** A freeze lapses, but not while people step by hand. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { freezeMsMax } from '#lib/room/charter.ts';
+import { Freeze } from '#lib/room/epoch/freeze.ts';
+import { PlainClock } from '#lib/tab/clock.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+test.each([true, false])('a step prolongs a freeze only by hand (by hand: %s)', (byHand) => {
+  const changes: boolean[] = [];
+  const freeze = new Freeze(new PlainClock(), (frozen) => changes.push(frozen));
+  freeze.order({ frozen: 1, byHand });
+  vi.advanceTimersByTime(freezeMsMax - 1);
+  freeze.prolong();
+  vi.advanceTimersByTime(freezeMsMax - 1);
+  expect(freeze.frozen).toBe(byHand);
+  vi.advanceTimersByTime(1);
+  // A late step does not freeze the room again.
+  freeze.prolong();
+  expect(changes).toEqual([true, false]);
+});

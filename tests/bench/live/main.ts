@@ -10,7 +10,7 @@
  *   --ms 2000        how long each measurement of a protocol runs
  *   --repeat 5       repetitions; the median counts
  *   --screens        also draws the room on every tab; by default only the replicas work, as in hidden tabs
- *   --recording on   whether the room is recorded; `on,off,on,off` measures one room after the other
+ *   --recording      only measures 64 commands in flight, with recording on and off in turn
  *   --json           one JSON object at the end instead of the table
  */
 import { parseArgs } from 'node:util';
@@ -23,8 +23,9 @@ import { mesh } from './mesh/main.ts';
 import { past } from './past.ts';
 import { pbft } from './pbft.ts';
 import { raft } from './raft.ts';
-import type { Row, Section } from './rounds.ts';
-import { leaderOf, load, openTabs } from './tabs.ts';
+import { recording } from './recording.ts';
+import type { Rounds, Row, Section } from './rounds.ts';
+import { leaderOf, load, openTabs, type Tabs } from './tabs.ts';
 
 const { values } = parseArgs({
   options: {
@@ -35,7 +36,7 @@ const { values } = parseArgs({
     past: { type: 'string', default: '' },
     ms: { type: 'string', default: '2000' },
     repeat: { type: 'string', default: '5' },
-    recording: { type: 'string', default: 'on' },
+    recording: { type: 'boolean', default: false },
     screens: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
   },
@@ -45,11 +46,8 @@ const sections = { raft, pbft, hotstuff } as const satisfies Partial<Record<Prot
 type Benched = keyof typeof sections;
 const benched = Object.keys(sections) as Benched[];
 
-/** Measures one room of `n` tabs. */
-async function room(url: string, protocol: Benched, n: number, recording: string): Promise<Row> {
+async function commits(tabs: Tabs, protocol: Benched, rounds: Rounds): Promise<Row> {
   const section = sections[protocol];
-  const tabs = await openTabs(url, n, protocol);
-  await tabs.pages[0]?.evaluate((on) => synod.screen?.orders.record(on), recording === 'on');
   await connect(tabs.pages);
   await section.prepare(tabs);
   // A hidden screen does not say who leads.
@@ -58,7 +56,13 @@ async function room(url: string, protocol: Benched, n: number, recording: string
     await page.evaluate((screens) => synod.screen?.show(screens), values.screens);
   }
   await load(leader, { inFlight: 16, durationMs: 1_000, prefix: 'warm' });
-  const row = await section.run(tabs, {
+  return section.run(tabs, rounds);
+}
+
+/** Measures one room of `n` tabs. */
+async function room(url: string, protocol: Benched, n: number): Promise<Row> {
+  const tabs = await openTabs(url, n, protocol);
+  const row = await (values.recording ? recording : commits)(tabs, protocol, {
     ms: Number(values.ms),
     repeat: Number(values.repeat),
     done: (round) => {
@@ -71,7 +75,7 @@ async function room(url: string, protocol: Benched, n: number, recording: string
 }
 
 interface Result {
-  /** The protocol, with its recording if that was chosen; `mesh`, `idle` or `past`. */
+  /** The protocol, `mesh`, `idle` or `past`. */
   readonly of: string;
   readonly n: number;
   readonly row: Row;
@@ -104,10 +108,7 @@ async function rooms(url: string): Promise<Result[]> {
   for (const protocol of benched.filter((name) => values.protocol.split(',').includes(name))) {
     const asked = values.n === '' ? sections[protocol].n : values.n.split(',').map(Number);
     for (const n of asked.filter((n) => n >= protocols[protocol].votersMin)) {
-      for (const recording of values.recording.split(',')) {
-        const of = values.recording === 'on' ? protocol : `${protocol}, recording ${recording}`;
-        results.push({ of, n, row: await room(url, protocol, n, recording) });
-      }
+      results.push({ of: protocol, n, row: await room(url, protocol, n) });
     }
   }
   return results;

@@ -143,6 +143,17 @@ test('a stale local read is a violation only if local reads are checked, too', a
   await expect(stale).toContainText('get → "teal"');
   const plum = witness.getByRole('listitem').filter({ hasText: 'put "plum"' });
   await expect(plum).toContainText(leading.name);
+  await press(plum.getByRole('button'));
+  await expect(strict).toBeHidden();
+  await expect(leading.page.getByRole('button', { name: /^Back to live/ })).toBeVisible();
+  // The time bar stands after this write was sent by the page’s clock.
+  const sinceSentMs = await leading.page.evaluate(() => {
+    const { lookBack, view } = globalThis.synod.screen ?? {};
+    const sent = view?.commands.find(({ text }) => text.includes('plum'));
+    return (lookBack?.position ?? NaN) - (sent?.moment ?? NaN);
+  });
+  expect(sinceSentMs).toBeGreaterThan(0);
+  await press(leading.page.getByRole('button', { name: /^Back to live/ }));
 });
 
 test('answers under load are linearizable, with reads by read index; the record of a closed tab is lost', async () => {

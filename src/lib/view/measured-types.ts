@@ -38,6 +38,8 @@ export interface CountsView {
 export interface WitnessView {
   readonly id: number;
   readonly who: string;
+  /** On the time bar: when it was answered, or without an answer, called. */
+  readonly moment: number;
   readonly from: number;
   /** `null` while it has no answer. */
   readonly to: number | null;

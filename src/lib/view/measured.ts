@@ -49,7 +49,11 @@ export class Measured {
     return { ...this.#meter.view(n), elsewhere: elsewhere(this.#protocol, n) };
   }
 
-  async inquire(inquiry: Inquiry | null, { local, told, name }: InquiryOptions): Promise<void> {
+  /** @param inquiry gives its operations the times of the time bar */
+  async inquire(
+    inquiry: Pick<Inquiry, 'ask'> | null,
+    { local, told, name }: InquiryOptions,
+  ): Promise<void> {
     if (!inquiry || this.inquiry.state === 'working') return;
     const mine = ++this.#inquiries;
     const show = (view: InquiryView): void => {
@@ -127,6 +131,7 @@ function witnessOf(verdict: Verdict, nameOf: (client: string) => string): readon
     ...operation,
     id,
     who: nameOf(client),
+    moment: answeredAt ?? calledAt,
     from: calledAt - first,
     to: answeredAt === null ? null : answeredAt - first,
   }));

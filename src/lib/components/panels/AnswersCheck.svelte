@@ -7,8 +7,9 @@
   interface Props {
     readonly inquiry: InquiryView;
     readonly onInquire: (local: boolean) => void;
+    readonly onShow: (moment: number) => void;
   }
-  const { inquiry, onInquire }: Props = $props();
+  const { inquiry, onInquire, onShow }: Props = $props();
   const id = $props.id();
 
   let local = $state(false);
@@ -53,13 +54,16 @@
   {#if inquiry.state === 'done'}
     {#if inquiry.witness.length > 0}
       <ol class="number" aria-label="Operations that no order explains">
-        {#each inquiry.witness as { id: place, who, from, to, command, answer, count, isUnexplained } (place)}
+        {#each inquiry.witness as { id: place, who, moment, from, to, command, answer, count, isUnexplained } (place)}
           <li class:unexplained={isUnexplained}>
-            <span class="small soft when"
-              >at {latency(from)}, {to === null
-                ? 'no answer'
-                : `within ${latency(to - from)}`}</span
+            <button
+              class="quiet small when"
+              type="button"
+              title="See that moment"
+              onclick={() => onShow(moment)}
             >
+              at {latency(from)}, {to === null ? 'no answer' : `within ${latency(to - from)}`}
+            </button>
             <strong>{who}</strong>
             <span class="what"
               ><code>{command}</code> <span class="soft">→</span>
@@ -131,7 +135,7 @@
 
   li {
     display: grid;
-    grid-template-columns: 20ch minmax(5ch, auto) minmax(0, 1fr) auto;
+    grid-template-columns: 22ch minmax(5ch, auto) minmax(0, 1fr) auto;
     gap: 0 var(--s3);
     align-items: baseline;
     padding: var(--s2);
@@ -139,6 +143,11 @@
   }
 
   .when {
+    justify-self: start;
+    padding: 0;
+    color: var(--ok);
+    font-size: var(--t-s);
+    text-decoration: underline;
     white-space: nowrap;
   }
 

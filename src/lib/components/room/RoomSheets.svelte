@@ -16,6 +16,7 @@
   import SeatSheet from './SeatSheet.svelte';
   import SpaceTime from '../space-time/SpaceTime.svelte';
   import Sheet from '../parts/Sheet.svelte';
+  import { getLookBack } from '../time/context.ts';
   import VitalsPanel from '../panels/VitalsPanel.svelte';
 
   /** The sheet that is open over the room, if any. */
@@ -31,6 +32,12 @@
   const seat = $derived(
     sheet?.kind === 'seat' ? seats.find((one) => one.id === sheet.seat) : undefined,
   );
+  const lookBack = getLookBack();
+
+  function show(moment: number) {
+    lookBack().show(moment);
+    onClose();
+  }
 </script>
 
 {#if sheet?.kind === 'invite'}
@@ -46,7 +53,7 @@
 {:else if sheet?.kind === 'measured'}
   <Sheet title="Measured in this room" {onClose} wide>
     {#if view.counts}<MessageCounts counts={view.counts} />{/if}
-    <AnswersCheck inquiry={view.inquiry} onInquire={actions.inquire} />
+    <AnswersCheck inquiry={view.inquiry} onInquire={actions.inquire} onShow={show} />
   </Sheet>
 {:else if sheet?.kind === 'steps' && view.steps}
   <SpaceTime steps={view.steps} {view} findStep={actions.findStep} {onClose} />

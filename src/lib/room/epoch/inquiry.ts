@@ -4,7 +4,8 @@
  */
 import type { ClientId, MemberId } from '#protocols/contract/ids.ts';
 import type { Served } from '#protocols/contract/client.ts';
-import type { Verdict } from '#protocols/checking/linearizability/index.ts';
+import type { HistoryOperation, Verdict } from '#protocols/checking/linearizability/index.ts';
+import { operationsMax } from '../../tab/client-history.ts';
 import { judge } from '../../tab/judge.ts';
 import type { EpochRun } from './epoch-run.ts';
 import type { Gossip } from '../relays/gossip.ts';
@@ -67,7 +68,7 @@ export class Inquiry {
       told({ step: 'gathering', answered, members: members.length });
     gathering(0);
     const { histories, ...gathered } = await this.#histories.gather(members, gathering);
-    const operations = jointHistory(histories, judged);
+    const operations = await this.#onPageClock(jointHistory(histories, judged));
     const initial = await this.#initial();
     const { verdict, keys } = initial
       ? await judge({ operations, initial }, (checked, keys) => {
@@ -79,6 +80,17 @@ export class Inquiry {
     );
     const size = { clients: histories.length, operations: operations.length, keys };
     return { ...gathered, ...size, verdict, errorMs: Math.max(...errors) };
+  }
+
+  /** The clock of the client's worker began later than that of the page, which the time bar shows. */
+  async #onPageClock(operations: readonly HistoryOperation[]): Promise<HistoryOperation[]> {
+    const { now } = await this.#run.history(operationsMax);
+    const laterMs = Math.round(performance.now() - now);
+    return operations.map((operation) => ({
+      ...operation,
+      calledAt: operation.calledAt + laterMs,
+      answeredAt: operation.answeredAt === null ? null : operation.answeredAt + laterMs,
+    }));
   }
 
   /** The initial state of the epoch; `null` if nobody here has it. */

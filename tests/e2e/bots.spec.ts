@@ -24,6 +24,7 @@ test('a lone person runs PBFT with three bots, sees their screens, steps them by
   await fillUp(page, 4);
   await expect(page.getByText('1 here and 3 bots, 4 seats')).toBeVisible({ timeout: patienceMs });
   await startEpoch({ tabs: [{ name: 'Leo', page }] });
+  await expect(page.getByText('4 seats, 4 heard, 3 needed')).toBeVisible({ timeout: patienceMs });
   await handTimeOver(page);
   await send(page, 'put one = person');
   await press(waiting(page, 'A command of Leo'));

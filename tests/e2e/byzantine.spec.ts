@@ -1,4 +1,6 @@
 /** Tabs that lie: PBFT survives one and names it, two break it, and one is enough to break Raft. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { epochsOf } from './epochs.ts';
 import { expect, test } from './fixtures.ts';
 import {
@@ -24,6 +26,8 @@ import {
   verifyTranscript,
   waitForPrimary,
 } from './conduct.ts';
+import { playInPage, saveRun, watchRoom } from './saved.ts';
+import { events } from './screen.ts';
 
 const begin = epochsOf(4);
 
@@ -40,7 +44,7 @@ test('the facilitator forbids lies: liars become honest, and nobody can start ly
   await expect(lever(cleo.page, 'Make my replica lie…')).toBeEnabled();
 });
 
-test('[D2, B.4.1] two liars of four fork the two honest ones, and the evidence names exactly the liars', async () => {
+test('[D2, B.4.1] two liars of four fork the two honest ones, and the evidence names exactly the liars, also in the saved run', async () => {
   const { tabs } = await begin({ protocol: 'pbft' });
   const [ana, ben, cleo, dan] = [at(tabs, 0), at(tabs, 1), at(tabs, 2), at(tabs, 3)];
   await write(cleo.page, 'before', 'the fork');
@@ -66,6 +70,26 @@ test('[D2, B.4.1] two liars of four fork the two honest ones, and the evidence n
   expect(report).toMatch(/FORK: .* decide slot \d+ differently/);
   expect(report).toMatch(/the evidence names (Ana, Ben|Ben, Ana):/);
   expect(status).toBe(0);
+
+  const file = await saveRun(dan.page);
+  const page = await dan.page.context().newPage();
+  await playInPage(page, file);
+  await watchRoom(page);
+  const evidence = page.getByRole('complementary', { name: 'Evidence' });
+  await expect(evidence).toContainText('nobody yet');
+  await page.keyboard.press('End');
+  await expect(evidence).toContainText(/The evidence names (Ana and Ben|Ben and Ana)/);
+  await expect(events(page)).toContainText('Ana is convicted');
+  // With false signatures, the same claims prove nothing.
+  const forged = gunzipSync(readFileSync(file))
+    .toString()
+    .replace(/^\{"type":"proof".*$/gm, (line) =>
+      line.replace(/("signature":").{8}/g, '$1abababab'),
+    );
+  writeFileSync(file, gzipSync(forged));
+  await playInPage(page, file);
+  await watchRoom(page);
+  await expect(evidence).toBeHidden();
 });
 
 test('[G13] a liar among four replicas of PBFT answers wrongly, and no client believes it', async () => {

@@ -1,6 +1,4 @@
 /** What the facilitator controls: epochs, time, healing, the signaling server and the members. */
-import { readFileSync } from 'node:fs';
-import { replay } from '#lib/replay/replay.ts';
 import { replayWords } from '#lib/replay/words.ts';
 import { profiles } from '#protocols/contract/timing.ts';
 import type { Page } from '@playwright/test';
@@ -27,6 +25,7 @@ import {
   without,
   write,
 } from './room.ts';
+import { replayed, saveRun } from './saved.ts';
 import { expectSameLogs, expectStanding, memberId, seat, vitals } from './screen.ts';
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
@@ -161,11 +160,8 @@ test('a frozen room of three tabs in which each person delivers by hand until so
   await press(lever(page, 'Let time run again'));
   await waitCommitted(tabs, 'by', 'hand');
 
-  const saved = page.waitForEvent('download');
-  await press(lever(page, 'Save this run'));
-  const file = new Uint8Array(readFileSync(await (await saved).path()));
-  const outcome = await replay(file, () => undefined);
-  expect(outcome.ok && replayWords(outcome, '')).toMatchObject({ state: 'equal', gaps: [] });
+  const run = await replayed(await saveRun(page));
+  expect(replayWords(run, '')).toMatchObject({ state: 'equal', gaps: [] });
 });
 
 test('a replica that is cut off thaws with the room on all screens', async () => {

@@ -2,19 +2,12 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { Page } from '@playwright/test';
 import { lie } from './conduct.ts';
 import { epochsOf } from './epochs.ts';
 import { expect, test } from './fixtures.ts';
-import { at, cutOff, lever, patienceMs, press, waitCommitted, write, type Tab } from './room.ts';
+import { at, cutOff, lever, press, waitCommitted, write, type Tab } from './room.ts';
+import { playInPage, replayed, saveRun, watchRoom } from './saved.ts';
 import { events, expectStanding } from './screen.ts';
-
-/** Presses *Save this run*. Resolves to the path of the file. */
-async function saveRun(page: Page): Promise<string> {
-  const saved = page.waitForEvent('download');
-  await press(lever(page, 'Save this run'));
-  return (await saved).path();
-}
 
 function replay(file: string) {
   const options = { encoding: 'utf8' } as const;
@@ -28,17 +21,17 @@ const secretOf = ({ page }: Tab): Promise<string> =>
     return [...key].map((byte) => byte.toString(16).padStart(2, '0')).join('');
   });
 
-const begin = epochsOf(4);
+const begin = epochsOf(5);
 
-test('a run with a crash, a cut and a lie is saved, and every step is equal when it plays again', async () => {
+test('a run of five tabs with a crash, a cut and a lie is saved, and every step is equal when it plays again', async () => {
   const { tabs, context } = await begin({ protocol: 'pbft' });
   const [ana, ben, cleo, dan] = [at(tabs, 0), at(tabs, 1), at(tabs, 2), at(tabs, 3)];
   await write(ana.page, 'before', 'the crash');
   await press(lever(dan.page, 'Crash'));
   await expectStanding(ana.page, 'Dan', /crashed/);
-  await write(ana.page, 'with three', 'during the crash');
+  await write(ana.page, 'with four', 'during the crash');
   await press(lever(dan.page, 'Restart from its disk'));
-  await waitCommitted([dan], 'with three', 'during the crash');
+  await waitCommitted([dan], 'with four', 'during the crash');
   await cutOff(cleo.page, [ben]);
   await lie(ben.page, 'G9');
   await write(cleo.page, 'after', 'the lie');
@@ -54,9 +47,21 @@ test('a run with a crash, a cut and a lie is saved, and every step is equal when
   }
   expect(text).toContain('"type":"lies"');
   const { stdout, status } = replay(file);
-  expect(stdout).toMatch(/steps of 5 recordings: every effect and every write is equal/);
+  expect(stdout).toMatch(/steps of 6 recordings: every effect and every write is equal/);
   expect(stdout).toMatch(/Dan, start 2: PBFT, epoch 1: .* steps/);
   expect(status).toBe(0);
+
+  // The crash lost no step of which another replica has heard.
+  const { lives } = await replayed(file);
+  const [crashed, restarted] = lives.filter(({ head }) => head.name === 'Dan');
+  const before = lives
+    .flatMap(({ marks }) => marks)
+    .filter((mark) => mark.at < (restarted?.marks[0]?.at ?? 0));
+  const known = before.flatMap(({ heard }) =>
+    heard && heard.from === crashed?.head.member ? heard.steps : [],
+  );
+  expect(known).not.toEqual([]);
+  expect(crashed?.steps).toBeGreaterThanOrEqual(Math.max(...known));
 
   const request = /("event":\{"type":"request"[^\n]*?"value":")during/;
   const changed = `${file}.changed`;
@@ -66,17 +71,10 @@ test('a run with a crash, a cut and a lie is saved, and every step is equal when
   expect(other.status).toBe(1);
 
   const page = await context.newPage();
-  await page.goto('/');
-  await page.getByLabel('Play a saved run again').setInputFiles(file);
-  await expect(page.getByText(/every effect and every write is equal/)).toBeVisible({
-    timeout: patienceMs,
-  });
+  await playInPage(page, file);
   await expect(page.getByText(/^Dan, start 2/)).toBeVisible();
 
-  await press(page.getByRole('button', { name: 'Watch this room' }));
-  await expect(page.getByText('A saved run', { exact: true })).toBeVisible({
-    timeout: patienceMs,
-  });
+  await watchRoom(page);
   await press(page.getByRole('button', { name: 'Later election, fault or lie' }));
   await expect(events(page)).toContainText("Dan's replica crashed");
   await expectStanding(page, 'Dan', /crashed/);

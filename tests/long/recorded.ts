@@ -7,7 +7,6 @@ import { replay } from '#lib/replay/replay.ts';
 import { replayWords, type ReplayWords } from '#lib/replay/words.ts';
 import type { RunLine } from '#lib/room/recording/lines.ts';
 import { gzip, joined, lineOf, type Bytes } from '#lib/room/recording/text.ts';
-import { writtenAfterMs } from '#lib/tab/recorder.ts';
 import { lightLaunch } from '../setup/chromium.ts';
 import { harnessOf } from '../protocols/fixtures/harnesses.ts';
 import { LongBrowser } from './browser.ts';
@@ -95,7 +94,6 @@ async function play(room: Room, protocol: ProtocolName, faults: Faults): Promise
   await writeOn(room);
   await turn(null);
   for (const tab of room.tabs) await tab.stopWriting();
-  await sleep(2 * writtenAfterMs);
   const run: RunLine = {
     type: 'run',
     version: 1,

@@ -63,6 +63,23 @@ describe.each(protocolNames)('a saved run of %s', (name) => {
     expect(words.difference?.recorded).not.toContain('changed');
   });
 
+  test('of a busy replica has checksums, which show a changed input at the same step', async () => {
+    const life = lives.find(({ text }) => changedRequest(text) !== null) as Life;
+    const recorder = new Recorder(0);
+    const core = harnessOf(name).protocol.create({ ...life.born[0], service: new Service() });
+    for (const { event } of stepsOf(life)) recorder.over(core).step(event);
+    const text = recorder.take();
+    expect(await played(name, [{ ...life, text }])).toMatchObject({ state: 'equal' });
+    const step = changedRequest(life.text)?.step ?? 0;
+    const change = (line: string, i: number): string =>
+      i === step - 1 ? line.replace(/("op":"put".*?"value":)"[^"]+"/, '$1"changed"') : line;
+    const changed = text.split('\n').map(change).join('\n');
+    const { difference } = await played(name, [{ ...life, text: changed }]);
+    expect(difference?.title).toContain(`, step ${step} at `);
+    expect(difference?.recorded).toContain('only its checksum');
+    expect(difference?.now).toContain('changed');
+  });
+
   test('a planted bug is reported at the first step that it changes', async () => {
     for (const bug of harnessOf(name).bugs) {
       const first = lives.map((life) => {
@@ -114,8 +131,7 @@ async function lyingLife(protocol: ProtocolName, life: Life, what: string): Prom
   const [context] = life.born;
   const create = (): AnyReplica =>
     harnessOf(protocol).protocol.create({ ...context, service: new Service() });
-  let text = '';
-  const recorder = new Recorder((lines) => (text += new TextDecoder().decode(lines)));
+  const recorder = new Recorder();
   const core = new Turnable(create(), (behaviours) => recorder.lies(behaviours));
   const replica = recorder.over(core);
   const { self, voters, timing } = context;
@@ -150,8 +166,7 @@ async function lyingLife(protocol: ProtocolName, life: Life, what: string): Prom
     own = [];
     due.forEach(step);
   }
-  recorder.look();
-  return text;
+  return recorder.take();
 }
 
 describe('a file', () => {

@@ -46,6 +46,7 @@ describe('a member', () => {
       adopted: () => undefined,
       declared: () => undefined,
       histories: () => undefined,
+      steppedByHand: () => undefined,
       lookBack: () => tours++,
       conduct: () => {
         conduct++;

@@ -19,9 +19,9 @@ function head(incarnation: number): LifeLine {
 }
 
 /** Of `bytes` bytes or a little more, which do not compress well. */
-function step(at: number, bytes = 100): Bytes {
+function step(at: number, bytes = 100): string {
   const noise = Array.from({ length: bytes / 8 }, () => Math.random().toString(36).slice(2, 10));
-  return lineOf({ type: 'step', at, event: { type: noise.join('') }, effects: [] });
+  return `${JSON.stringify({ type: 'step', at, event: { type: noise.join('') }, effects: [] })}\n`;
 }
 
 const linesIn = (packed: Bytes | null): Line[] =>
@@ -116,7 +116,7 @@ describe('the recordings of a replica', () => {
   test('stay within their space: old lives make room, and one that fills it alone ends', async () => {
     const { lives } = recordings();
     const mebibyte = step(0, 2 ** 20);
-    const most = Math.floor(recordedBytesMax / mebibyte.byteLength);
+    const most = Math.floor(recordedBytesMax / mebibyte.length);
     lives.begin(head(1));
     for (let i = 0; i < most; i++) expect(lives.add(1, mebibyte)).toBe(true);
     lives.end('crashed');

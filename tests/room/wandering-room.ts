@@ -164,6 +164,7 @@ export class Tab {
       adopted: () => this.heard.push(gossip.keeper.newest as SignedCharter),
       declared: () => undefined,
       histories: () => undefined,
+      steppedByHand: () => undefined,
       lookBack: () => undefined,
       conduct: () => null,
       known: () => [],

@@ -7,7 +7,7 @@ import { settingOf } from '../room/epoch/genesis.ts';
 import type { LifeEnd, LifeLine, Line } from '../room/recording/lines.ts';
 import { coresOf, type CreateCore } from '../tab/cores.ts';
 import { turned } from '../tab/lying.ts';
-import { eventOf, mapOf } from '../tab/recorder.ts';
+import { eventOf, isRecordedAs, mapOf } from '../tab/recorder.ts';
 import type { AnyReplica } from '../tab/turnable.ts';
 import type { Mark } from './order.ts';
 
@@ -18,7 +18,7 @@ export interface Difference {
   /** From 1. */
   readonly step: number;
   readonly recorded: Step;
-  /** The effects of the new core, as JSON; or the message of its exception. */
+  /** The effects of the new core, or the message of its exception. */
   readonly now: { readonly effects: readonly unknown[] } | { readonly failure: string };
 }
 
@@ -33,6 +33,10 @@ export class ReplayedLife {
   readonly place: Place;
   /** Of each step so far. */
   readonly marks: Mark[] = [];
+  /** Evidence and forks that its page knew, not verified, by the number of steps before them. */
+  readonly proofs = new Map<number, unknown[]>();
+  /** Of its last step. Effects that were recorded as checksums are known only if the new core repeats them. */
+  effects: readonly unknown[] = [];
   /** `null`: the replica was running when the run was saved. */
   end: LifeEnd | null = null;
   /** Whether its disk was not empty at its start. */
@@ -84,7 +88,8 @@ export class ReplayedLife {
     if (line.type === 'step') this.#step(line);
     else if (line.type === 'lies') await this.#behave(line.behaviours);
     else if (line.type === 'disk') this.#disk = mapOf(line.records);
-    else this.end = line.why;
+    else if (line.type === 'end') this.end = line.why;
+    else this.proofs.set(this.steps, [...(this.proofs.get(this.steps) ?? []), line.message]);
   }
 
   #step(recorded: Step): void {
@@ -94,12 +99,15 @@ export class ReplayedLife {
     const seat = this.head.genesis.roster.findIndex(({ id }) => id === from);
     this.marks.push({ at, heard: from && { from, steps: clock?.[seat] ?? 0 } });
     if (given.type === 'start') this.isLater = given.durable.size > 0;
+    this.effects = effects.filter((effect) => typeof effect !== 'number');
     if (!this.#current || this.difference) return;
     const step = this.steps;
     try {
-      const now = JSON.stringify(this.#current.step(given));
-      if (now === JSON.stringify(effects)) return;
-      this.difference = { step, recorded, now: { effects: JSON.parse(now) as unknown[] } };
+      const now = this.#current.step(given);
+      const isEqual =
+        now.length === effects.length && now.every((one, i) => isRecordedAs(one, effects[i]));
+      if (isEqual) this.effects = now;
+      else this.difference = { step, recorded, now: { effects: now } };
     } catch (error) {
       this.difference = { step, recorded, now: { failure: String(error) } };
     }

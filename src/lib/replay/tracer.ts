@@ -75,7 +75,7 @@ export class Tracer {
   }
 
   #traced(line: StepLine, at: number, order: number): TraceEvent<unknown, unknown> {
-    const { head, steps } = this.#life;
+    const { head, steps, effects } = this.#life;
     const cause = this.#cause(eventOf(line.event), at);
     const drawn = [...(line.ticks ?? [])];
     return {
@@ -86,7 +86,7 @@ export class Tracer {
       lamport: order,
       clock: line.clock ?? [],
       cause,
-      effects: (line.effects as unknown[] as Effect<unknown, unknown>[]).map((effect) => {
+      effects: (effects as Effect<unknown, unknown>[]).map((effect) => {
         if (effect.type === 'setTimer') this.#timers.set(effect.timer, at);
         return traced(effect, drawn);
       }),

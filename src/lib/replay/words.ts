@@ -4,6 +4,7 @@ import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { shownMessage } from '../host/shown-message.ts';
 import type { LifeLine, RunLine } from '../room/recording/lines.ts';
 import { requestWords, wordsOf } from '../tab/message-words.ts';
+import { isRecordedAs } from '../tab/recorder.ts';
 import type { ReplayedLife } from './life.ts';
 import type { Replayed } from './replay.ts';
 
@@ -18,10 +19,12 @@ const missing: Readonly<Record<RunLine['missing'][number]['why'], string>> = {
 };
 
 const ends = {
-  crashed: 'At the end, the replica stopped; its last half second may be missing.',
-  over: 'At the end, its epoch was over; its last half second may be missing.',
+  crashed: 'At the end, the replica stopped; steps after its last message may be missing.',
+  over: 'At the end, its epoch was over; steps after its last message may be missing.',
   full: 'Later steps are missing: there was no more space.',
 } as const;
+
+const onlyChecksum = 'another effect: the replica was busy, and recorded only its checksum';
 
 export interface LifeWords {
   /** `Ben, start 2: Raft, epoch 1`. */
@@ -125,7 +128,7 @@ function differenceWords({ head, difference }: ReplayedLife, code: string): Diff
   const effectOf = (effects: readonly unknown[]): string =>
     effects.length > place ? named(JSON.stringify(effects[place])) : 'no further effect';
   const [then, instead] = [
-    effectOf(recorded.effects),
+    typeof recorded.effects[place] === 'number' ? onlyChecksum : effectOf(recorded.effects),
     'effects' in now ? effectOf(now.effects) : `The core failed: ${now.failure}`,
   ];
   const from = Math.max(0, firstDifferent([...then], [...instead]) - beforeMax);
@@ -146,7 +149,7 @@ function differenceWords({ head, difference }: ReplayedLife, code: string): Diff
 }
 
 function firstDifferent(a: readonly unknown[], b: readonly unknown[]): number {
-  const place = a.findIndex((one, i) => JSON.stringify(one) !== JSON.stringify(b[i]));
+  const place = a.findIndex((one, i) => !isRecordedAs(b[i], one));
   return place < 0 ? a.length : place;
 }
 

@@ -1,4 +1,4 @@
-/** CRC-32 (IEEE 802.3, reflected 0xEDB88320), as zlib computes it. */
+/** Checksums: of bytes, CRC-32 (IEEE 802.3, reflected 0xEDB88320), as zlib computes it; and one of values. */
 
 /** `tables[n][byte]`: the effect of `byte` on the sum when n more bytes follow ("slicing by 4"). */
 const [table0, table1, table2, table3] = makeTables();
@@ -38,4 +38,43 @@ function makeTables(): [Int32Array, Int32Array, Int32Array, Int32Array] {
   const second = first.map(oneByteOn);
   const third = second.map(oneByteOn);
   return [first, second, third, third.map(oneByteOn)];
+}
+
+/**
+ * 32 bits over a value, the same for values with the same JSON. It reads the value in place, which takes less time than
+ * writing its text. It detects mistakes, not forgeries.
+ */
+export const checksumOfValue = (value: unknown): number => withValue(1, value) >>> 0;
+
+function mix(sum: number, word: number): number {
+  const product = Math.imul(sum ^ word, 0x9e3779b1);
+  return product ^ (product >>> 15);
+}
+
+function withText(sum: number, text: string): number {
+  const { length } = text;
+  sum = mix(sum, length);
+  for (let i = 0; i < length; i++) sum = mix(sum, text.charCodeAt(i));
+  return sum;
+}
+
+/** Negative words tell the kinds of values apart. */
+function withValue(sum: number, value: unknown): number {
+  if (typeof value === 'string') return withText(sum, value);
+  if (typeof value === 'number' && Number.isFinite(value)) {
+    return (value | 0) === value ? mix(mix(sum, -1), value) : withText(mix(sum, -2), `${value}`);
+  }
+  if (typeof value === 'boolean') return mix(sum, value ? -3 : -4);
+  if (typeof value !== 'object' || value === null) return mix(sum, -5);
+  if (Array.isArray(value)) {
+    sum = mix(sum, -6);
+    for (let i = 0; i < value.length; i++) sum = withValue(sum, value[i]);
+  } else {
+    sum = mix(sum, -7);
+    for (const key in value) {
+      const part = (value as Record<string, unknown>)[key];
+      if (part !== undefined) sum = withValue(withText(sum, key), part);
+    }
+  }
+  return mix(sum, -8);
 }

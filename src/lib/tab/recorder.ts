@@ -2,12 +2,14 @@
  * Records one life of a replica, from its start to its end: all events and effects of its core. New cores give the same
  * effects for the same events (K1), so a recording can be played again (`src/lib/replay`).
  *
- * While the replica works, the recorder only keeps references. It writes them down a little later, and gives them to
- * the page, because a crash ends this worker. The private key is no part of any event or effect.
+ * A crash ends this worker, so the page gets each step together with the messages that it sent. The effects of a step
+ * repeat each command several times, so a busy replica records only a checksum of each effect. The private key is no
+ * part of any event or effect.
  */
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { DurableState, Effect, Event, Json, Ticks } from '#protocols/contract/replica.ts';
 import type { TraceEvent } from '../host/trace.ts';
+import { checksumOfValue } from './checksum.ts';
 import type { AnyReplica } from './turnable.ts';
 
 /** One line of a recording. `at`: in ms since 1970 on the replica's machine. */
@@ -27,20 +29,18 @@ export type RecordedLine =
   /** A lie reads the disk during the next step. */
   | { readonly type: 'disk'; readonly at: number; readonly records: DurableState };
 
-/** Lines are written after this long, in ms: the most that a crash can lose. */
-export const writtenAfterMs = 500;
-/** This many lines are written earlier, so that the replica never waits long. */
-const linesMax = 256;
+/** A replica is busy once it has recorded this many characters in this second or the last. */
+const calmCharactersMax = 131_072;
 
 export class Recorder {
-  readonly #post: (text: Uint8Array<ArrayBuffer>) => void;
+  readonly #calmMax: number;
   #lines: RecordedLine[] = [];
-  #writtenAt = 0;
+  /** Characters recorded in a second since 1970, and in the one before it. */
+  #written = { second: 0, characters: 0, before: 0 };
   #stopped = false;
 
-  /** @param post takes some lines of text */
-  constructor(post: (text: Uint8Array<ArrayBuffer>) => void) {
-    this.#post = post;
+  constructor(calmMax = calmCharactersMax) {
+    this.#calmMax = calmMax;
   }
 
   /** `replica`, with each of its steps recorded. */
@@ -60,7 +60,7 @@ export class Recorder {
     const step = this.#lines.at(-1);
     if (step?.type !== 'step') return;
     [step.at, step.clock] = [at, clock];
-    step.ticks = effects.flatMap((effect) => (effect.type === 'setTimer' ? effect.ticks : []));
+    step.ticks = effects.filter((effect) => effect.type === 'setTimer').map(({ ticks }) => ticks);
   }
 
   lies(behaviours: readonly Behaviour[]): void {
@@ -73,10 +73,16 @@ export class Recorder {
     return records;
   }
 
-  /** Writes what is due. Called many times a second. */
-  look(): void {
-    const isDue = Date.now() - this.#writtenAt >= writtenAfterMs || this.#lines.length >= linesMax;
-    if (isDue && this.#lines.length > 0) this.#write();
+  /** One line of JSON for everything since the last call. */
+  take(): string {
+    let text = '';
+    for (const line of this.#lines) {
+      const json = JSON.stringify(this.#plain(line));
+      this.#written.characters += json.length;
+      text += `${json}\n`;
+    }
+    this.#lines = [];
+    return text;
   }
 
   /** Ends the recording, and drops the lines that are not written yet. */
@@ -89,29 +95,32 @@ export class Recorder {
     if (!this.#stopped) this.#lines.push(line);
   }
 
-  #write(): void {
-    const lines = this.#lines;
-    this.#lines = [];
-    this.#writtenAt = Date.now();
-    this.#post(textOf(lines));
+  /** The line as it is written: without maps, which JSON does not know. */
+  #plain(line: RecordedLine): object {
+    if (line.type === 'disk') return { ...line, records: [...line.records] };
+    if (line.type !== 'step') return line;
+    const { at, event, effects } = line;
+    if (event.type === 'start')
+      return { ...line, event: { ...event, durable: [...event.durable] } };
+    return this.#isBusy(at) ? { ...line, effects: effects.map(checksumOfValue) } : line;
+  }
+
+  #isBusy(at: number): boolean {
+    const second = Math.floor(at / 1_000);
+    const last = this.#written;
+    if (second !== last.second) {
+      const before = second === last.second + 1 ? last.characters : 0;
+      this.#written = { second, characters: 0, before };
+    }
+    return Math.max(this.#written.characters, this.#written.before) >= this.#calmMax;
   }
 }
 
-const encoder = new TextEncoder();
-
-/** One line of JSON for each of `lines`. */
-function textOf(lines: readonly RecordedLine[]): Uint8Array<ArrayBuffer> {
-  let text = '';
-  for (const line of lines) text += `${JSON.stringify(plain(line))}\n`;
-  return encoder.encode(text);
-}
-
-/** The same line without maps, which JSON does not know. */
-function plain(line: RecordedLine): object {
-  if (line.type === 'disk') return { ...line, records: [...line.records] };
-  if (line.type !== 'step' || line.event.type !== 'start') return line;
-  return { ...line, event: { ...line.event, durable: [...line.event.durable] } };
-}
+/** Whether `effect` is the one that was recorded, whole or by its checksum. */
+export const isRecordedAs = (effect: unknown, recorded: unknown): boolean =>
+  typeof recorded === 'number'
+    ? checksumOfValue(effect) === recorded
+    : JSON.stringify(effect) === JSON.stringify(recorded);
 
 /** The map that was written as a list of records. */
 export const mapOf = (records: unknown): DurableState =>

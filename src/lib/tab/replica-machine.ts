@@ -59,7 +59,7 @@ export class ReplicaMachine {
     worker.onmessage = ({ data }: MessageEvent<FromReplica>) => {
       // Of a terminated worker, only messages that it had already sent to others still count.
       if (this.#worker === worker) this.#take(data);
-      else if (data.type === 'send') this.#tell(data);
+      else if (data.type === 'send') this.#tell({ ...data, recorded: '' });
     };
     worker.onerror = (event) => this.#fail(worker, event.message || 'its program failed to load');
     this.#worker = worker;

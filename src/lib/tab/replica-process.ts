@@ -111,9 +111,7 @@ export class ReplicaProcess {
     const { self, epoch, incarnation } = boot;
     const protocol = protocolNamed(epoch.protocol);
     const service = new Service();
-    const recorder = new Recorder((text) => {
-      this.#post({ type: 'recorded', incarnation, text });
-    });
+    const recorder = new Recorder();
     const core = new Turnable(create(service), (behaviours) => recorder.lies(behaviours));
     const found = (evidence: Evidence) => this.#post({ type: 'evidence', evidence });
     const witness = verifier && Witness.of({ self, epoch, verifier, found });
@@ -124,7 +122,7 @@ export class ReplicaProcess {
       cluster: epoch.cluster,
       storage,
       envelopes,
-      dispatch: (dispatches) => this.#post({ type: 'send', dispatches }),
+      dispatch: (dispatches) => this.#post({ type: 'send', dispatches, recorded: recorder.take() }),
       trace: (event) => {
         recorder.complete(event);
         feed.add(event);
@@ -179,7 +177,8 @@ export class ReplicaProcess {
       // Screens show each step by hand at once, even a routine one.
       if (gate.held) feed.follow();
       feed.look();
-      recorder.look();
+      const recorded = recorder.take();
+      if (recorded !== '') this.#post({ type: 'send', dispatches: [], recorded });
     }, every);
   }
 

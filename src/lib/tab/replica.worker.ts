@@ -12,7 +12,6 @@ scope.onmessage = ({ data }: MessageEvent<ToReplica>) => replica.take(data);
 
 function transferable(message: FromReplica): Transferable[] {
   if (message.type === 'trace') return [message.bytes.buffer as ArrayBuffer];
-  if (message.type === 'recorded') return [message.text.buffer as ArrayBuffer];
   if (message.type !== 'send') return [];
   const buffers = message.dispatches.flatMap(({ sections }) =>
     sections.map(({ bytes }) => bytes.buffer as ArrayBuffer),

@@ -118,13 +118,8 @@ export type FromReplica =
   | { readonly type: 'booted' }
   /** The replica stopped. `damaged`: its disk can never be used again. */
   | { readonly type: 'halted'; readonly why: string; readonly damaged: boolean }
-  | { readonly type: 'send'; readonly dispatches: readonly Dispatch[] }
-  /** The next lines of this incarnation's recording. */
-  | {
-      readonly type: 'recorded';
-      readonly incarnation: number;
-      readonly text: Uint8Array<ArrayBuffer>;
-    }
+  /** Messages for others, if any, and the lines of this incarnation's recording up to the steps that sent them. */
+  | { readonly type: 'send'; readonly dispatches: readonly Dispatch[]; readonly recorded: string }
   | { readonly type: 'trace'; readonly bytes: Uint8Array }
   /** The last written of the `total` entries in its store, the newest first. */
   | {

@@ -1,12 +1,9 @@
-/** Measures what it costs to record a step (`src/lib/tab/recorder.ts`), with the events of simulated replicas. */
+/** Measures what it costs a busy replica to record a step (`src/lib/tab/recorder.ts`), with the events of simulated replicas. */
 import { Service } from '#protocols/contract/service.ts';
 import { Recorder } from '#lib/tab/recorder.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { livesOf, stepsOf } from '../../protocols/fixtures/lives.ts';
 import { costOf, interleaved, median, type BenchOptions, type Row } from './measure.ts';
-
-/** Steps between two looks of a busy replica's worker. */
-const stepsPerLook = 256;
 
 export async function measureRecording({ repeat }: BenchOptions): Promise<Row[]> {
   const rows: Row[] = [];
@@ -22,14 +19,13 @@ export async function measureRecording({ repeat }: BenchOptions): Promise<Row[]>
       const run = (): void => {
         for (const { born, steps } of all) {
           const [context, snapshots] = born;
-          const recorder = new Recorder((text) => (bytes += text.byteLength));
+          const recorder = new Recorder(0);
           const core = harness.create({ ...context, service: new Service() }, snapshots);
           const replica = recorded ? recorder.over(core) : core;
-          for (const [i, { event }] of steps.entries()) {
+          for (const { event } of steps) {
             replica.step(event);
-            if (i % stepsPerLook === 0) recorder.look();
+            bytes += recorder.take().length;
           }
-          recorder.look();
         }
       };
       return ((await costOf(run)).processors / count) * 1e6;

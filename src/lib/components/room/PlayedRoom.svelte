@@ -6,6 +6,9 @@
   import { LookBack, type Rate } from '../../view/time/look-back.svelte.ts';
   import type { PastPicture } from '../../view/time/run.ts';
   import { keyAction } from '../keys.ts';
+  import Caught from '../panels/Caught.svelte';
+  import Fork from '../panels/Fork.svelte';
+  import Panel from '../parts/Panel.svelte';
   import Icon from '../parts/Icon.svelte';
   import { setRoomProtocol } from '../protocol.ts';
   import SpaceTime from '../space-time/SpaceTime.svelte';
@@ -42,6 +45,11 @@
   const picture = $derived(lookBack.picture as PastPicture);
   setRoomProtocol(() => picture.header.protocol);
   const steps = $derived(run.steps.get(picture.header.epoch));
+  const fork = $derived(picture.isForked ? run.forks.get(picture.header.epoch) : null);
+  /** The evidence has its place from the start, so that the time bar does not move while somebody drags it. */
+  const hasEvidence = $derived(
+    run.moments.some(({ picture }) => picture.isForked || picture.convictions.length > 0),
+  );
 
   let sheet = $state<'steps' | ReplicaId | null>(null);
   const seat = $derived(picture.seats.find(({ id }) => id === sheet));
@@ -55,7 +63,7 @@
 
 <svelte:window {onkeydown} />
 
-<div class="played" class:beside>
+<div class="played" class:beside={beside || hasEvidence}>
   <header>
     <div class="title">{@render title(lookBack)}</div>
     <button type="button" onclick={() => (sheet = 'steps')}>Steps and messages</button>
@@ -72,6 +80,14 @@
     />
   </TimeFrame>
   {#if beside}<aside>{@render beside()}</aside>{/if}
+  {#if hasEvidence}
+    <aside class="evidence" aria-label="Evidence">
+      {#if fork}<Panel title="Fork" summary={fork.what}><Fork {fork} /></Panel>{/if}
+      <Panel title="Caught" summary={picture.convictions.length === 0 ? 'nobody yet' : ''}>
+        <Caught convictions={picture.convictions} />
+      </Panel>
+    </aside>
+  {/if}
 </div>
 
 {#if sheet === 'steps' && steps}
@@ -103,6 +119,12 @@
     overflow: auto;
   }
 
+  .evidence {
+    display: grid;
+    gap: var(--s3);
+    align-content: start;
+  }
+
   header {
     display: flex;
     flex-wrap: wrap;
@@ -123,6 +145,10 @@
       display: block;
       height: auto;
       padding: 0 0 calc(var(--time-bar) + env(safe-area-inset-bottom));
+    }
+
+    .evidence {
+      margin: var(--s2);
     }
 
     header {

@@ -77,7 +77,10 @@ export class Conduct {
         genesis: run.genesis,
         cluster: run.setting.cluster,
         rules,
-        tellAll,
+        tellAll: (message) => {
+          run.recordProof(message);
+          tellAll(message);
+        },
         testify: () => run.machine?.testify(null) ?? Promise.resolve(null),
         convicted: (evidence) => tell({ type: 'convicted', evidence }),
         forked: (fork) => tell({ type: 'forked', fork }),

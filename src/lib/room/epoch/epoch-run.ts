@@ -15,13 +15,14 @@ import type { EpochSetting, LoadReport } from '../../tab/worker-messages.ts';
 import { settingOf, versionProblem, type Genesis } from './genesis.ts';
 import type { Seat } from '../seats/seats.ts';
 import { Membership } from '../membership.ts';
+import type { RoomMessage } from '../messages.ts';
 import { codeVersion } from '../recording/lines.ts';
 import type { Lives } from '../recording/lives.ts';
 import type { Gossip } from '../relays/gossip.ts';
 import { TraceIntake } from '../relays/trace-intake.ts';
 
-/** What the workers of an epoch tell, unchanged. Recordings are kept here. */
-export type EpochNews = Exclude<MachineNews, { type: 'recorded' }> | ClientNews;
+/** What the workers of an epoch tell, unchanged. */
+export type EpochNews = MachineNews | ClientNews;
 
 export class EpochRun {
   readonly genesis: Genesis;
@@ -135,6 +136,11 @@ export class EpochRun {
     }
   }
 
+  /** Adds evidence or a fork to the recording, as this tab tells it to the others. */
+  recordProof(message: RoomMessage): void {
+    this.#record(`${JSON.stringify({ type: 'proof', message })}\n`);
+  }
+
   /** The epoch is over for this tab: its replica and its client stop. */
   close(): void {
     this.#over.abort();
@@ -159,8 +165,13 @@ export class EpochRun {
   #take(news: MachineNews): void {
     if (news.type === 'condition') return this.#onCondition(news.state);
     if (news.type === 'waiting') this.waiting = news.waiting;
-    if (news.type !== 'recorded') return this.#tell(news);
-    if (!this.#lives.add(news.incarnation, news.text)) this.machine?.stopRecording();
+    this.#tell(news);
+    if (news.type === 'send' && news.recorded !== '') this.#record(news.recorded);
+  }
+
+  #record(text: string): void {
+    const { machine } = this;
+    if (machine && !this.#lives.add(machine.incarnation, text)) machine.stopRecording();
   }
 
   #onCondition(state: MachineState): void {

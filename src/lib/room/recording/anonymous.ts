@@ -17,7 +17,10 @@ export function anonymous(line: Line, nameOf: (member: string) => string): Line 
     return { ...line, name: nameOf(line.member), genesis, base: null };
   }
   if (line.type === 'disk') return { ...line, records: [] };
-  return { ...line, event: without(line.event, ''), effects: without(line.effects, '') };
+  if (line.type === 'proof') return { ...line, message: null };
+  // A short value could be guessed from a checksum.
+  const effects = line.effects.filter((effect) => typeof effect !== 'number');
+  return { ...line, event: without(line.event, ''), effects: without(effects, '') };
 }
 
 function without<T>(value: T, field: string): T {

@@ -79,7 +79,8 @@ export const lineSchema = v.variant('type', [
     type: v.literal('step'),
     at: integerSchema,
     event: typed,
-    effects: v.array(typed),
+    /** Of a busy replica: the checksum of each. */
+    effects: v.array(v.union([typed, v.number()])),
     clock: v.optional(v.array(integerSchema)),
     ticks: v.optional(v.array(integerSchema)),
   }),
@@ -93,6 +94,8 @@ export const lineSchema = v.variant('type', [
     at: integerSchema,
     records: v.array(v.strictTuple([v.string(), v.unknown()])),
   }),
+  /** Evidence or a fork that the page knew by then, as a room message. Readers must verify it. */
+  v.strictObject({ type: v.literal('proof'), message: v.unknown() }),
   endSchema,
 ]);
 export type Line = v.InferOutput<typeof lineSchema>;

@@ -3,7 +3,7 @@
  * oldest lives make room for newer ones. A life that fills the space alone is no longer recorded.
  *
  * A worker hands over plain text. The page compresses it at leisure, because under load that would take more time than
- * recording itself.
+ * recording itself. It hurries only when half of the space is taken by plain text.
  */
 import type { LifeEnd, LifeLine } from './lines.ts';
 import { gzip, lineOf, type Bytes } from './text.ts';
@@ -12,7 +12,11 @@ import { gzip, lineOf, type Bytes } from './text.ts';
 export const recordedBytesMax = 33_554_432;
 /** Text that is compressed at once, in bytes, and the shortest time from one such piece to the next, in ms. */
 const pieceBytes = 262_144;
-const pieceMs = 200;
+const pieceMs = 1_000;
+/** New lines are collected until they have this many characters. */
+const freshMax = 65_536;
+
+const encoder = new TextEncoder();
 
 /** Bytes in one part of a recording, as members send it to each other. */
 export const partBytesMax = 131_072;
@@ -32,11 +36,18 @@ interface Life {
   readonly packed: Bytes[];
   /** Text that is not compressed yet. */
   plain: Bytes[];
+  /** The newest lines. They come with every message that the replica sends. */
+  fresh: string;
   ended: boolean;
 }
 
 const sizeOf = (pieces: readonly Bytes[]): number =>
   pieces.reduce((sum, { byteLength }) => sum + byteLength, 0);
+
+function encodeFresh(life: Life): void {
+  if (life.fresh !== '') life.plain.push(encoder.encode(life.fresh));
+  life.fresh = '';
+}
 
 export class Lives {
   readonly #isRecorded: () => boolean;
@@ -54,17 +65,21 @@ export class Lives {
   /** A new life begins. Returns whether to record it. */
   begin(head: LifeLine): boolean {
     const { incarnation } = head;
-    this.#lives.push({ incarnation, packed: [], plain: [lineOf(head)], ended: false });
+    const last = this.#lives.at(-1);
+    if (last) this.#makeRoom(last);
+    this.#lives.push({ incarnation, packed: [], plain: [lineOf(head)], fresh: '', ended: false });
     return this.#mayKeep();
   }
 
   /** Adds the next lines of a life. Returns whether to record more of it. */
-  add(incarnation: number, text: Bytes): boolean {
+  add(incarnation: number, text: string): boolean {
     const life = this.#lives.find((one) => one.incarnation === incarnation);
     if (!this.#mayKeep() || !life || life.ended) return false;
-    life.plain.push(text);
-    const now = performance.now();
-    if (sizeOf(life.plain) >= pieceBytes && now - this.#packedAt >= pieceMs) {
+    life.fresh += text;
+    if (life.fresh.length < freshMax) return true;
+    encodeFresh(life);
+    const [now, bytes] = [performance.now(), sizeOf(life.plain)];
+    if (bytes >= (now - this.#packedAt >= pieceMs ? pieceBytes : recordedBytesMax / 2)) {
       this.#packedAt = now;
       void this.#pack(life, pieceBytes);
     }
@@ -76,6 +91,7 @@ export class Lives {
     const life = this.#lives.at(-1);
     if (!life || life.ended) return;
     life.ended = true;
+    encodeFresh(life);
     life.plain.push(lineOf({ type: 'end', why }));
   }
 
@@ -118,6 +134,7 @@ export class Lives {
 
   /** Compresses the oldest text of `life`, about `bytesMax` of it. Pieces of all lives are compressed in turn. */
   #pack(life: Life, bytesMax: number): Promise<void> {
+    encodeFresh(life);
     this.#packing = this.#packing.then(async () => {
       let bytes = 0;
       const some = life.plain.findIndex(({ byteLength }) => (bytes += byteLength) >= bytesMax);

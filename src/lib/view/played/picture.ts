@@ -12,6 +12,8 @@ import type { SeatView } from '../types.ts';
 interface Scene {
   readonly fold: ClusterFold;
   readonly now: number;
+  readonly convictions: Picture['convictions'];
+  readonly isForked: boolean;
   /** When the recording of a replica ended, if it has. */
   readonly endedAt: ReadonlyMap<ReplicaId, number | null>;
   readonly nameOf: (id: ReplicaId) => string;
@@ -19,7 +21,7 @@ interface Scene {
 
 export function pictureOf(genesis: Genesis, scene: Scene): Picture {
   const { protocol, epoch, switches } = genesis;
-  const { fold, nameOf } = scene;
+  const { fold, nameOf, convictions, isForked } = scene;
   const { voters, learners, members } = membersOf(genesis, fold);
   const seats = members.map((id, index): SeatView => {
     const membership = learners.includes(id)
@@ -40,8 +42,8 @@ export function pictureOf(genesis: Genesis, scene: Scene): Picture {
       total,
       holder: from === null ? '' : nameOf(from),
     },
-    convictions: [],
-    isForked: false,
+    convictions,
+    isForked,
   };
 }
 

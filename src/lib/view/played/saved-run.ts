@@ -33,6 +33,7 @@ export async function savedRun(
     if (behaviours) stage.lie(tracer, behaviours);
     stage.take(tracer, event);
     const whole = lives[life] as ReplayedLife;
+    for (const proof of whole.proofs.get(tracer.steps) ?? []) await stage.prove(tracer, proof);
     if (tracer.steps === whole.steps) {
       stage.end(tracer);
       if (whole.end === 'crashed') stage.report(tracer, 'crashed');

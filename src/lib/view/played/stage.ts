@@ -12,6 +12,7 @@ import { settingOf, type Genesis } from '../../room/epoch/genesis.ts';
 import type { MachineReport } from '../../room/messages.ts';
 import type { StorePublisher } from '../../tab/store-publisher.ts';
 import { ClusterFold } from '../cluster-fold.ts';
+import type { ForkView } from '../conduct-types.ts';
 import type { FlightView } from '../flights.ts';
 import type { StepsView } from '../space-time/chart.ts';
 import { sentBy } from '../space-time/sendings.ts';
@@ -20,6 +21,7 @@ import type { Heard, Step } from '../story/causal-order.ts';
 import { EventBook } from '../story/event-book.ts';
 import { EventWriter } from '../story/event-writer.ts';
 import type { Moment, Run } from '../time/run.ts';
+import { Proofs } from './proofs.ts';
 import { Sharing } from '../time/share.ts';
 import { PlayedFlights } from './played-flights.ts';
 import { pictureOf } from './picture.ts';
@@ -27,6 +29,8 @@ import { pictureOf } from './picture.ts';
 export interface PlayedRun extends Run {
   /** The space–time diagram of each epoch. */
   readonly steps: ReadonlyMap<number, StepsView>;
+  /** By epoch. */
+  readonly forks: ReadonlyMap<number, ForkView | null>;
 }
 
 /** One life of a replica. */
@@ -59,6 +63,7 @@ export class Stage {
   readonly #writer = new EventWriter(this.#book, this.#name);
   readonly #sharing = new Sharing();
   readonly #steps = new Map<number, ClusterFold>();
+  readonly #proofs = new Map<number, Proofs>();
   #genesis: Genesis | null = null;
   #cluster = '';
   #fold: ClusterFold | null = null;
@@ -106,6 +111,15 @@ export class Stage {
     this.#writer.conduct({ type: 'declared', from, before, declaration });
   }
 
+  /** The page of `player` claims evidence or a fork. It is shown only if it is valid. */
+  async prove({ member, genesis }: Player, message: unknown): Promise<void> {
+    for (const news of (await this.#proofs.get(genesis.epoch)?.offer(member, message)) ?? []) {
+      this.#now = this.#after(this.#now);
+      this.#writer.conduct(news);
+      this.#draw([], true);
+    }
+  }
+
   /** Something happened to the machine of `player`, or to its links. `condition`: `null` if it is as before. */
   report(player: Player, now: MachineReport['condition'] | null, changed?: Faults): void {
     const { member: from, incarnation } = player;
@@ -137,7 +151,8 @@ export class Stage {
     this.#endEpoch();
     const steps = [...this.#steps].map(([epoch, fold]) => [epoch, fold.steps] as const);
     const [moments, events] = [this.#moments, this.#book.lines];
-    return { moments, events, isExact: true, steps: new Map(steps) };
+    const forks = [...this.#proofs].map(([epoch, { fork }]) => [epoch, fork] as const);
+    return { moments, events, isExact: true, steps: new Map(steps), forks: new Map(forks) };
   }
 
   #begin(genesis: Genesis, at: number): void {
@@ -153,6 +168,7 @@ export class Stage {
     this.#steps.set(genesis.epoch, this.#fold);
     this.#flights = new PlayedFlights(setting.voters, this.#visibleMs);
     this.#players = new Map();
+    this.#proofs.set(genesis.epoch, new Proofs(genesis, this.#name));
     this.#writer.newEpoch(genesis);
   }
 
@@ -206,7 +222,9 @@ export class Stage {
     const batches = players.flatMap(({ player }) => this.#batch(player, steps));
     fold.take({ heard: [...batches, ...news], steps }, now);
     const endedAt = new Map(players.map(({ player, endedAt }) => [player.member, endedAt]));
-    const picture = pictureOf(genesis, { fold, now, endedAt, nameOf: this.#name });
+    const { convictions, fork } = this.#proofs.get(genesis.epoch) as Proofs;
+    const proved = { convictions, isForked: fork !== null };
+    const picture = pictureOf(genesis, { fold, now, endedAt, ...proved, nameOf: this.#name });
     this.#moments.push({ at: now, picture: this.#sharing.share(picture), sent: this.#sent });
     if (this.#moments.length < momentsMax) return;
     this.#moments = this.#moments.filter((_, i) => i % 2 === 1);

@@ -1,0 +1,53 @@
+/** The evidence in one epoch of a saved run. It is verified against the genesis, as a watcher in the room would do. */
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { EvidenceArchive } from '../../room/accountability/evidence-archive.ts';
+import { settingOf, type Genesis } from '../../room/epoch/genesis.ts';
+import { roomMessageSchema } from '../../room/messages.ts';
+import type { SessionNews } from '../../room/session-news.ts';
+import type { ConvictionView, ForkView } from '../conduct-types.ts';
+import { convictionOf, forkOf, type Cast } from '../conduct.ts';
+
+type Proved = Extract<SessionNews, { type: 'convicted' | 'forked' }>;
+
+export class Proofs {
+  convictions: readonly ConvictionView[] = [];
+  fork: ForkView | null = null;
+  /** `null` in a protocol without signatures. */
+  readonly #archive: EvidenceArchive | null;
+  readonly #news: Proved[] = [];
+
+  constructor(genesis: Genesis, name: Cast['name']) {
+    const cast = { genesis, name, self: null };
+    const rules = protocolNamed(genesis.protocol).accountability;
+    this.#archive =
+      rules &&
+      new EvidenceArchive({
+        genesis,
+        cluster: settingOf(genesis).cluster,
+        rules,
+        tellAll: () => undefined,
+        testify: () => Promise.resolve(null),
+        convicted: (evidence) => {
+          this.convictions = [...this.convictions, convictionOf(evidence, cast)];
+          this.#news.push({ type: 'convicted', evidence });
+        },
+        forked: (fork) => {
+          this.fork = forkOf(fork, cast);
+          this.#news.push({ type: 'forked', fork });
+        },
+      });
+  }
+
+  /** Resolves to the facts that `message` proves for the first time. */
+  async offer(from: MemberId, message: unknown): Promise<readonly Proved[]> {
+    const { success, output } = v.safeParse(roomMessageSchema, message);
+    if (!success) return [];
+    if (output.type === 'evidence') this.#archive?.offer(from, output.evidence);
+    if (output.type === 'fork') this.#archive?.offerFork(from, output);
+    // Forensics on a fork wait for no replica here, so they have ended before the next task.
+    if (this.#archive?.fork) await new Promise((resolve) => setTimeout(resolve));
+    return this.#news.splice(0);
+  }
+}

@@ -1,0 +1,32 @@
+/** Saves a run from the screen, and plays it again. */
+import { readFileSync } from 'node:fs';
+import { expect, type Page } from '@playwright/test';
+import { replay, type Replayed } from '#lib/replay/replay.ts';
+import { lever, patienceMs, press } from './room.ts';
+
+/** Presses *Save this run*. Resolves to the path of the file. */
+export async function saveRun(page: Page): Promise<string> {
+  const saved = page.waitForEvent('download');
+  await press(lever(page, 'Save this run'));
+  return (await saved).path();
+}
+
+export async function replayed(file: string): Promise<Replayed> {
+  const outcome = await replay(new Uint8Array(readFileSync(file)), () => undefined);
+  if (!outcome.ok) throw new Error(outcome.error);
+  return outcome;
+}
+
+/** Gives `file` to the first page, where all its steps must be equal. */
+export async function playInPage(page: Page, file: string): Promise<void> {
+  await page.goto('/');
+  await page.getByLabel('Play a saved run again').setInputFiles(file);
+  await expect(page.getByText(/every effect and every write is equal/)).toBeVisible({
+    timeout: patienceMs,
+  });
+}
+
+export async function watchRoom(page: Page): Promise<void> {
+  await press(lever(page, 'Watch this room'));
+  await expect(page.getByText('A saved run', { exact: true })).toBeVisible({ timeout: patienceMs });
+}

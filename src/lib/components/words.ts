@@ -191,7 +191,7 @@ export function betweenSentence({ epoch, facilitator }: RoomHeader): string {
 export function thawSentence({ facilitator, facilitatorName, facilitation }: RoomHeader): string {
   const { absences, frozenUntil, isByHand } = facilitation;
   if (isByHand) {
-    return `Time is in your hands: each replica waits for its person. If nobody steps, time runs again at ${clock(frozenUntil ?? 0)}.`;
+    return `Time is in your hands. If nobody takes a step, it runs again at ${clock(frozenUntil ?? 0)}.`;
   }
   const isGone = absences.some(({ home }) => home === '');
   const who = facilitator

@@ -123,7 +123,7 @@
     display: flex;
     flex: 1;
     flex-direction: column-reverse;
-    min-height: 96px;
+    min-height: 32px;
     overflow: auto;
   }
 

@@ -6,7 +6,8 @@
   import { count } from '../amounts.ts';
   import Icon from '../parts/Icon.svelte';
   import { roomProtocol } from '../protocol.ts';
-  import { latency, reach, standing } from '../words.ts';
+  import { latency } from '../words.ts';
+  import HandState from './HandState.svelte';
 
   /** The messages and timers that wait for the own replica, each with the button that lets it happen. */
   interface Props {
@@ -41,14 +42,11 @@
 <section aria-label="Waiting for you">
   <header>
     <h2>Waiting for {seat?.bot ? seat.name : 'you'}</h2>
-    <p class="small soft number" role="status">{count(hand.total, 'message')}</p>
-  </header>
-  {#if seat?.summary}
-    <p class="small soft number">
-      {seat.name}: {standing(seat, words)}, {words.era}
-      {seat.summary.term}, {reach(seat.summary, words)}
+    <p class="small soft number" role="status">
+      {count(hand.total, 'message')}, {count(hand.timers.length, 'timer')}
     </p>
-  {/if}
+  </header>
+  {#if seat?.summary}<HandState summary={seat.summary} seats={view.seats} />{/if}
   <ul bind:this={list} tabindex="-1">
     {#each hand.messages as { id, title, text, era } (id)}
       <li>
@@ -99,7 +97,7 @@
   }
 
   h2 {
-    font-size: var(--t-l);
+    font-size: var(--t-m);
   }
 
   ul {
@@ -111,7 +109,7 @@
 
   li {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) 7.25rem;
+    grid-template-columns: minmax(0, 1fr) auto;
     gap: 2px var(--s2);
     align-items: center;
     padding: var(--s2) var(--s2) var(--s2) var(--s3);
@@ -143,7 +141,7 @@
   button {
     grid-column: 2;
     min-height: var(--touch);
-    padding-inline: 0;
+    padding-inline: var(--s2);
   }
 
   strong {

@@ -26,6 +26,8 @@
     wiped: 'M-6 0A6 6 0 1 0 6 0A6 6 0 1 0-6 0M-4.2-4.2 4.2 4.2',
   };
   const gone = $derived(isGone(seat));
+  // By hand, the number of waiting messages replaces the sign of the freeze.
+  const isByHand = $derived(seat.condition === 'frozen' && seat.waiting !== undefined);
   const sign = $derived(
     seat.heardLaterMs > 0 ? 'M0-5V0L3 3M-6 0A6 6 0 1 0 6 0A6 6 0 1 0-6 0' : signs[seat.condition],
   );
@@ -83,7 +85,7 @@
   <text y={radius * 0.5} font-size={Math.max(7, radius * 0.5)}>{votes}/{quorum}</text>
 {/if}
 
-{#if sign && !(gone && radius >= 14)}
+{#if sign && !isByHand && !(gone && radius >= 14)}
   <g transform="translate({radius * 0.74} {radius * 0.74}) scale({Math.max(0.7, radius / 36)})">
     <circle class="badge" r="11" />
     <path class="sign" d={sign} />

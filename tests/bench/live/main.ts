@@ -10,7 +10,7 @@
  *   --ms 2000        how long each measurement of a protocol runs
  *   --repeat 5       repetitions; the median counts
  *   --screens        also draws the room on every tab; by default only the replicas work, as in hidden tabs
- *   --recording      only measures 64 commands in flight, with recording on and off in turn
+ *   --recording      only measures commands a second, with recording on and off in turn
  *   --json           one JSON object at the end instead of the table
  */
 import { parseArgs } from 'node:util';
@@ -59,17 +59,20 @@ async function commits(tabs: Tabs, protocol: Benched, rounds: Rounds): Promise<R
   return section.run(tabs, rounds);
 }
 
-/** Measures one room of `n` tabs. */
+/** Measures rooms of `n` tabs. */
 async function room(url: string, protocol: Benched, n: number): Promise<Row> {
-  const tabs = await openTabs(url, n, protocol);
-  const row = await (values.recording ? recording : commits)(tabs, protocol, {
+  const open = () => openTabs(url, n, protocol);
+  const rounds: Rounds = {
     ms: Number(values.ms),
     repeat: Number(values.repeat),
     done: (round) => {
       if (values.json) return;
       console.log(`${protocol}, n = ${n}: repetition ${round} of ${values.repeat} done`);
     },
-  });
+  };
+  if (values.recording) return recording(open, rounds);
+  const tabs = await open();
+  const row = await commits(tabs, protocol, rounds);
   await tabs.close();
   return row;
 }

@@ -1,73 +1,51 @@
-/** What recording costs: the same load in epochs of one room, with recording on and off in turn. */
+/** What recording costs: the same loads in a room that is recorded and in one that is not, in turn. */
 import type { Page } from '@playwright/test';
-import type { ProtocolName } from '#protocols/registry.ts';
 import { median, type Rounds, type Row } from './rounds.ts';
 import { leaderOf, load, type Tabs } from './tabs.ts';
 
-/** New workers need this long under load until the browser has compiled them, in ms. */
-const warmMs = 1_500;
+/** Turns are short, in ms, so that other work on the machine affects both rooms equally. */
+const turnMs = 250;
 
-/** A replica is recorded from its start, so each measurement needs a new epoch. Resolves to the tab of its leader. */
-async function nextEpoch(
-  tabs: Tabs,
-  protocol: ProtocolName,
-  recording: 'on' | 'off',
-): Promise<Page> {
-  const show = (shown: boolean) =>
-    Promise.all(tabs.pages.map((page) => page.evaluate((is) => synod.screen?.show(is), shown)));
-  await show(true);
-  const epoch = await tabs.pages[0]?.evaluate(
-    async ([protocol, recording]) => {
-      const { orders, session } = synod.screen ?? {};
-      const { voters: seats = [], number = 0 } = session?.run?.setting ?? {};
-      await orders?.record(recording === 'on');
-      await orders?.newEpoch({
-        protocol,
-        seats,
-        profile: 'fast',
-        state: 'empty',
-        bug: null,
-        switches: [],
-      });
-      return number + 1;
-    },
-    [protocol, recording] as const,
-  );
-  for (const page of tabs.pages) {
-    await page.waitForFunction((next) => synod.screen?.view?.header.epoch === next, epoch, {
-      polling: 50,
-    });
-  }
+type Pair<T> = Record<'on' | 'off', T>;
+
+async function warmLeader(tabs: Tabs): Promise<Page> {
   const leader = await leaderOf(tabs);
-  await show(false);
+  for (const page of tabs.pages) await page.evaluate(() => synod.screen?.show(false));
+  await load(leader, { inFlight: 16, durationMs: 2_000, prefix: 'key' });
   return leader;
 }
 
+/** Commands a second, over `ms` in each room. It is the mean of the turns, so that rare work such as compression counts. */
+async function measure(leaders: Pair<Page>, inFlight: number, ms: number): Promise<Pair<number>> {
+  const rates = { on: 0, off: 0 };
+  const turns = Math.ceil(ms / turnMs);
+  for (let turn = 0; turn < turns; turn++) {
+    for (const way of ['on', 'off'] as const) {
+      const report = await load(leaders[way], { inFlight, durationMs: turnMs, prefix: 'key' });
+      rates[way] += (report.commands * 1_000) / report.elapsedMs / turns;
+    }
+  }
+  return rates;
+}
+
 export async function recording(
-  tabs: Tabs,
-  protocol: ProtocolName,
+  open: () => Promise<Tabs>,
   { ms, repeat, done }: Rounds,
 ): Promise<Row> {
-  const rounds: Record<'on' | 'off', number>[] = [];
-  await leaderOf(tabs);
-  for (let round = 1; round <= repeat; round++) {
-    const rates = { on: 0, off: 0 };
-    // Neither is always the first.
-    for (const way of round % 2 ? (['on', 'off'] as const) : (['off', 'on'] as const)) {
-      const leader = await nextEpoch(tabs, protocol, way);
-      await load(leader, { inFlight: 64, durationMs: warmMs, prefix: 'many' });
-      const many = await load(leader, { inFlight: 64, durationMs: ms, prefix: 'many' });
-      rates[way] = (many.commands * 1_000) / many.elapsedMs;
-    }
-    rounds.push(rates);
-    done(round);
+  const [on, off] = [await open(), await open()];
+  await off.pages[0]?.evaluate(() => synod.screen?.orders.record(false));
+  const leaders = { on: await warmLeader(on), off: await warmLeader(off) };
+  const row: Record<string, number> = {};
+  for (const inFlight of [1, 64]) {
+    const rounds: Pair<number>[] = [];
+    while (rounds.length < repeat) done(rounds.push(await measure(leaders, inFlight, ms)));
+    const ratios = rounds.map((round) => round.on / round.off);
+    row[`with${inFlight}PerSecondOn`] = median(rounds.map((round) => round.on));
+    row[`with${inFlight}PerSecondOff`] = median(rounds.map((round) => round.off));
+    row[`with${inFlight}OnToOff`] = median(ratios);
+    row[`with${inFlight}OnToOffMin`] = Math.min(...ratios);
+    row[`with${inFlight}OnToOffMax`] = Math.max(...ratios);
   }
-  const ratios = rounds.map(({ on, off }) => on / off).sort((a, b) => a - b);
-  return {
-    with64PerSecondOn: median(rounds.map(({ on }) => on)),
-    with64PerSecondOff: median(rounds.map(({ off }) => off)),
-    onToOff: median(ratios),
-    onToOffLowerQuartile: ratios[repeat >> 2] ?? 0,
-    onToOffUpperQuartile: ratios.at(-1 - (repeat >> 2)) ?? 0,
-  };
+  await Promise.all([on.close(), off.close()]);
+  return row;
 }

@@ -17,7 +17,13 @@ export async function joined(parts: Bytes[]): Promise<Bytes> {
 }
 
 export async function gzip(text: Bytes[]): Promise<Bytes> {
-  const plain = new Blob(text).stream();
+  // To create a Blob, the page would wait for the browser's main process.
+  const plain = new ReadableStream<BufferSource>({
+    start(stream) {
+      for (const piece of text) stream.enqueue(piece);
+      stream.close();
+    },
+  });
   const packed = new Response(plain.pipeThrough(new CompressionStream('gzip')));
   return new Uint8Array(await packed.arrayBuffer());
 }

@@ -7,7 +7,7 @@ import type { Genesis } from '#lib/room/epoch/genesis.ts';
 import { partBytesMax, recordedBytesMax } from '#lib/room/recording/lives.ts';
 import type { LifeLine, Line } from '#lib/room/recording/lines.ts';
 import { Recordings, type RecordingMessage } from '#lib/room/recording/recordings.ts';
-import { gzip, lineOf, readLines, type Bytes } from '#lib/room/recording/text.ts';
+import { gzip, lineOf, readLines, textOf, type Bytes } from '#lib/room/recording/text.ts';
 import { PlainClock, type Clock } from '#lib/tab/clock.ts';
 import { r } from '../protocols/fixtures/ids.ts';
 
@@ -21,7 +21,7 @@ function head(incarnation: number): LifeLine {
 /** Of `bytes` bytes or a little more, which do not compress well. */
 function step(at: number, bytes = 100): string {
   const noise = Array.from({ length: bytes / 8 }, () => Math.random().toString(36).slice(2, 10));
-  return `${JSON.stringify({ type: 'step', at, event: { type: noise.join('') }, effects: [] })}\n`;
+  return textOf({ type: 'step', at, event: { type: noise.join('') }, effects: [] });
 }
 
 const linesIn = (packed: Bytes | null): Line[] =>

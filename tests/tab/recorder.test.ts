@@ -26,7 +26,24 @@ test('effects are whole until the replica is busy, and again after a calm second
 
 test('a checksum survives JSON, and differs for similar values', () => {
   const values = [
-    ...[null, true, false, 0, 1, -1, 1.5, 2 ** 32 + 1, '', '1', 'ab', 'ba', [], {}, [undefined]],
+    ...[
+      null,
+      true,
+      false,
+      0,
+      1,
+      -1,
+      1.5,
+      2 ** 32 + 1,
+      '',
+      '1',
+      'ab',
+      'ac',
+      'ba',
+      [],
+      {},
+      [undefined],
+    ],
     ...[['a', 'b'], ['ab', ''], [[1], 2], [[1, 2]], { a: 1, b: undefined }, { b: 1 }, { a: NaN }],
   ];
   const sums = values.map(checksumOfValue);

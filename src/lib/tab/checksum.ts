@@ -41,28 +41,45 @@ function makeTables(): [Int32Array, Int32Array, Int32Array, Int32Array] {
 }
 
 /**
- * 32 bits over a value, the same for values with the same JSON. It reads the value in place, which takes less time than
- * writing its text. It detects mistakes, not forgeries.
+ * 30 bits over a value, the same for values with the same JSON: browsers allocate memory for larger numbers. It detects
+ * mistakes, not forgeries.
  */
-export const checksumOfValue = (value: unknown): number => withValue(1, value) >>> 0;
+export const checksumOfValue = (value: unknown): number => withValue(1, value);
 
 function mix(sum: number, word: number): number {
-  const product = Math.imul(sum ^ word, 0x9e3779b1);
+  const product = Math.imul(sum ^ word, 0x9e3779b1) & 0x3fffffff;
   return product ^ (product >>> 15);
 }
 
+/** FNV-1a. */
+function sumOfText(text: string): number {
+  const { length } = text;
+  let sum = 0x811c9dc5 | 0;
+  for (let i = 0; i < length; i++) sum = Math.imul(sum ^ text.charCodeAt(i), 0x01000193);
+  return sum & 0x3fffffff;
+}
+
+/** Field names and ids repeat, so the last text with each length and first letter is kept with its sum. */
+const known = Array.from({ length: 2_048 }, () => ({ text: '', sum: sumOfText('') }));
+
 function withText(sum: number, text: string): number {
   const { length } = text;
-  sum = mix(sum, length);
-  for (let i = 0; i < length; i++) sum = mix(sum, text.charCodeAt(i));
-  return sum;
+  const last = length > 0 && length < 64 && known[32 * length + (text.charCodeAt(0) & 31)];
+  if (!last) return mix(sum, sumOfText(text));
+  if (last.text !== text) {
+    last.text = text;
+    last.sum = sumOfText(text);
+  }
+  return mix(sum, last.sum);
 }
 
 /** Negative words tell the kinds of values apart. */
 function withValue(sum: number, value: unknown): number {
   if (typeof value === 'string') return withText(sum, value);
   if (typeof value === 'number' && Number.isFinite(value)) {
-    return (value | 0) === value ? mix(mix(sum, -1), value) : withText(mix(sum, -2), `${value}`);
+    return (value & 0x3fffffff) === value
+      ? mix(mix(sum, -1), value)
+      : withText(mix(sum, -2), `${value}`);
   }
   if (typeof value === 'boolean') return mix(sum, value ? -3 : -4);
   if (typeof value !== 'object' || value === null) return mix(sum, -5);

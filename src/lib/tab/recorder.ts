@@ -35,6 +35,7 @@ const calmCharactersMax = 131_072;
 export class Recorder {
   readonly #calmMax: number;
   #lines: RecordedLine[] = [];
+  #text = '';
   /** Characters recorded in a second since 1970, and in the one before it. */
   #written = { second: 0, characters: 0, before: 0 };
   #stopped = false;
@@ -75,13 +76,9 @@ export class Recorder {
 
   /** One line of JSON for everything since the last call. */
   take(): string {
-    let text = '';
-    for (const line of this.#lines) {
-      const json = JSON.stringify(this.#plain(line));
-      this.#written.characters += json.length;
-      text += `${json}\n`;
-    }
-    this.#lines = [];
+    this.#write();
+    const text = this.#text;
+    this.#text = '';
     return text;
   }
 
@@ -92,7 +89,18 @@ export class Recorder {
   }
 
   #add(line: RecordedLine): void {
-    if (!this.#stopped) this.#lines.push(line);
+    if (this.#stopped) return;
+    // After its turn, the replica waits for the disk or the network, so writing delays nothing.
+    if (this.#lines.push(line) === 1) void Promise.resolve().then(() => this.#write());
+  }
+
+  #write(): void {
+    for (const line of this.#lines) {
+      const json = JSON.stringify(this.#plain(line));
+      this.#written.characters += json.length;
+      this.#text += `${json}\n`;
+    }
+    this.#lines = [];
   }
 
   /** The line as it is written: without maps, which JSON does not know. */

@@ -18,6 +18,7 @@ import { Membership } from '../membership.ts';
 import type { RoomMessage } from '../messages.ts';
 import { codeVersion } from '../recording/lines.ts';
 import type { Lives } from '../recording/lives.ts';
+import { textOf } from '../recording/text.ts';
 import type { Gossip } from '../relays/gossip.ts';
 import { TraceIntake } from '../relays/trace-intake.ts';
 
@@ -138,7 +139,7 @@ export class EpochRun {
 
   /** Adds evidence or a fork to the recording, as this tab tells it to the others. */
   recordProof(message: RoomMessage): void {
-    this.#record(`${JSON.stringify({ type: 'proof', message })}\n`);
+    this.#record(textOf({ type: 'proof', message }));
   }
 
   /** The epoch is over for this tab: its replica and its client stop. */

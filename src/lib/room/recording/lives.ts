@@ -2,19 +2,19 @@
  * The recordings of one member's replica: one for each of its lives, kept by the page in {@link recordedBytesMax}. The
  * oldest lives make room for newer ones. A life that fills the space alone is no longer recorded.
  *
- * A worker hands over plain text. The page compresses it at leisure, because under load that would take more time than
- * recording itself. It hurries only when half of the space is taken by plain text.
+ * A worker hands over plain text. Compression takes more time than recording itself, so under load the page puts it
+ * off until plain text takes half of the space.
  */
 import type { LifeEnd, LifeLine } from './lines.ts';
-import { gzip, lineOf, type Bytes } from './text.ts';
+import { gzip, textOf, type Bytes } from './text.ts';
 
 /** Space for the recordings of one replica in its page, in bytes. */
 export const recordedBytesMax = 33_554_432;
-/** Text that is compressed at once, in bytes, and the shortest time from one such piece to the next, in ms. */
-const pieceBytes = 262_144;
-const pieceMs = 1_000;
-/** New lines are collected until they have this many characters. */
+/** Text that is compressed at once, in characters. */
+const pieceCharacters = 262_144;
+/** New lines are collected until they have this many characters. Under load, that takes less than so many ms. */
 const freshMax = 65_536;
+const calmMs = 500;
 
 const encoder = new TextEncoder();
 
@@ -35,17 +35,18 @@ interface Life {
   /** Compressed, in order. */
   readonly packed: Bytes[];
   /** Text that is not compressed yet. */
-  plain: Bytes[];
+  plain: string[];
   /** The newest lines. They come with every message that the replica sends. */
   fresh: string;
   ended: boolean;
 }
 
-const sizeOf = (pieces: readonly Bytes[]): number =>
-  pieces.reduce((sum, { byteLength }) => sum + byteLength, 0);
+/** A character counts as a byte: nearly all are ASCII. */
+const sizeOf = (pieces: readonly (Bytes | string)[]): number =>
+  pieces.reduce((sum, { length }) => sum + length, 0);
 
-function encodeFresh(life: Life): void {
-  if (life.fresh !== '') life.plain.push(encoder.encode(life.fresh));
+function collect(life: Life): void {
+  if (life.fresh !== '') life.plain.push(life.fresh);
   life.fresh = '';
 }
 
@@ -55,7 +56,7 @@ export class Lives {
   /** Bytes of compressed lives that made room: the position of the first one that is still here. */
   #dropped = 0;
   #packing: Promise<void> = Promise.resolve();
-  #packedAt = -Infinity;
+  #collectedAt = -Infinity;
 
   /** @param isRecorded whether the room is recorded now; if it is not, nothing is kept. */
   constructor(isRecorded: () => boolean) {
@@ -67,7 +68,7 @@ export class Lives {
     const { incarnation } = head;
     const last = this.#lives.at(-1);
     if (last) this.#makeRoom(last);
-    this.#lives.push({ incarnation, packed: [], plain: [lineOf(head)], fresh: '', ended: false });
+    this.#lives.push({ incarnation, packed: [], plain: [textOf(head)], fresh: '', ended: false });
     return this.#mayKeep();
   }
 
@@ -77,12 +78,11 @@ export class Lives {
     if (!this.#mayKeep() || !life || life.ended) return false;
     life.fresh += text;
     if (life.fresh.length < freshMax) return true;
-    encodeFresh(life);
-    const [now, bytes] = [performance.now(), sizeOf(life.plain)];
-    if (bytes >= (now - this.#packedAt >= pieceMs ? pieceBytes : recordedBytesMax / 2)) {
-      this.#packedAt = now;
-      void this.#pack(life, pieceBytes);
-    }
+    collect(life);
+    const now = performance.now();
+    const plainMax = now - this.#collectedAt >= calmMs ? pieceCharacters : recordedBytesMax / 2;
+    this.#collectedAt = now;
+    if (sizeOf(life.plain) >= plainMax) void this.#pack(life, pieceCharacters);
     return this.#makeRoom(life);
   }
 
@@ -91,8 +91,8 @@ export class Lives {
     const life = this.#lives.at(-1);
     if (!life || life.ended) return;
     life.ended = true;
-    encodeFresh(life);
-    life.plain.push(lineOf({ type: 'end', why }));
+    collect(life);
+    life.plain.push(textOf({ type: 'end', why }));
   }
 
   /** A part of everything up to now. With `first` = 0, this includes what was recorded last. */
@@ -134,14 +134,14 @@ export class Lives {
 
   /** Compresses the oldest text of `life`, about `bytesMax` of it. Pieces of all lives are compressed in turn. */
   #pack(life: Life, bytesMax: number): Promise<void> {
-    encodeFresh(life);
+    collect(life);
     this.#packing = this.#packing.then(async () => {
       let bytes = 0;
-      const some = life.plain.findIndex(({ byteLength }) => (bytes += byteLength) >= bytesMax);
+      const some = life.plain.findIndex(({ length }) => (bytes += length) >= bytesMax);
       // A copy: more lines may come while these are being compressed.
       const text = life.plain.slice(0, some < 0 ? undefined : some + 1);
       if (text.length === 0) return;
-      const packed = await gzip(text);
+      const packed = await gzip(text.map((piece) => encoder.encode(piece)));
       life.plain = life.plain.slice(text.length);
       life.packed.push(packed);
     });

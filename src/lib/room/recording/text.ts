@@ -10,7 +10,8 @@ export type Bytes = Uint8Array<ArrayBuffer>;
 
 const encoder = new TextEncoder();
 
-export const lineOf = (value: unknown): Bytes => encoder.encode(`${JSON.stringify(value)}\n`);
+export const textOf = (value: unknown): string => `${JSON.stringify(value)}\n`;
+export const lineOf = (value: unknown): Bytes => encoder.encode(textOf(value));
 
 export async function joined(parts: Bytes[]): Promise<Bytes> {
   return new Uint8Array(await new Blob(parts).arrayBuffer());

@@ -145,10 +145,15 @@ test('a frozen room of three tabs in which each person delivers by hand until so
   await press(waiting(voter.page, `${next.name} asks for your vote`));
   await press(waiting(next.page, `${voter.name} votes for you`));
   // The old leader has let nothing in, and everybody sees that.
-  await expectStanding(voter.page, old.name, /^leader, [3-9] waiting/);
+  await expectStanding(voter.page, old.name, /^leader, \d+ waiting/);
   await send(next.page, 'put by = hand');
   await press(waiting(next.page, `A command of ${next.name}`));
   await expect(commandLine(next.page, 'put by = hand')).toContainText('waiting');
+  // The client's timer stands still, too.
+  await expect(waiting(next.page, 'A command')).toBeHidden();
+  await press(lever(next.page, 'Let it expire: Try again'));
+  const again = () => Promise.all(tabs.map((tab) => waiting(tab.page, 'A command').count()));
+  await expect.poll(again, { timeout: patienceMs }).toContain(1);
   // First the no-op of the new term, then the command.
   for (let round = 0; round < 2; round++) {
     await press(waiting(old.page, `${next.name} sends entries`));

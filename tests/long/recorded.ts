@@ -14,7 +14,7 @@ import type { LongOptions } from './main.ts';
 import { Random } from './random.ts';
 import type { Report } from './report.ts';
 import { Room } from './room.ts';
-import { sleep, type Tab } from './tab.ts';
+import { type Tab } from './tab.ts';
 
 const runsUsual = 200;
 const replicas = 4;

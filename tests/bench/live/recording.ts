@@ -32,13 +32,20 @@ export async function recording(
   open: () => Promise<Tabs>,
   { ms, repeat, done }: Rounds,
 ): Promise<Row> {
-  const [on, off] = [await open(), await open()];
-  await off.pages[0]?.evaluate(() => synod.screen?.orders.record(false));
-  const leaders = { on: await warmLeader(on), off: await warmLeader(off) };
+  const loads = [1, 64].map((inFlight) => ({ inFlight, rounds: [] as Pair<number>[] }));
+  for (let round = 1; round <= repeat; round++) {
+    // Two equal rooms can differ by 5 %, so each round has new ones, and neither is always the first.
+    const [first, second] = [await open(), await open()];
+    const [on, off] = round % 2 === 0 ? [first, second] : [second, first];
+    await off.pages[0]?.evaluate(() => synod.screen?.orders.record(false));
+    const warm = await Promise.all([warmLeader(on), warmLeader(off)]);
+    const leaders = { on: warm[0], off: warm[1] };
+    for (const { inFlight, rounds } of loads) rounds.push(await measure(leaders, inFlight, ms));
+    await Promise.all([on.close(), off.close()]);
+    done(round);
+  }
   const row: Record<string, number> = {};
-  for (const inFlight of [1, 64]) {
-    const rounds: Pair<number>[] = [];
-    while (rounds.length < repeat) done(rounds.push(await measure(leaders, inFlight, ms)));
+  for (const { inFlight, rounds } of loads) {
     const ratios = rounds.map((round) => round.on / round.off);
     row[`with${inFlight}PerSecondOn`] = median(rounds.map((round) => round.on));
     row[`with${inFlight}PerSecondOff`] = median(rounds.map((round) => round.off));
@@ -46,6 +53,5 @@ export async function recording(
     row[`with${inFlight}OnToOffMin`] = Math.min(...ratios);
     row[`with${inFlight}OnToOffMax`] = Math.max(...ratios);
   }
-  await Promise.all([on.close(), off.close()]);
   return row;
 }

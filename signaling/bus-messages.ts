@@ -89,7 +89,8 @@ function parse<T>(schema: v.GenericSchema<unknown, T>, text: string): T | null {
 
 /** `frame`: as relay.ts sends it out. */
 export type Load =
-  { readonly signal: v.InferOutput<typeof signalSchema> } | { readonly frame: Buffer };
+  | { readonly signal: v.InferOutput<typeof signalSchema> }
+  | { readonly frame: Buffer };
 /** For one member, sent to the process that has its connection. */
 export type Parcel = { readonly code: string; readonly to: string } & Load;
 

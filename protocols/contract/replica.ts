@@ -10,7 +10,12 @@ import type { ClientId, ReplicaId } from './ids.ts';
 export type Ticks = number;
 
 export type Json =
-  null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
+  | null
+  | boolean
+  | number
+  | string
+  | readonly Json[]
+  | { readonly [key: string]: Json };
 
 /** Durable records by key. Keys are ASCII and ordered by code unit; the host returns what was persisted last. */
 export type DurableState = ReadonlyMap<string, Json>;

@@ -15,7 +15,7 @@ const goTo = (page: Page, text: RegExp): Promise<void> =>
 const nextPicture = (page: Page): Promise<void> =>
   page.evaluate(() => {
     const lookBack = globalThis.synod.screen?.lookBack;
-    lookBack?.step(
+    lookBack?.stepMilestone(
       1,
       lookBack.run.moments.map(({ at }) => at),
     );

@@ -23,4 +23,7 @@ test('steps and messages: an election is found, explained by its recording, and 
   await press(step.getByRole('button', { name: 'See the room at this moment' }));
   await expect(diagram).toBeHidden();
   await expect(page.getByText('the room goes on', { exact: true })).toBeVisible();
+  // The same diagram as a panel beside the stage.
+  await press(page.getByRole('button', { name: 'Diagram' }));
+  await expect(page.getByRole('region', { name: /^Steps/ })).toContainText(/leads term \d+/);
 });

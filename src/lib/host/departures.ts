@@ -15,7 +15,7 @@ export interface DeparturesContext<M> {
   readonly signing: Signing | null;
   persist(writes: readonly Write[], done: (outcome: PersistOutcome) => void): void;
   release(outbox: Outbox<M>): void;
-  /** Nothing more of this turn may leave. */
+  /** No more messages of this turn may be sent. */
   failed(why: string): void;
 }
 

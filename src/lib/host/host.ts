@@ -22,7 +22,7 @@ import { MachineClock } from './machine-clock.ts';
 import type { Outbox } from './outbox.ts';
 import { Senders } from './senders.ts';
 import { Signing } from './signing.ts';
-import { Timers } from './timers.ts';
+import { Timers, type RunningTimer } from './timers.ts';
 import type { TracedCause, TracedEffect } from './trace.ts';
 
 export class Host<M, S, N> {
@@ -30,7 +30,7 @@ export class Host<M, S, N> {
   readonly #replica: Replica<M, S, N>;
   readonly #environment: Environment<M, N>;
   readonly #options: HostOptions;
-  readonly timers = new Timers();
+  readonly #timers = new Timers();
   readonly #time: MachineClock;
   readonly #clock: LogicalClock;
   readonly #senders: Senders;
@@ -56,12 +56,9 @@ export class Host<M, S, N> {
 
   /** The first call after a start: gives the core its durable state. */
   start(durable: DurableState): void {
-    const { incarnation } = this.#options;
+    const start = { type: 'start', incarnation: this.#options.incarnation } as const;
     this.#busy = true;
-    this.#step(
-      { type: 'start', durable, incarnation },
-      { type: 'start', incarnation, records: durable.size },
-    );
+    this.#step({ ...start, durable }, { ...start, records: durable.size });
     this.#finishTurn();
   }
 
@@ -92,8 +89,7 @@ export class Host<M, S, N> {
   /** Call it when the state is shown. This state includes all steps so far; later steps belong to the next interval. */
   endInterval(): Pick<LogicalClock, 'lamport' | 'heard'> {
     this.#clock.beginInterval();
-    const { lamport, heard } = this.#clock;
-    return { lamport, heard };
+    return { lamport: this.#clock.lamport, heard: this.#clock.heard };
   }
 
   /** Stops this replica's clock and inbox; the rest of the room goes on. */
@@ -108,7 +104,7 @@ export class Host<M, S, N> {
     this.#run();
   }
 
-  /** Stops the time of the whole room. */
+  /** Stops the clock. Input is still processed: in a frozen room, a gate holds it back (`gate.ts`). */
   freeze(): void {
     this.#time.freeze();
     this.#setAlarm();
@@ -120,15 +116,21 @@ export class Host<M, S, N> {
     this.#run();
   }
 
-  get #atRest(): boolean {
-    return this.#halted || this.#time.atRest;
+  get runningTimers(): readonly RunningTimer[] {
+    return this.#timers.running(this.#time.now());
+  }
+
+  /** Lets those of `names` that run expire now, in this order. */
+  expire(names: readonly string[]): void {
+    names.forEach((name, i) => this.#timers.expire(name, this.#time.now() + i + 1 - names.length));
+    this.#run();
   }
 
   /** Runs turns until there is no work left, or until the disk or the signer has to finish. */
   #run(): void {
     if (this.#running) return;
     this.#running = true;
-    while (!this.#busy && !this.#atRest && this.#hasWork()) {
+    while (!this.#busy && !this.#halted && !this.#time.isPaused && this.#hasWork()) {
       this.#busy = true;
       this.#turn();
       this.#options.turned?.();
@@ -139,9 +141,8 @@ export class Host<M, S, N> {
   }
 
   #hasWork(): boolean {
-    if (this.#inbox.length > 0 || this.#loopback.length > 0) return true;
-    if (this.#time.hasLost) return true;
-    const next = this.timers.next();
+    if (this.#inbox.length > 0 || this.#loopback.length > 0 || this.#time.hasLost) return true;
+    const next = this.#timers.next();
     return next !== null && next <= this.#time.now();
   }
 
@@ -150,7 +151,7 @@ export class Host<M, S, N> {
     const lost = this.#time.takeLost();
     if (lost !== null) this.#stepWake(lost);
     this.#stepLoopback();
-    for (let due = this.timers.takeDue(now); due; due = this.timers.takeDue(now)) {
+    for (let due = this.#timers.takeDue(now); due; due = this.#timers.takeDue(now)) {
       const { timer, setAt } = due;
       this.#step({ type: 'timeout', timer }, { type: 'timeout', timer, silentTicks: now - setAt });
       this.#stepLoopback();
@@ -169,7 +170,7 @@ export class Host<M, S, N> {
 
   #stepWake(elapsedTicks: Ticks): void {
     // All earlier timers are outdated; the core sets those that it still needs.
-    this.timers.clear();
+    this.#timers.clear();
     this.#stepPlain({ type: 'wake', elapsedTicks });
   }
 
@@ -230,11 +231,11 @@ export class Host<M, S, N> {
       case 'setTimer': {
         const { timer, ticksMin, ticksMax } = effect;
         const ticks = ticksMin + (this.#environment.random() % (ticksMax - ticksMin + 1));
-        this.timers.set(timer, this.#time.now(), ticks);
+        this.#timers.set(timer, this.#time.now(), ticks);
         return { type: 'setTimer', timer, ticks };
       }
       case 'cancelTimer':
-        this.timers.cancel(effect.timer);
+        this.#timers.cancel(effect.timer);
         return effect;
       case 'reply':
         this.#departures.reply(effect.to, effect.reply);
@@ -290,7 +291,7 @@ export class Host<M, S, N> {
   }
 
   #setAlarm(): void {
-    const next = this.#atRest ? null : this.timers.next();
+    const next = this.#halted || this.#time.atRest ? null : this.#timers.next();
     const at = next === null ? null : this.#time.machineTime(next);
     if (at === this.#alarmAt) return;
     this.#alarmAt = at;

@@ -15,7 +15,8 @@ import type { AddressedReply } from './environment.ts';
 import { pack, unpack } from './packing.ts';
 
 export type Decoded<T> =
-  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly error: string };
 
 export const clusterSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/));
 

@@ -146,7 +146,8 @@ export class Attempt implements Channel {
   /** Takes the data channel over from simple-peer, right after simple-peer has set its own handlers. */
   #adoptLater(): void {
     const connection = this.#connection as
-      (RTCPeerConnection & { dialled?: RTCDataChannel }) | null;
+      | (RTCPeerConnection & { dialled?: RTCDataChannel })
+      | null;
     if (connection === null) return;
     if (connection.dialled !== undefined) this.#adopt(connection.dialled);
     else connection.addEventListener('datachannel', ({ channel }) => this.#adopt(channel));

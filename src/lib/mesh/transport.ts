@@ -19,7 +19,14 @@ import type { MemberId } from '#protocols/contract/ids.ts';
  * | `relayedTrace` | the same, with a trace in it | none |
  */
 export type SectionKind =
-  'room' | 'consensus' | 'request' | 'reply' | 'trace' | 'carried' | 'relayed' | 'relayedTrace';
+  | 'room'
+  | 'consensus'
+  | 'request'
+  | 'reply'
+  | 'trace'
+  | 'carried'
+  | 'relayed'
+  | 'relayedTrace';
 
 /** Bytes for one receiver at a member. Everything that one turn produces for a member is sent in one call. */
 export interface Section {

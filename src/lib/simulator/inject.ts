@@ -1,7 +1,7 @@
 /** Applies one step of a schedule to a running cluster. */
 import type { Operation } from '#protocols/contract/replica.ts';
 import type { Step } from '#protocols/checking/schedule.ts';
-import { type Simulation } from './simulation.ts';
+import type { Simulation } from './simulation.ts';
 
 /** Millionths by which a clock must run slower to stand still for hours. */
 export const standsStill = -1_000_000;

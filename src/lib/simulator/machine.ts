@@ -167,7 +167,7 @@ export class Machine {
 
   /** The timers that run, in ticks of its clock. */
   get timers(): readonly RunningTimer[] {
-    return this.#life?.host.timers.running(this.#life.environment.now()) ?? [];
+    return this.#life?.host.runningTimers ?? [];
   }
 
   /** Whether its disk is writing. */
@@ -176,10 +176,7 @@ export class Machine {
   }
 
   ring(timer: string): void {
-    if (!this.#life || this.paused) return;
-    const { host, environment } = this.#life;
-    host.timers.expire(timer, environment.now());
-    host.alarm();
+    if (!this.paused) this.#life?.host.expire([timer]);
   }
 
   drift(millionths: number): void {

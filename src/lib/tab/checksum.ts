@@ -1,4 +1,4 @@
-/** CRC-32 (IEEE 802.3, reflected 0xEDB88320), as zlib computes it. */
+/** Checksums: of bytes, CRC-32 (IEEE 802.3, reflected 0xEDB88320), as zlib computes it; and one of values. */
 
 /** `tables[n][byte]`: the effect of `byte` on the sum when n more bytes follow ("slicing by 4"). */
 const [table0, table1, table2, table3] = makeTables();
@@ -38,4 +38,60 @@ function makeTables(): [Int32Array, Int32Array, Int32Array, Int32Array] {
   const second = first.map(oneByteOn);
   const third = second.map(oneByteOn);
   return [first, second, third, third.map(oneByteOn)];
+}
+
+/**
+ * 30 bits over a value, the same for values with the same JSON: browsers allocate memory for larger numbers. It detects
+ * mistakes, not forgeries.
+ */
+export const checksumOfValue = (value: unknown): number => withValue(1, value);
+
+function mix(sum: number, word: number): number {
+  const product = Math.imul(sum ^ word, 0x9e3779b1) & 0x3fffffff;
+  return product ^ (product >>> 15);
+}
+
+/** FNV-1a. */
+function sumOfText(text: string): number {
+  const { length } = text;
+  let sum = 0x811c9dc5 | 0;
+  for (let i = 0; i < length; i++) sum = Math.imul(sum ^ text.charCodeAt(i), 0x01000193);
+  return sum & 0x3fffffff;
+}
+
+/** Field names and ids repeat, so the last text with each length and first letter is kept with its sum. */
+const known = Array.from({ length: 2_048 }, () => ({ text: '', sum: sumOfText('') }));
+
+function withText(sum: number, text: string): number {
+  const { length } = text;
+  const last = length > 0 && length < 64 && known[32 * length + (text.charCodeAt(0) & 31)];
+  if (!last) return mix(sum, sumOfText(text));
+  if (last.text !== text) {
+    last.text = text;
+    last.sum = sumOfText(text);
+  }
+  return mix(sum, last.sum);
+}
+
+/** Negative words tell the kinds of values apart. */
+function withValue(sum: number, value: unknown): number {
+  if (typeof value === 'string') return withText(sum, value);
+  if (typeof value === 'number' && Number.isFinite(value)) {
+    return (value & 0x3fffffff) === value
+      ? mix(mix(sum, -1), value)
+      : withText(mix(sum, -2), `${value}`);
+  }
+  if (typeof value === 'boolean') return mix(sum, value ? -3 : -4);
+  if (typeof value !== 'object' || value === null) return mix(sum, -5);
+  if (Array.isArray(value)) {
+    sum = mix(sum, -6);
+    for (let i = 0; i < value.length; i++) sum = withValue(sum, value[i]);
+  } else {
+    sum = mix(sum, -7);
+    for (const key in value) {
+      const part = (value as Record<string, unknown>)[key];
+      if (part !== undefined) sum = withValue(withText(sum, key), part);
+    }
+  }
+  return mix(sum, -8);
 }

@@ -59,7 +59,7 @@ export class ReplicaMachine {
     worker.onmessage = ({ data }: MessageEvent<FromReplica>) => {
       // Of a terminated worker, only messages that it had already sent to others still count.
       if (this.#worker === worker) this.#take(data);
-      else if (data.type === 'send') this.#tell(data);
+      else if (data.type === 'send') this.#tell({ ...data, recorded: '' });
     };
     worker.onerror = (event) => this.#fail(worker, event.message || 'its program failed to load');
     this.#worker = worker;
@@ -119,6 +119,10 @@ export class ReplicaMachine {
     if (frozen === this.#frozen) return;
     this.#frozen = frozen;
     this.#post({ type: frozen ? 'freeze' : 'unfreeze' });
+  }
+
+  step(step: Extract<ToReplica, { type: 'deliver' | 'expire' }>): void {
+    this.#post(step);
   }
 
   deliver(from: MemberId, sections: readonly Section[]): void {

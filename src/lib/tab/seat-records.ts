@@ -38,7 +38,8 @@ export type RecordsOutcome =
   | { readonly ok: true; readonly records: SeatRecords; readonly facts: SeatFacts }
   | { readonly ok: false; readonly lost: boolean; readonly error: string };
 export type UpdateOutcome =
-  { readonly ok: true; readonly facts: SeatFacts } | { readonly ok: false; readonly error: string };
+  | { readonly ok: true; readonly facts: SeatFacts }
+  | { readonly ok: false; readonly error: string };
 export type GetOutcome =
   /** `undefined`: never written. */
   | { readonly ok: true; readonly value: Json | undefined }

@@ -18,6 +18,7 @@ import type { Timing } from '#protocols/contract/timing.ts';
 import type { Section } from '../mesh/transport.ts';
 import type { HistoryPage } from './client-history.ts';
 import type { LoadOptions } from './load.ts';
+import type { HandStep, Waiting } from './waiting.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 
 /** The epoch of a replica or a client. */
@@ -58,7 +59,8 @@ export type ToReplica =
   /** A direct connection to the client worker of the same tab. */
   | { readonly type: 'client'; readonly port: MessagePort }
   | { readonly type: 'pause' | 'wake' | 'freeze' | 'unfreeze' | 'stopRecording' }
-  /** An order of its person. */
+  | Exclude<HandStep, { readonly type: 'retry' }>
+  /** An instruction from the replica's user. */
   | { readonly type: 'operate'; readonly operation: Operation }
   /** Sets its lies from now on. An empty list makes it honest; earlier lies are not taken back. */
   | { readonly type: 'behave'; readonly behaviours: readonly Behaviour[] }
@@ -105,24 +107,21 @@ export interface LieShown {
 }
 
 export type FromReplica =
-  /** This replica's statements convict somebody. */
+  /** The statements that this replica holds prove that somebody lied. */
   | { readonly type: 'evidence'; readonly evidence: Evidence }
   | ({ readonly type: 'testimony' } & Testimony)
   /** The newest lies since the last message, at most {@link liesShownMax}; `total`: all lies of this incarnation. */
   | { readonly type: 'lies'; readonly lies: readonly LieShown[]; readonly total: number }
+  /** In a frozen room, at each change; `null` when the freeze has ended. */
+  | { readonly type: 'waiting'; readonly waiting: Waiting | null }
   /** The disk was read and the core started. */
   | { readonly type: 'booted' }
   /** The replica stopped. `damaged`: its disk can never be used again. */
   | { readonly type: 'halted'; readonly why: string; readonly damaged: boolean }
-  | { readonly type: 'send'; readonly dispatches: readonly Dispatch[] }
-  /** The next lines of this incarnation's recording. */
-  | {
-      readonly type: 'recorded';
-      readonly incarnation: number;
-      readonly text: Uint8Array<ArrayBuffer>;
-    }
+  /** Messages for others, if any, and the lines of this incarnation's recording up to the steps that sent them. */
+  | { readonly type: 'send'; readonly dispatches: readonly Dispatch[]; readonly recorded: string }
   | { readonly type: 'trace'; readonly bytes: Uint8Array }
-  /** The last written of the `total` entries in its store, the newest first. */
+  /** The most recently written entries, newest first. The store has `total` entries. */
   | {
       readonly type: 'store';
       readonly entries: readonly (readonly [key: string, value: string])[];
@@ -156,6 +155,8 @@ export type ToClient =
   /** The direct connection to the tab's own replica; `null` if it does not run. */
   | { readonly type: 'replica'; readonly port: MessagePort | null }
   | { readonly type: 'submit'; readonly id: number; readonly command: Command }
+  /** In a frozen room, the client sends commands again only at `retry`. */
+  | { readonly type: 'freeze' | 'unfreeze' | 'retry' }
   /** A `get` without a log entry. */
   | {
       readonly type: 'query';

@@ -53,6 +53,7 @@ export class Measured {
     return { ...this.#meter.view(n), elsewhere: elsewhere(this.#protocol, n) };
   }
 
+  /** @param inquiry gives its operations the times of the time bar */
   async inquire(
     inquiry: Pick<Inquiry, 'ask'> | null,
     { local, told, name }: InquiryOptions,
@@ -134,6 +135,7 @@ function witnessOf(verdict: Verdict, nameOf: (client: string) => string): readon
     ...operation,
     id,
     who: nameOf(client),
+    moment: answeredAt ?? calledAt,
     from: calledAt - first,
     to: answeredAt === null ? null : answeredAt - first,
   }));

@@ -57,7 +57,7 @@ export class Redraw {
   now(): void {
     if (this.#due !== null) clearTimeout(this.#due);
     this.#drawnAt = performance.now();
-    // A drawing before it was due did not wait.
+    // If the drawing ran early, its waiting time is zero.
     const since = this.#due === null ? this.#drawnAt : Math.min(this.#dueAt, this.#drawnAt);
     this.#due = null;
     this.#draw();

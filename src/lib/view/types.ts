@@ -16,6 +16,7 @@ import type { BotsView, SeatGift } from './bots.ts';
 import type { CountsView, InquiryView } from './measured-types.ts';
 import type { ConductView } from './conduct-types.ts';
 import type { FlightView } from './flights.ts';
+import type { HandView } from './hand.ts';
 import type { Silence } from './seat-fold.ts';
 import type { Slowness } from './slowness.ts';
 import type { FacilitationView } from './facilitation.ts';
@@ -63,7 +64,7 @@ export interface SeatView {
   readonly heardAgoMs: number | null;
   /** Its last silence; `null`: none yet. */
   readonly silence: Silence | null;
-  /** In a picture of the past: how much later this screen heard what it shows of the seat, in ms; 0: at once. */
+  /** In a picture of the past: how late this seat's data reached this screen, in ms; 0 if it was not late. */
   readonly heardLaterMs: number;
   /** Why it is slow and not dead, if that was measured; `null`: on time, or unknown. */
   readonly slow: Slowness | null;
@@ -74,6 +75,8 @@ export interface SeatView {
   readonly timer: { readonly setAt: number; readonly ticks: number } | null;
   /** The tab-to-tab link from this tab; `null` for the own seat and outside a room. */
   readonly link: LinkStatus | null;
+  /** Messages that wait for it; only while a room is played by hand. */
+  readonly waiting?: number;
   /** Faults that its person set on its links. */
   readonly faults: readonly LinkFaultView[];
 }
@@ -94,7 +97,7 @@ export interface EventLine {
   readonly id: number;
   /** Wall clock, ms since 1970. */
   readonly at: number;
-  /** When the screen showed it; when it happened, if the screen heard of it late. */
+  /** The time when the screen showed it. If the news arrived late, the time when it happened. */
   readonly moment: number;
   readonly about: readonly ReplicaId[];
   readonly text: string;
@@ -124,7 +127,14 @@ export interface CommandLine {
 }
 
 export type LeverId =
-  'crash' | 'restart' | 'restartWiped' | 'pause' | 'wake' | 'cutAll' | 'healMine' | 'openAnother';
+  | 'crash'
+  | 'restart'
+  | 'restartWiped'
+  | 'pause'
+  | 'wake'
+  | 'cutAll'
+  | 'healMine'
+  | 'openAnother';
 
 /** A button for the own replica. If it is disabled, it stays visible and says why. */
 export interface LeverView {
@@ -145,7 +155,7 @@ export interface OfficeAct {
   readonly disabledBecause: string | null;
 }
 
-/** Somebody whom the leader's person can admit, remove or hand over to. */
+/** Somebody whom the leader's user can admit, remove or make the new leader. */
 export interface LeadershipMember {
   readonly id: MemberId;
   readonly name: string;
@@ -178,7 +188,7 @@ export interface SignalingView {
 
 export interface RoomHeader {
   readonly code: string;
-  /** What a phone scans. */
+  /** The link in the QR code. */
   readonly inviteUrl: string;
   /** What another tab of this browser opens. */
   readonly tabUrl: string;
@@ -218,7 +228,7 @@ export interface RoomHeader {
   readonly seated: boolean;
   /** Why it has none, in words: it came late, lost its disk, or is only a screen. */
   readonly unseatedBecause: string;
-  /** The group whose room this is; `null` if it is none of a split room. */
+  /** The group that uses this room; `null` if this room was not made by a split into groups. */
   readonly group: GroupView | null;
 }
 
@@ -266,6 +276,8 @@ export interface RoomView {
   readonly steps: StepsView | null;
   readonly commands: readonly CommandLine[];
   readonly store: StoreView;
+  /** `null` unless the room is played by hand. */
+  readonly hand: HandView | null;
   readonly levers: readonly LeverView[];
   /** What the leader's person can do with the members; `null` on other screens. */
   readonly leadership: readonly LeadershipMember[] | null;

@@ -51,8 +51,10 @@
     </li>
     <li>
       The past of every room, also slowly. You can save a run and watch it again. <a
-        href="#/scenarios">Scenarios</a
-      > show in a simulated cluster what goes wrong, and the rule that prevents it.
+        href="#/scenarios"
+      >
+        Scenarios
+      </a> show in a simulated cluster what goes wrong, and the rule that prevents it.
     </li>
     <li>
       A simulated cluster for you alone. You can slow it down, go back, deliver single messages and

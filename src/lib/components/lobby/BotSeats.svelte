@@ -24,21 +24,27 @@
       type="button"
       aria-label="One bot fewer"
       disabled={last === undefined}
-      onclick={() => last && onRemove(last.id)}>−</button
+      onclick={() => last && onRemove(last.id)}
     >
+      −
+    </button>
     <span class="number" role="status">{count(view.bots.length, 'bot')}</span>
     <button
       type="button"
       aria-label="One bot more"
       disabled={view.fullBecause !== null}
-      onclick={() => onAdd(1)}>+</button
+      onclick={() => onAdd(1)}
     >
+      +
+    </button>
     <button
       class="fill"
       type="button"
       disabled={view.missing === 0 || view.fullBecause !== null}
-      onclick={() => onAdd(view.missing)}>Fill up to {view.enough} seats</button
+      onclick={() => onAdd(view.missing)}
     >
+      Fill up to {view.enough} seats
+    </button>
   </div>
   {#if view.fullBecause !== null}<p class="small soft">{view.fullBecause}</p>{/if}
 </fieldset>

@@ -54,9 +54,9 @@
           r={node}
         />
         {#if node > 10}
-          <text class:mine={member.mine} x={at.x} y={at.y} font-size={node * 0.8}
-            >{initials(member.name)}</text
-          >
+          <text class:mine={member.mine} x={at.x} y={at.y} font-size={node * 0.8}>
+            {initials(member.name)}
+          </text>
         {/if}
       {/if}
     {/each}

@@ -39,9 +39,9 @@
         <span>
           <strong>{title}.</strong>
           {gives}
-          <span class="soft"
-            >{costs}{!fixed && excludes.length > 0 ? ` ${notWith(excludes)}` : ''}</span
-          >
+          <span class="soft">
+            {costs}{!fixed && excludes.length > 0 ? ` ${notWith(excludes)}` : ''}
+          </span>
         </span>
       </label>
     {/each}

@@ -70,8 +70,10 @@
         type="button"
         class="mono"
         disabled={disabledBecause !== null}
-        onclick={() => submit(text)}>{text}</button
+        onclick={() => submit(text)}
       >
+        {text}
+      </button>
     {/each}
     <button
       type="button"
@@ -79,8 +81,10 @@
       onclick={() => {
         way = way === 'line' ? 'fields' : 'line';
         problem = '';
-      }}>{way === 'line' ? 'Use fields' : 'Type a line'}</button
+      }}
     >
+      {way === 'line' ? 'Use fields' : 'Type a line'}
+    </button>
   </div>
 </div>
 

@@ -41,8 +41,10 @@
         <button
           type="button"
           title="Show when it was sent"
-          onclick={() => lookBack().show(command.moment)}><code>{command.text}</code></button
+          onclick={() => lookBack().show(command.moment)}
         >
+          <code>{command.text}</code>
+        </button>
         <span class="small state {tones[command.state]}">{words[command.state]}</span>
         <span class="small outcome">{outcome(command)}</span>
         <span class="small soft number where">

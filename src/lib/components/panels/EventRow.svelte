@@ -26,10 +26,10 @@
   onclick={() => lookBack().show(line.moment)}
 >
   <time class="number small">{clock(line.at)}</time>
-  <span
-    >{#if word !== ''}<i class="small">{word}</i>{/if}
-    {line.text}</span
-  >
+  <span>
+    {#if word !== ''}<i class="small">{word}</i>{/if}
+    {line.text}
+  </span>
 </button>
 
 <style>

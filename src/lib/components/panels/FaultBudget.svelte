@@ -23,9 +23,9 @@
   >
     <span class="boxes" aria-hidden="true">
       {#each { length: boxes } as _, i (i)}
-        <i class={spending.spent[i] ?? 'free'} class:over={i >= spending.tolerated}
-          >{spending.spent[i] === 'declared' ? '≠' : spending.spent[i] === 'away' ? '×' : ''}</i
-        >
+        <i class={spending.spent[i] ?? 'free'} class:over={i >= spending.tolerated}>
+          {spending.spent[i] === 'declared' ? '≠' : spending.spent[i] === 'away' ? '×' : ''}
+        </i>
       {/each}
     </span>
     {spending.text}

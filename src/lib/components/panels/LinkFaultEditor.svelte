@@ -57,9 +57,9 @@
     {@const value = fault[dial.field]}
     <div class="dial">
       <label for="{id}-{dial.field}">{dial.label}</label>
-      <output class="number small" for="{id}-{dial.field}" class:hurt={value > 0}
-        >{shown(value, dial.unit)}</output
-      >
+      <output class="number small" for="{id}-{dial.field}" class:hurt={value > 0}>
+        {shown(value, dial.unit)}
+      </output>
       <input
         id="{id}-{dial.field}"
         type="range"

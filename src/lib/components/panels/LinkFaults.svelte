@@ -37,9 +37,9 @@
           >
             <span class="turn"><Icon name="down" size={16} /></span>
             <span class="to">{peer.name}</span>
-            <span class="small words" class:hurt={words !== ''}
-              >{words === '' ? 'no fault' : words}</span
-            >
+            <span class="small words" class:hurt={words !== ''}>
+              {words === '' ? 'no fault' : words}
+            </span>
           </button>
           <button
             class="cut"

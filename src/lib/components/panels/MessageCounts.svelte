@@ -31,9 +31,9 @@
         <tr>
           <th scope="row">{title}</th>
           <td>{each(sent)}</td>
-          {#each counts.theory as { title: formula, perKind } (formula)}<td class="soft"
-              >{perKind[i] === 0 ? '–' : perKind[i]}</td
-            >{/each}
+          {#each counts.theory as { title: formula, perKind } (formula)}<td class="soft">
+              {perKind[i] === 0 ? '–' : perKind[i]}
+            </td>{/each}
         </tr>
       {/each}
     </tbody>
@@ -41,9 +41,10 @@
       <tr>
         <th scope="row">total</th>
         <td>{each(counts.all)}</td>
-        {#each counts.theory as { title, text, all } (title)}<td
-            ><span class="soft formula">{text} =</span> {all}</td
-          >{/each}
+        {#each counts.theory as { title, text, all } (title)}<td>
+            <span class="soft formula">{text} =</span>
+            {all}
+          </td>{/each}
       </tr>
     </tfoot>
   </table>

@@ -42,9 +42,9 @@
     </p>
   {:else}
     <table>
-      <caption class="unseen"
-        >Keys and values as {store.holder} holds them, the newest first</caption
-      >
+      <caption class="unseen">
+        Keys and values as {store.holder} holds them, the newest first
+      </caption>
       <thead class:unseen={!now}>
         <tr>
           <th scope="col">Key</th>

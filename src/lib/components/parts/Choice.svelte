@@ -18,8 +18,10 @@
       role="radio"
       aria-checked={index === chosen}
       onmousedown={(event) => event.preventDefault()}
-      onclick={() => onChoose(index)}>{option}</button
+      onclick={() => onChoose(index)}
     >
+      {option}
+    </button>
   {/each}
 </div>
 

@@ -9,10 +9,11 @@
     readonly children: Snippet;
     /** Fills the available height and scrolls inside. */
     readonly fill?: boolean;
+    /** Whether it is open at first. */
+    readonly open?: boolean;
     readonly aside?: Snippet;
   }
-  const { title, summary = '', children, fill = false, aside }: Props = $props();
-  let open = $state(true);
+  let { title, summary = '', children, fill = false, open = true, aside }: Props = $props();
 </script>
 
 <section class:fill class:closed={!open}>

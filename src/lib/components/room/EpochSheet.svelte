@@ -58,9 +58,9 @@
               onchange={() => toggle(member.id)}
             />
             <span>{member.name}{member.mine ? ' (you)' : ''}</span>
-            <span class="soft small"
-              >{member.bot || (voting(member.id) ? 'votes now' : 'newcomer')}</span
-            >
+            <span class="soft small">
+              {member.bot || (voting(member.id) ? 'votes now' : 'newcomer')}
+            </span>
           </label>
         </li>
       {/each}

@@ -1,81 +1,94 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
   import type { ReplicaId } from '#protocols/contract/ids.ts';
-  import type { PlayedRun } from '../../view/played/stage.ts';
-  import type { FindStep } from '../../view/space-time/recorded-steps.ts';
-  import { LookBack, type Rate } from '../../view/time/look-back.svelte.ts';
+  import type { SavedRoom } from '../../view/played/saved-room.ts';
+  import { wallClockOf } from '../../view/time/clock.ts';
+  import { LookBack } from '../../view/time/look-back.svelte.ts';
+  import type { Opening } from '../../view/world/world.svelte.ts';
   import type { PastPicture } from '../../view/time/run.ts';
   import { keyAction } from '../keys.ts';
+  import Caught from '../panels/Caught.svelte';
+  import Fork from '../panels/Fork.svelte';
+  import Panel from '../parts/Panel.svelte';
+  import Sheet from '../parts/Sheet.svelte';
   import Icon from '../parts/Icon.svelte';
   import { setRoomProtocol } from '../protocol.ts';
   import SpaceTime from '../space-time/SpaceTime.svelte';
   import RoomStage from '../stage/RoomStage.svelte';
   import { setLookBack } from '../time/context.ts';
   import TimeFrame from '../time/TimeFrame.svelte';
+  import WorldPage from '../world/WorldPage.svelte';
   import SeatSheet from './SeatSheet.svelte';
 
-  /** A saved run or a scenario on the stage of a room, with the controls of a video player. */
-  interface Props {
-    readonly run: PlayedRun;
-    readonly findStep: FindStep;
-    /** Moments at which it stops playing, in the order of time. */
-    readonly stops?: readonly number[];
-    readonly rate?: Rate;
-    /** What stands at the top; it gets the position in time. */
-    readonly title: Snippet<[LookBack]>;
-    /** Stands beside the stage. With it, each new run is shown at its end. */
-    readonly beside?: Snippet;
-    readonly onClose: () => void;
-  }
-  const { run, findStep, stops = [], rate = 1, title, beside, onClose }: Props = $props();
+  /** A saved run on the stage of a room, with the controls of a video player. */
+  const { saved, onClose }: { saved: SavedRoom; onClose: () => void } = $props();
+  const { run, findStep } = $derived(saved);
 
-  const lookBack = new LookBack({ run: () => run, tell: null, stops: untrack(() => stops) });
-  lookBack.rate = untrack(() => rate);
+  const lookBack = new LookBack({ run: () => run, tell: null });
   setLookBack(() => lookBack);
-  $effect(() => {
-    if (!beside || run.moments.length === 0) return;
-    untrack(() => {
-      lookBack.publish();
-      lookBack.show(Infinity);
-    });
-  });
   const picture = $derived(lookBack.picture as PastPicture);
   setRoomProtocol(() => picture.header.protocol);
   const steps = $derived(run.steps.get(picture.header.epoch));
+  const fork = $derived(picture.isForked ? run.forks.get(picture.header.epoch) : null);
+  /** The evidence has its place from the start, so that the time bar does not move while somebody drags it. */
+  const hasEvidence = $derived(
+    run.moments.some(({ picture }) => picture.isForked || picture.convictions.length > 0),
+  );
 
   let sheet = $state<'steps' | ReplicaId | null>(null);
   const seat = $derived(picture.seats.find(({ id }) => id === sheet));
   const close = () => (sheet = null);
 
+  /** The simulated cluster that is shown instead. */
+  let opening = $state.raw<Promise<Opening> | null>(null);
+
+  function carryOn() {
+    lookBack.show(lookBack.position);
+    opening = saved.carryOn(wallClockOf(run, lookBack.position));
+  }
+
   function onkeydown(event: KeyboardEvent) {
-    if (sheet === null && keyAction(event, event.target) === 'steps') sheet = 'steps';
+    if (!opening && sheet === null && keyAction(event, event.target) === 'steps') sheet = 'steps';
   }
   $effect(() => () => lookBack.close());
 </script>
 
 <svelte:window {onkeydown} />
 
-<div class="played" class:beside>
-  <header>
-    <div class="title">{@render title(lookBack)}</div>
-    <button type="button" onclick={() => (sheet = 'steps')}>Steps and messages</button>
-    <button class="icon" type="button" aria-label="Close" onclick={onClose}>
-      <Icon name="close" />
-    </button>
-  </header>
-  <TimeFrame header={null}>
-    <RoomStage
-      view={picture}
-      events={run.events}
-      past={picture}
-      onOpen={(seat) => (sheet = seat)}
-    />
-  </TimeFrame>
-  {#if beside}<aside>{@render beside()}</aside>{/if}
-</div>
+{#if opening}
+  <WorldPage {opening} onClose={() => (opening = null)} />
+{:else}
+  <div class="played" class:beside={hasEvidence}>
+    <header>
+      <p class="title"><strong class="mono">{saved.code}</strong> <span>A saved run</span></p>
+      <button type="button" onclick={carryOn}>Carry on from here</button>
+      <button type="button" onclick={() => (sheet = 'steps')}>Steps and messages</button>
+      <button class="icon" type="button" aria-label="Close" onclick={onClose}>
+        <Icon name="close" />
+      </button>
+    </header>
+    <TimeFrame header={null}>
+      <RoomStage
+        view={picture}
+        events={run.events}
+        past={picture}
+        onOpen={(seat) => (sheet = seat)}
+      />
+    </TimeFrame>
+    {#if hasEvidence}
+      <aside class="evidence" aria-label="Evidence">
+        {#if fork}<Panel title="Fork" summary={fork.what}><Fork {fork} /></Panel>{/if}
+        <Panel title="Caught" summary={picture.convictions.length === 0 ? 'nobody yet' : ''}>
+          <Caught convictions={picture.convictions} />
+        </Panel>
+      </aside>
+    {/if}
+  </div>
+{/if}
 
 {#if sheet === 'steps' && steps}
-  <SpaceTime {steps} view={picture} {findStep} onClose={close} />
+  <Sheet title="Steps and messages" onClose={close} full>
+    <SpaceTime {steps} view={picture} {findStep} onClose={close} />
+  </Sheet>
 {:else if seat}
   <SeatSheet {seat} seats={picture.seats} quorum={picture.header.quorum} onClose={close} />
 {/if}
@@ -103,6 +116,12 @@
     overflow: auto;
   }
 
+  .evidence {
+    display: grid;
+    gap: var(--s3);
+    align-content: start;
+  }
+
   header {
     display: flex;
     flex-wrap: wrap;
@@ -123,6 +142,10 @@
       display: block;
       height: auto;
       padding: 0 0 calc(var(--time-bar) + env(safe-area-inset-bottom));
+    }
+
+    .evidence {
+      margin: var(--s2);
     }
 
     header {

@@ -3,6 +3,8 @@
   import type { ReplicaId } from '#protocols/contract/ids.ts';
   import type { RoomActions } from '../actions.ts';
   import { keyAction } from '../keys.ts';
+  import HandSeats from '../panels/HandSeats.svelte';
+  import HandSteps from '../panels/HandSteps.svelte';
   import RoomBar from './RoomBar.svelte';
   import RoomDock from './RoomDock.svelte';
   import RoomNotes from './RoomNotes.svelte';
@@ -30,6 +32,12 @@
   let sheet = $state<OpenSheet | null>(null);
   const open = (seat: ReplicaId) => (sheet = { kind: 'seat', seat });
 
+  const hand = $derived(past ? null : view.hand);
+  const isByHand = $derived(view.hand !== null);
+  $effect(() => {
+    if (isByHand) layout.showTab('mine');
+  });
+
   function onkeydown(event: KeyboardEvent) {
     const action = keyAction(event, event.target);
     if (action === null || sheet !== null) return;
@@ -49,7 +57,7 @@
 
 <RoomLayout
   bind:this={layout}
-  time={past ? 'past' : 'live'}
+  time={past ? 'past' : hand ? 'hand' : 'live'}
   without={hasOrders ? ['run'] : ['run', 'room']}
 >
   {#snippet top()}
@@ -66,7 +74,37 @@
   <TimeFrame header={view.header}>
     <RoomStage {view} events={view.events} {past} onOpen={open} />
   </TimeFrame>
-  <RoomDock {view} {actions} />
+  <div class="side">
+    {#if hand}
+      <div class="steps" data-panel="mine">
+        <HandSeats seats={view.seats} quorum={view.header.quorum} onOpen={open} />
+        <HandSteps {hand} {view} onStep={actions.stepByHand} />
+      </div>
+    {/if}
+    <RoomDock {view} {actions} />
+  </div>
 </RoomLayout>
 
 <RoomSheets {sheet} {view} seats={(past ?? view).seats} {actions} onClose={() => (sheet = null)} />
+
+<style>
+  .side {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+
+  /* Its height is fixed, so that the controls below do not move when a message arrives. */
+  .steps {
+    flex: 0 0 58%;
+    overflow: auto;
+    border-bottom: 1px solid var(--line-strong);
+    scrollbar-width: thin;
+  }
+
+  @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {
+    .side {
+      display: block;
+    }
+  }
+</style>

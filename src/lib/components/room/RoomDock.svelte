@@ -2,6 +2,7 @@
   import type { RoomView } from '../../view/types.ts';
   import type { RoomActions } from '../actions.ts';
   import Panel from '../parts/Panel.svelte';
+  import SpaceTime from '../space-time/SpaceTime.svelte';
   import Controls from './Controls.svelte';
   import FacilitatorDock from './FacilitatorDock.svelte';
   import SaveRun from '../panels/SaveRun.svelte';
@@ -44,6 +45,13 @@
     {/if}
   {/snippet}
   {#snippet last()}
+    {#if view.steps}
+      <div data-panel="events">
+        <Panel title="Diagram" summary="steps and messages" open={false}>
+          <SpaceTime steps={view.steps} {view} findStep={actions.findStep} />
+        </Panel>
+      </div>
+    {/if}
     <div data-panel="mine">
       <Panel title="Recording" summary={view.header.recorded ? 'on' : 'off'}>
         <SaveRun recorded={view.header.recorded} onSave={actions.saveRun} />

@@ -4,8 +4,8 @@
 
   /** Pictures left, controls right. On a phone the ring stays, and tabs switch the rest. */
   interface Props {
-    /** The stage shows the present of a room, its past, or a simulated cluster. */
-    readonly time: 'live' | 'past' | 'simulated';
+    /** The stage shows a room that runs, one that is played by hand, its past, or a simulated cluster. */
+    readonly time: 'live' | 'hand' | 'past' | 'simulated';
     /** The tabs that would be empty. */
     readonly without: readonly TabId[];
     readonly top: Snippet;
@@ -23,6 +23,10 @@
     flushSync(() => (tab = next));
     const top = document.querySelector(`[data-panel~='${next}']`)?.getBoundingClientRect().top ?? 0;
     if (top > 0.7 * innerHeight) scrollBy({ top: top - 0.4 * innerHeight });
+  }
+
+  export function showTab(next: TabId) {
+    tab = next;
   }
 
   export function focusCommand() {
@@ -50,6 +54,12 @@
     flex: 1;
     grid-template-columns: minmax(0, 1fr) clamp(320px, 27vw, 420px);
     min-height: 0;
+  }
+
+  @media (max-width: 760px) and (orientation: portrait) {
+    .hand[data-tab='mine'] :global([aria-label='Cluster']) {
+      display: none;
+    }
   }
 
   @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {

@@ -3,7 +3,8 @@
 
   export type SheetKind = 'invite' | 'legend' | 'vitals' | 'measured' | 'steps';
   export type OpenSheet =
-    { readonly kind: SheetKind } | { readonly kind: 'seat'; readonly seat: ReplicaId };
+    | { readonly kind: SheetKind }
+    | { readonly kind: 'seat'; readonly seat: ReplicaId };
 </script>
 
 <script lang="ts">
@@ -16,6 +17,7 @@
   import SeatSheet from './SeatSheet.svelte';
   import SpaceTime from '../space-time/SpaceTime.svelte';
   import Sheet from '../parts/Sheet.svelte';
+  import { getLookBack } from '../time/context.ts';
   import VitalsPanel from '../panels/VitalsPanel.svelte';
 
   /** The sheet that is open over the room, if any. */
@@ -31,25 +33,29 @@
   const seat = $derived(
     sheet?.kind === 'seat' ? seats.find((one) => one.id === sheet.seat) : undefined,
   );
+  const lookBack = getLookBack();
+
+  function show(moment: number) {
+    lookBack().show(moment);
+    onClose();
+  }
 </script>
 
 {#if sheet?.kind === 'invite'}
-  <Sheet title="Invite" {onClose}
-    ><Invite
-      code={view.header.code}
-      url={view.header.inviteUrl}
-      tabUrl={view.header.tabUrl}
-    /></Sheet
-  >
+  <Sheet title="Invite" {onClose}>
+    <Invite code={view.header.code} url={view.header.inviteUrl} tabUrl={view.header.tabUrl} />
+  </Sheet>
 {:else if sheet?.kind === 'legend'}
   <Legend {onClose} />
 {:else if sheet?.kind === 'measured'}
   <Sheet title="Measured in this room" {onClose} wide>
     {#if view.counts}<MessageCounts counts={view.counts} />{/if}
-    <AnswersCheck inquiry={view.inquiry} onInquire={actions.inquire} />
+    <AnswersCheck inquiry={view.inquiry} onInquire={actions.inquire} onShow={show} />
   </Sheet>
 {:else if sheet?.kind === 'steps' && view.steps}
-  <SpaceTime steps={view.steps} {view} findStep={actions.findStep} {onClose} />
+  <Sheet title="Steps and messages" {onClose} full>
+    <SpaceTime steps={view.steps} {view} findStep={actions.findStep} {onClose} />
+  </Sheet>
 {:else if sheet?.kind === 'vitals'}
   <VitalsPanel
     vitals={view.vitals}

@@ -34,9 +34,9 @@
 <ol>
   {#each rows as { row, time, all }, i (row)}
     <li style:top="{row * rowHeight}px">
-      <time class="number small" style:width="{timesWidth}px"
-        >{time === rows[i - 1]?.time ? '' : time}</time
-      >
+      <time class="number small" style:width="{timesWidth}px">
+        {time === rows[i - 1]?.time ? '' : time}
+      </time>
       <span class="words small" class:hidden={left === null} style:left="{left ?? 0}px">
         {#each all as point (point.id)}
           <button type="button" aria-pressed={point === chosen} onclick={() => onChoose(point)}>

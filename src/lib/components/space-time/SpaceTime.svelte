@@ -4,7 +4,6 @@
   import { columnsOf, rowHeight, yOf } from '../../view/space-time/layout.ts';
   import type { FindStep } from '../../view/space-time/recorded-steps.ts';
   import type { Picture } from '../../view/time/run.ts';
-  import Sheet from '../parts/Sheet.svelte';
   import Columns from './Columns.svelte';
   import { moved } from './moves.ts';
   import PointDetails from './PointDetails.svelte';
@@ -15,7 +14,8 @@
     readonly steps: StepsView;
     readonly view: Pick<Picture, 'header' | 'seats'>;
     readonly findStep: FindStep;
-    readonly onClose: () => void;
+    /** Closes the sheet that it fills; absent in a panel. */
+    readonly onClose?: () => void;
   }
   const { steps, view, findStep, onClose }: Props = $props();
   const { seats, header } = $derived(view);
@@ -74,49 +74,53 @@
   }
 </script>
 
-<Sheet title="Steps and messages" {onClose} full>
-  <div class="diagram" class:details={chosen !== null}>
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (a region that
+<div class="diagram" class:panel={!onClose} class:details={chosen !== null}>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (a region that
            scrolls must be reachable by keyboard; its keys move between steps) -->
-    <section
-      class="box"
-      aria-label="Steps, the newest last. Arrow keys move from step to step"
-      tabindex="0"
-      bind:this={box}
-      bind:clientWidth={width}
-      bind:clientHeight={height}
-      {onscroll}
-      {onkeydown}
-    >
-      <div class="names" style:width="{columns.width}px">
-        {#each seats as seat (seat.id)}
-          <span class="small" class:mine={seat.mine} style:left="{columns.x.get(seat.id)}px">
-            {seat.name}
-          </span>
-        {/each}
+  <section
+    class="box"
+    aria-label="Steps, the newest last. Arrow keys move from step to step"
+    tabindex="0"
+    bind:this={box}
+    bind:clientWidth={width}
+    bind:clientHeight={height}
+    {onscroll}
+    {onkeydown}
+  >
+    <div class="names" style:width="{columns.width}px">
+      {#each seats as seat (seat.id)}
+        <span class="small" class:mine={seat.mine} style:left="{columns.x.get(seat.id)}px">
+          {seat.name}
+        </span>
+      {/each}
+    </div>
+    <div class="rows" style:height="{rows * rowHeight}px" style:min-width="{columns.width}px">
+      <div class="moving" style:transform="translateY({-start * rowHeight}px)">
+        <Columns {steps} seats={ids} {columns} {first} {last} {chosen} onChoose={choose} />
+        <Sentences
+          {steps}
+          {scene}
+          {first}
+          {last}
+          {chosen}
+          left={beside > 0 ? columns.width : null}
+          onChoose={choose}
+        />
       </div>
-      <div class="rows" style:height="{rows * rowHeight}px" style:min-width="{columns.width}px">
-        <div class="moving" style:transform="translateY({-start * rowHeight}px)">
-          <Columns {steps} seats={ids} {columns} {first} {last} {chosen} onChoose={choose} />
-          <Sentences
-            {steps}
-            {scene}
-            {first}
-            {last}
-            {chosen}
-            left={beside > 0 ? columns.width : null}
-            onChoose={choose}
-          />
-        </div>
-      </div>
-    </section>
-    {#if chosen}
-      {#key chosen}
-        <PointDetails point={chosen} {scene} {findStep} onChoose={choose} {onClose} />
-      {/key}
-    {/if}
-  </div>
-</Sheet>
+    </div>
+  </section>
+  {#if chosen}
+    {#key chosen}
+      <PointDetails
+        point={chosen}
+        {scene}
+        {findStep}
+        onChoose={choose}
+        onClose={() => onClose?.()}
+      />
+    {/key}
+  {/if}
+</div>
 
 <style>
   .diagram {
@@ -174,5 +178,14 @@
     .details {
       grid-template-rows: minmax(0, 1.4fr) minmax(0, 1fr);
     }
+  }
+
+  .diagram.panel {
+    display: block;
+    margin: 0;
+  }
+
+  .panel .box {
+    height: 22rem;
   }
 </style>

@@ -37,9 +37,9 @@
     onmousedown={(event) => event.preventDefault()}
     onclick={() => show(cell.entry)}
   >
-    <b class="number" style:background={eraColour(cell.entry.term, words.firstEra)}
-      >{words.eraMark(cell.entry.term)}</b
-    >
+    <b class="number" style:background={eraColour(cell.entry.term, words.firstEra)}>
+      {words.eraMark(cell.entry.term)}
+    </b>
     <span class="text" class:noop={cell.entry.kind === 'noop'}>
       <span class="lead">{lead}</span><span class="value">{value || (lead ? '' : words.noop)}</span>
     </span>

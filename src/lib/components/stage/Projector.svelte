@@ -49,8 +49,9 @@
     </div>
     <div class="events"><EventList {events} bare linesMax={40} /></div>
     {#if onControls}
-      <button class="quiet" type="button" onclick={onControls}><Icon name="right" />Controls</button
-      >
+      <button class="quiet" type="button" onclick={onControls}>
+        <Icon name="right" />Controls
+      </button>
     {/if}
   </aside>
 </main>

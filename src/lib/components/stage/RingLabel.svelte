@@ -67,8 +67,10 @@
       class="standing number"
       class:trouble
       class:slow={seat.slow !== null || seat.heardLaterMs > 0}
-      class:leader={leads}>{words}</span
+      class:leader={leads}
     >
+      {words}
+    </span>
   {/if}
 </div>
 

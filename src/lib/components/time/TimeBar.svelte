@@ -59,11 +59,9 @@
       <span>{duration(lookBack.position - first)} of {duration(now - first)}</span>
     {:else if past}
       <b>{ago(now - lookBack.position)}</b>
-      <span
-        >{lookBack.isFollowing
-          ? `${header.facilitatorName} shows you this`
-          : 'the room goes on'}</span
-      >
+      <span>
+        {lookBack.isFollowing ? `${header.facilitatorName} shows you this` : 'the room goes on'}
+      </span>
     {:else}
       <b>Live</b> <span>drag to look back</span>
     {/if}

@@ -50,9 +50,9 @@
     title="{title} ({keys})"
     disabled={!past && by > 0}
     onclick={() => step(by, stops)}
-    ><Icon name={icons[by > 0 ? 1 : 0]} /><small>{stops === 'events' ? 'step' : 'jump'}</small
-    ></button
   >
+    <Icon name={icons[by > 0 ? 1 : 0]} /><small>{stops === 'events' ? 'step' : 'jump'}</small>
+  </button>
 {/snippet}
 
 <div class="controls" class:past>

@@ -23,10 +23,10 @@
       {@const isShown = branch === world.branch.number}
       <button class="quiet" type="button" aria-current={isShown} onclick={() => world.goTo(branch)}>
         <b class="number">{branch}</b>
-        <span
-          >{name}
-          {#if isShown}<span class="soft">(you are here)</span>{/if}</span
-        >
+        <span>
+          {name}
+          {#if isShown}<span class="soft">(you are here)</span>{/if}
+        </span>
       </button>
     {/if}
   </li>

@@ -46,11 +46,13 @@
         type="button"
         title="Delivers every message that is not held, and all answers"
         disabled={free === 0}
-        onclick={() => act({ type: 'deliverAll' })}>Deliver all</button
+        onclick={() => act({ type: 'deliverAll' })}
       >
-      <button type="button" disabled={free === 0} onclick={() => act({ type: 'dropAll' })}
-        >Drop all</button
-      >
+        Deliver all
+      </button>
+      <button type="button" disabled={free === 0} onclick={() => act({ type: 'dropAll' })}>
+        Drop all
+      </button>
     </div>
     <h2>Timers <span>press one, and it expires</span></h2>
   </header>

@@ -43,9 +43,9 @@
     <progress value={world.progress ?? 0} aria-label="Simulating"></progress>
   {:then both}
     {#if !isAsked}<p>
-        <button class="primary" type="button" onclick={() => (isAsked = true)}
-          >What decided it?</button
-        >
+        <button class="primary" type="button" onclick={() => (isAsked = true)}>
+          What decided it?
+        </button>
       </p>{/if}
     <div class="sides">
       {#each both as timeline, i (i)}

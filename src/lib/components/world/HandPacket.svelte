@@ -49,8 +49,10 @@
     class="primary"
     type="button"
     disabled={!canArrive}
-    onclick={() => act({ type: 'deliver', ...place })}>Deliver</button
+    onclick={() => act({ type: 'deliver', ...place })}
   >
+    Deliver
+  </button>
   {@render fate('drop', 'Drop', 'close')}
   {@render fate('repeat', 'Repeat', 'copy')}
   {#if isHeld}{@render fate('release', 'Release', 'play')}{:else}{@render fate(

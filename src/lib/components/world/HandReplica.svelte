@@ -61,14 +61,17 @@
   <button
     type="button"
     disabled={condition !== 'running'}
-    onclick={() => act(sending(index, { op: 'put', key: 'x', value }))}>Write {value}</button
+    onclick={() => act(sending(index, { op: 'put', key: 'x', value }))}
   >
+    Write {value}
+  </button>
   <button
     type="button"
     disabled={condition === 'wiped'}
     onclick={({ detail: clicks }) => clicks === 2 || act(...pulling(world.frame, index, lever))}
-    >{label}</button
   >
+    {label}
+  </button>
   <ol aria-label="{seat.name}’s {terms.log}">
     {#each entries as row (row.index)}
       <li title="{terms.entry} {row.index}">

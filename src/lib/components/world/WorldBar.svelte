@@ -42,9 +42,9 @@
       onChoose={(index) => (world.isSubjective = index === 1)}
     />
   </div>
-  <button class="small" type="button" onclick={() => onSheet('link')}
-    ><Icon name="link" />Link to this run</button
-  >
+  <button class="small" type="button" onclick={() => onSheet('link')}>
+    <Icon name="link" />Link to this run
+  </button>
   <RoomMenu {onSheet} onLeave={onClose} without="vitals" />
   {#if world.progress !== null}<progress value={world.progress} aria-label="Simulating"
     ></progress>{/if}

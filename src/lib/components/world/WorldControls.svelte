@@ -70,12 +70,12 @@
         {#each protocol.switches.filter( ({ name }) => switches.includes(name) ) as { title, gives } (title)}
           <p class="small">{title} is on. {gives}</p>
         {/each}
-        <button type="button" disabled={heals.length === 0} onclick={() => world.act(...heals)}
-          ><Icon name="heal" />Heal all links</button
-        >
-        <button type="button" onclick={() => onSheet('epoch')}
-          ><Icon name="epoch" />New epoch</button
-        >
+        <button type="button" disabled={heals.length === 0} onclick={() => world.act(...heals)}>
+          <Icon name="heal" />Heal all links
+        </button>
+        <button type="button" onclick={() => onSheet('epoch')}>
+          <Icon name="epoch" />New epoch
+        </button>
       </Panel>
     </div>
   {/snippet}

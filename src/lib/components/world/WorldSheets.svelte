@@ -3,7 +3,12 @@
   import type { SheetKind } from '../room/RoomSheets.svelte';
 
   export type WorldSheet =
-    SheetKind | 'link' | 'epoch' | 'compare' | 'decided' | { readonly seat: ReplicaId };
+    | SheetKind
+    | 'link'
+    | 'epoch'
+    | 'compare'
+    | 'decided'
+    | { readonly seat: ReplicaId };
 </script>
 
 <script lang="ts">
@@ -43,18 +48,24 @@
 {:else if sheet === 'legend'}
   <Legend {onClose} />
 {:else if sheet === 'steps'}
-  <SpaceTime
-    steps={timeline.story.fold.steps}
-    view={picture}
-    findStep={timeline.findStep}
-    {onClose}
-  />
+  <Sheet title="Steps and messages" {onClose} full>
+    <SpaceTime
+      steps={timeline.story.fold.steps}
+      view={picture}
+      findStep={timeline.findStep}
+      {onClose}
+    />
+  </Sheet>
 {:else if sheet === 'measured'}
   {@const counts = countsAt(timeline, frame)}
   <Sheet title="Measured in this run" {onClose} wide>
     {#if counts}<MessageCounts {counts} />{/if}
     <AnswersCheck
       {inquiry}
+      onShow={(moment) => {
+        world.lookBack.show(moment);
+        onClose();
+      }}
       onInquire={(local) => inquire(timeline, local, (view) => (inquiry = view))}
     />
   </Sheet>

@@ -10,17 +10,20 @@ import type { HistoryPage } from '../../tab/client-history.ts';
 import { ClientMachine, type ClientNews } from '../../tab/client-machine.ts';
 import { type MachineNews, type MachineState, ReplicaMachine } from '../../tab/replica-machine.ts';
 import type { LoadOptions } from '../../tab/load.ts';
+import type { HandStep, Waiting } from '../../tab/waiting.ts';
 import type { EpochSetting, LoadReport } from '../../tab/worker-messages.ts';
 import { settingOf, versionProblem, type Genesis } from './genesis.ts';
 import type { Seat } from '../seats/seats.ts';
 import { Membership } from '../membership.ts';
+import type { RoomMessage } from '../messages.ts';
 import { codeVersion } from '../recording/lines.ts';
 import type { Lives } from '../recording/lives.ts';
+import { textOf } from '../recording/text.ts';
 import type { Gossip } from '../relays/gossip.ts';
 import { TraceIntake } from '../relays/trace-intake.ts';
 
-/** What the workers of an epoch tell, unchanged. Recordings are kept here. */
-export type EpochNews = Exclude<MachineNews, { type: 'recorded' }> | ClientNews;
+/** What the workers of an epoch tell, unchanged. */
+export type EpochNews = MachineNews | ClientNews;
 
 export class EpochRun {
   readonly genesis: Genesis;
@@ -29,6 +32,8 @@ export class EpochRun {
   readonly intake: TraceIntake;
   /** `null` in a tab without a replica, and until the initial state of the epoch has arrived. */
   machine: ReplicaMachine | null = null;
+  /** `null` unless the room is frozen and the replica is up. */
+  waiting: Waiting | null = null;
   /** Aborted when the epoch is over for this tab. */
   readonly #over = new AbortController();
   readonly #seat: Seat;
@@ -115,6 +120,12 @@ export class EpochRun {
   setFrozen(frozen: boolean): void {
     this.#frozen = frozen;
     this.machine?.setFrozen(frozen);
+    this.#client.setFrozen(frozen);
+  }
+
+  step(step: HandStep): void {
+    if (step.type === 'retry') this.#client.retry();
+    else this.machine?.step(step);
   }
 
   /** Delivers the sections of one frame to the replica and the client of this tab. */
@@ -124,6 +135,11 @@ export class EpochRun {
     for (const { kind, bytes } of sections) {
       if (kind === 'reply') this.#client.deliver(from, bytes);
     }
+  }
+
+  /** Adds evidence or a fork to the recording, as this tab tells it to the others. */
+  recordProof(message: RoomMessage): void {
+    this.#record(textOf({ type: 'proof', message }));
   }
 
   /** The epoch is over for this tab: its replica and its client stop. */
@@ -149,8 +165,14 @@ export class EpochRun {
 
   #take(news: MachineNews): void {
     if (news.type === 'condition') return this.#onCondition(news.state);
-    if (news.type !== 'recorded') return this.#tell(news);
-    if (!this.#lives.add(news.incarnation, news.text)) this.machine?.stopRecording();
+    if (news.type === 'waiting') this.waiting = news.waiting;
+    this.#tell(news);
+    if (news.type === 'send' && news.recorded !== '') this.#record(news.recorded);
+  }
+
+  #record(text: string): void {
+    const { machine } = this;
+    if (machine && !this.#lives.add(machine.incarnation, text)) machine.stopRecording();
   }
 
   #onCondition(state: MachineState): void {
@@ -158,6 +180,7 @@ export class EpochRun {
     if (state.condition === 'starting' && this.machine) this.#onStart(this.machine);
     if (state.condition === 'crashed' || state.condition === 'halted') {
       this.#client.connect(null);
+      this.waiting = null;
       this.#lives.end('crashed');
     }
     this.#tell({ type: 'condition', state });

@@ -34,7 +34,8 @@ export const recordingSchema = v.strictObject({
   ),
 });
 export type RecordingMessage =
-  v.InferOutput<typeof recordingWantedSchema> | v.InferOutput<typeof recordingSchema>;
+  | v.InferOutput<typeof recordingWantedSchema>
+  | v.InferOutput<typeof recordingSchema>;
 
 export class Recordings {
   readonly lives: Lives;

@@ -10,14 +10,21 @@ export type Bytes = Uint8Array<ArrayBuffer>;
 
 const encoder = new TextEncoder();
 
-export const lineOf = (value: unknown): Bytes => encoder.encode(`${JSON.stringify(value)}\n`);
+export const textOf = (value: unknown): string => `${JSON.stringify(value)}\n`;
+export const lineOf = (value: unknown): Bytes => encoder.encode(textOf(value));
 
 export async function joined(parts: Bytes[]): Promise<Bytes> {
   return new Uint8Array(await new Blob(parts).arrayBuffer());
 }
 
 export async function gzip(text: Bytes[]): Promise<Bytes> {
-  const plain = new Blob(text).stream();
+  // To create a Blob, the page would wait for the browser's main process.
+  const plain = new ReadableStream<BufferSource>({
+    start(stream) {
+      for (const piece of text) stream.enqueue(piece);
+      stream.close();
+    },
+  });
   const packed = new Response(plain.pipeThrough(new CompressionStream('gzip')));
   return new Uint8Array(await packed.arrayBuffer());
 }

@@ -14,9 +14,9 @@
 </script>
 
 <span class="mark" title={mark.title}>
-  <svg viewBox="0 0 14 14" width="13" height="13" aria-hidden="true"
-    ><path d={paths[mark.kind]} /></svg
-  >
+  <svg viewBox="0 0 14 14" width="13" height="13" aria-hidden="true">
+    <path d={paths[mark.kind]} />
+  </svg>
   <span class="what">{mark.kind}</span>
   <span class="dots" aria-hidden="true">
     {#each mark.colours as colour (colour)}<span style:background={colour}></span>{/each}

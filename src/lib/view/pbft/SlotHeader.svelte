@@ -25,22 +25,26 @@
       type="button"
       aria-label="Earlier slot"
       disabled={!hasEarlier}
-      onclick={() => onStep(-1)}>‹</button
+      onclick={() => onStep(-1)}
     >
+      ‹
+    </button>
     <h3 class="number">Slot {slot.n}</h3>
     <button
       class="quiet icon"
       type="button"
       aria-label="Later slot"
       disabled={!hasLater}
-      onclick={() => onStep(1)}>›</button
+      onclick={() => onStep(1)}
     >
+      ›
+    </button>
   </div>
   <span class="view number" style:background={colour}>view {slot.view}</span>
-  <code class="what"
-    >{#if slot.missing}commands not here yet{:else}{slot.text ||
-        (slot.digest ? 'null request' : 'not known yet')}{/if}</code
-  >
+  <code class="what">
+    {#if slot.missing}commands not here yet{:else}{slot.text ||
+        (slot.digest ? 'null request' : 'not known yet')}{/if}
+  </code>
   <span class="witness">
     <label for="{id}-witness">as</label>
     <select

@@ -1,7 +1,7 @@
 /** Finds the messages of a saved run: when each left, and when it arrived, if it did. */
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { ShownEvent } from '../../host/trace-wire.ts';
-import type { FlightView } from '../flights.ts';
+import { visibleMs, type FlightView } from '../flights.ts';
 import { sentBy, Sendings, type Sending } from '../space-time/sendings.ts';
 
 /** Slow messages have arrived after this many times the shortest time that one is shown. */
@@ -13,16 +13,11 @@ export class PlayedFlights {
   readonly #sendings: Sendings;
   readonly #all: Flight[] = [];
   readonly #open = new Map<Sending, Flight>();
-  readonly #visibleMs: number;
   /** When each replica took its last step. */
   readonly #lastAt = new Map<ReplicaId, number>();
 
-  /**
-   * @param voters in the order of the vector clocks
-   * @param visibleMs the shortest time for which a message is shown
-   */
-  constructor(voters: readonly ReplicaId[], visibleMs: number) {
-    this.#visibleMs = visibleMs;
+  /** @param voters in the order of the vector clocks */
+  constructor(voters: readonly ReplicaId[]) {
     this.#sendings = new Sendings(voters);
   }
 
@@ -34,14 +29,14 @@ export class PlayedFlights {
     const received = cause.type === 'receive' ? this.#sendings.receive(seat, cause, event) : null;
     const arrived = received && this.#open.get(received);
     if (arrived) {
-      arrived.durationMs = Math.max(this.#visibleMs, at - arrived.startedAt);
+      arrived.durationMs = Math.max(visibleMs, at - arrived.startedAt);
       this.#open.delete(received);
     }
     const sent = sentBy(seat, event);
     for (const sending of this.#sendings.add(seat, sent, { event, knows: new Map() })) {
       const { to, message } = sending;
       const id = this.#all.length + 1;
-      const flight = { id, from: seat, to, message, startedAt: at, durationMs: this.#visibleMs };
+      const flight = { id, from: seat, to, message, startedAt: at, durationMs: visibleMs };
       this.#all.push(flight);
       this.#open.set(sending, flight);
     }
@@ -52,7 +47,7 @@ export class PlayedFlights {
     for (const flight of this.#open.values()) {
       // The last messages that a replica received may be missing in its recording.
       const isKnown =
-        (this.#lastAt.get(flight.to) ?? -Infinity) > flight.startedAt + settled * this.#visibleMs;
+        (this.#lastAt.get(flight.to) ?? -Infinity) > flight.startedAt + settled * visibleMs;
       if (isKnown) flight.lost = true;
     }
     this.#open.clear();

@@ -5,7 +5,6 @@ import { Tracer } from '../../replay/tracer.ts';
 import { ReplayedLife, type Place } from '../../replay/life.ts';
 import { inOrder } from '../../replay/order.ts';
 import type { Replayed } from '../../replay/replay.ts';
-import { visibleMs } from '../flights.ts';
 import { Stage, type PlayedRun } from './stage.ts';
 
 /**
@@ -22,7 +21,7 @@ export async function savedRun(
       return new Tracer(await ReplayedLife.begin(head, run.anonymous), linesOf(file, place));
     }),
   );
-  const stage = new Stage(visibleMs);
+  const stage = new Stage();
   const marked = lives.map(({ head, marks }) => ({ member: head.member, marks }));
   const steps = lives.reduce((sum, life) => sum + life.steps, 0);
   const origin = Date.now() - performance.now();
@@ -33,6 +32,7 @@ export async function savedRun(
     if (behaviours) stage.lie(tracer, behaviours);
     stage.take(tracer, event);
     const whole = lives[life] as ReplayedLife;
+    for (const proof of whole.proofs.get(tracer.steps) ?? []) await stage.prove(tracer, proof);
     if (tracer.steps === whole.steps) {
       stage.end(tracer);
       if (whole.end === 'crashed') stage.report(tracer, 'crashed');

@@ -1,17 +1,13 @@
-/**
- * Keeps pictures of a run that is played for a stage: a saved one, or one of the simulator. It gets each step of each
- * replica, in the order in which things happened.
- */
+/** Keeps the pictures of a saved run. It gets each step of each replica, in the order in which things happened. */
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { TraceEvent } from '../../host/trace.ts';
 import { show } from '../../host/trace-wire.ts';
 import { settingOf, type Genesis } from '../../room/epoch/genesis.ts';
-import type { MachineReport } from '../../room/messages.ts';
-import type { StorePublisher } from '../../tab/store-publisher.ts';
+import type { Tracer } from '../../replay/tracer.ts';
 import { ClusterFold } from '../cluster-fold.ts';
+import type { ForkView } from '../conduct-types.ts';
 import type { FlightView } from '../flights.ts';
 import type { StepsView } from '../space-time/chart.ts';
 import { sentBy } from '../space-time/sendings.ts';
@@ -20,6 +16,7 @@ import type { Heard, Step } from '../story/causal-order.ts';
 import { EventBook } from '../story/event-book.ts';
 import { EventWriter } from '../story/event-writer.ts';
 import type { Moment, Run } from '../time/run.ts';
+import { Proofs } from './proofs.ts';
 import { Sharing } from '../time/share.ts';
 import { PlayedFlights } from './played-flights.ts';
 import { pictureOf } from './picture.ts';
@@ -27,17 +24,8 @@ import { pictureOf } from './picture.ts';
 export interface PlayedRun extends Run {
   /** The space–time diagram of each epoch. */
   readonly steps: ReadonlyMap<number, StepsView>;
-}
-
-/** One life of a replica. */
-export interface Player {
-  readonly member: ReplicaId;
-  readonly name: string;
-  readonly incarnation: number;
-  readonly genesis: Genesis;
-  /** Its present state; `null` if that is not known any more. */
-  readonly summary: ReplicaSummary | null;
-  readonly store: StorePublisher;
+  /** By epoch. */
+  readonly forks: ReadonlyMap<number, ForkView | null>;
 }
 
 /** Pictures kept. If there are more, they are further apart. */
@@ -59,34 +47,26 @@ export class Stage {
   readonly #writer = new EventWriter(this.#book, this.#name);
   readonly #sharing = new Sharing();
   readonly #steps = new Map<number, ClusterFold>();
+  readonly #proofs = new Map<number, Proofs>();
   #genesis: Genesis | null = null;
   #cluster = '';
   #fold: ClusterFold | null = null;
-  readonly #visibleMs: number;
-  #flights: PlayedFlights;
+  #flights = new PlayedFlights([]);
   /** The newest life of each replica of this epoch, and since when its state is not known any more. */
-  #players = new Map<ReplicaId, { readonly player: Player; endedAt: number | null }>();
+  #players = new Map<ReplicaId, { readonly player: Tracer; endedAt: number | null }>();
   /** What the next picture will show for the first time. */
   #news: Step[] = [];
   #moments: Moment[] = [];
   #apartMs = 0;
-  /** Of the links of each replica, as they were reported last. */
-  readonly #faults = new Map<ReplicaId, Faults>();
   #sent = 0;
 
-  /** @param visibleMs the shortest time for which a message is shown */
-  constructor(visibleMs: number) {
-    this.#visibleMs = visibleMs;
-    this.#flights = new PlayedFlights([], visibleMs);
-  }
-
   /** `player` takes a step. All times are ms of `performance.now()`. */
-  take(player: Player, event: TraceEvent<unknown, unknown>): void {
+  take(player: Tracer, event: TraceEvent<unknown, unknown>): void {
     const { genesis, member, name, incarnation } = player;
     this.#names.set(member, name);
     if (genesis.epoch > (this.#genesis?.epoch ?? 0)) this.#begin(genesis, event.at);
     if (genesis.epoch !== this.#genesis?.epoch) return;
-    this.pass(event.at);
+    this.#pass(event.at);
     const protocol = protocolNamed(genesis.protocol);
     const shown = show(protocol, event);
     if (shown.cause.type === 'start') this.#start(player);
@@ -99,37 +79,34 @@ export class Stage {
   }
 
   /** From now on `player` lies in these ways. */
-  lie({ member: from }: Player, behaviours: readonly Behaviour[]): void {
+  lie({ member: from }: Tracer, behaviours: readonly Behaviour[]): void {
     const declaration = { behaviours: [...behaviours], lostDisk: false };
     const before = { behaviours: [], lostDisk: false };
     this.#now = this.#after(this.#now);
     this.#writer.conduct({ type: 'declared', from, before, declaration });
   }
 
-  /** Something happened to the machine of `player`, or to its links. `condition`: `null` if it is as before. */
-  report(player: Player, now: MachineReport['condition'] | null, changed?: Faults): void {
-    const { member: from, incarnation } = player;
-    const faults = changed ?? this.#faults.get(from) ?? [];
-    this.#faults.set(from, faults);
-    const before = this.#fold?.seats.of(from).condition;
-    const condition = now ?? (before === 'crashed' || before === 'paused' ? before : 'running');
+  /** The page of `player` claims evidence or a fork. It is shown only if it is valid. */
+  async prove({ member, genesis }: Tracer, message: unknown): Promise<void> {
+    for (const news of (await this.#proofs.get(genesis.epoch)?.offer(member, message)) ?? []) {
+      this.#now = this.#after(this.#now);
+      this.#writer.conduct(news);
+      this.#draw([], true);
+    }
+  }
+
+  /** The machine of a player crashed, or runs again. */
+  report({ member: from, incarnation }: Tracer, condition: 'crashed' | 'running'): void {
     this.#now = this.#after(this.#now);
-    const report = { cluster: this.#cluster, condition, incarnation, faults, pace: null };
+    const report = { cluster: this.#cluster, condition, incarnation, faults: [], pace: null };
     const news = { type: 'machine', from, report: { type: 'machine', ...report } } as const;
     this.#draw([{ news, heardAt: this.#now }]);
   }
 
   /** Nothing more is known of `player`. */
-  end(player: Player): void {
+  end(player: Tracer): void {
     const known = this.#players.get(player.member);
     if (known?.player === player) known.endedAt = this.#now;
-  }
-
-  /** Adds a sentence at `at`. */
-  warn(text: string, at: number): void {
-    this.pass(at);
-    this.#book.add(text, 'warning', []);
-    this.#draw([], true);
   }
 
   run(): PlayedRun {
@@ -137,7 +114,8 @@ export class Stage {
     this.#endEpoch();
     const steps = [...this.#steps].map(([epoch, fold]) => [epoch, fold.steps] as const);
     const [moments, events] = [this.#moments, this.#book.lines];
-    return { moments, events, isExact: true, steps: new Map(steps) };
+    const forks = [...this.#proofs].map(([epoch, { fork }]) => [epoch, fork] as const);
+    return { moments, events, isExact: true, steps: new Map(steps), forks: new Map(forks) };
   }
 
   #begin(genesis: Genesis, at: number): void {
@@ -151,8 +129,9 @@ export class Stage {
     const asked = new Asked(() => false, this.#name);
     this.#fold = new ClusterFold(setting, { eventWriter: this.#writer, asked, pointsMax });
     this.#steps.set(genesis.epoch, this.#fold);
-    this.#flights = new PlayedFlights(setting.voters, this.#visibleMs);
+    this.#flights = new PlayedFlights(setting.voters);
     this.#players = new Map();
+    this.#proofs.set(genesis.epoch, new Proofs(genesis, this.#name));
     this.#writer.newEpoch(genesis);
   }
 
@@ -175,14 +154,14 @@ export class Stage {
     });
   }
 
-  #start(player: Player): void {
+  #start(player: Tracer): void {
     const isBack = this.#players.has(player.member);
     this.#players.set(player.member, { player, endedAt: null });
     if (isBack) this.report(player, 'running');
   }
 
   /** Time goes on to `at`. Long times without steps have pictures, too. */
-  pass(at: number): void {
+  #pass(at: number): void {
     for (;;) {
       const last = this.#moments.at(-1);
       if (!last || at - last.at < idleMs) break;
@@ -206,7 +185,9 @@ export class Stage {
     const batches = players.flatMap(({ player }) => this.#batch(player, steps));
     fold.take({ heard: [...batches, ...news], steps }, now);
     const endedAt = new Map(players.map(({ player, endedAt }) => [player.member, endedAt]));
-    const picture = pictureOf(genesis, { fold, now, endedAt, nameOf: this.#name });
+    const { convictions, fork } = this.#proofs.get(genesis.epoch) as Proofs;
+    const proved = { convictions, isForked: fork !== null };
+    const picture = pictureOf(genesis, { fold, now, endedAt, ...proved, nameOf: this.#name });
     this.#moments.push({ at: now, picture: this.#sharing.share(picture), sent: this.#sent });
     if (this.#moments.length < momentsMax) return;
     this.#moments = this.#moments.filter((_, i) => i % 2 === 1);
@@ -214,7 +195,7 @@ export class Stage {
   }
 
   /** The state of a replica after its part of `steps`; nothing if it took none, or if its state is not known. */
-  #batch(player: Player, steps: readonly Step[]): readonly Heard[] {
+  #batch(player: Tracer, steps: readonly Step[]): readonly Heard[] {
     const { member: from, incarnation, store } = player;
     const events = steps.filter((step) => step.from === from).map(({ event }) => event);
     const last = events.at(-1);
@@ -241,5 +222,3 @@ export class Stage {
 
 /** Messages that travel longer are not looked for, in ms. */
 const longestMs = 10_000;
-
-type Faults = MachineReport['faults'];

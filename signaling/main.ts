@@ -16,18 +16,18 @@ import { createServer, type Server } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { renderUnicodeCompact } from 'uqr';
-import { MemoryHub, type RoomBus } from './bus.ts';
+import { MemoryHub, type RoomBus } from './cluster/bus.ts';
 import { boundConnections, serverOptions } from './connections.ts';
 import { firstLettersOf } from './draw-code.ts';
-import { isBusy, listen, urlsOf, type ListenOptions } from './listen.ts';
-import { iceServersOf, stunAt } from './ice.ts';
+import { isBusy, listen, urlsOf, type ListenOptions } from './network/listen.ts';
+import { iceServersOf, stunAt } from './network/ice.ts';
 import { openJsonLog, wordsLog, type Log } from './log.ts';
 import { codeAlphabet, type IceServers } from './messages.ts';
-import { originRuleOf } from './origin.ts';
-import { mountPeerServer } from './peer-server.ts';
+import { originRuleOf } from './network/origin.ts';
+import { mountPeerServer } from './network/peer-server.ts';
 import { createSignaling } from './server.ts';
-import { createSite } from './site.ts';
-import { defaultStunPort, openStun } from './stun.ts';
+import { createSite } from './network/site.ts';
+import { defaultStunPort, openStun } from './network/stun.ts';
 
 function fail(line: string): never {
   console.error(line);
@@ -103,7 +103,7 @@ async function openBus(log: Log): Promise<RoomBus> {
   if (url === '') return new MemoryHub().bus();
   if (!/^rediss?:\/\/./.test(url))
     fail('SIGNALING_BUS is an address such as redis://127.0.0.1:6379.');
-  const { RedisBus } = await import('./redis-bus.ts');
+  const { RedisBus } = await import('./cluster/redis-bus.ts');
   return new RedisBus({ url, log });
 }
 

@@ -6,13 +6,13 @@
  * fails, each process goes on alone; when it is back, they merge their rooms (replica.ts). When a process dies, its
  * members are dropped after some silence, and its tabs come back through another process.
  */
-import { decodeParcel, encodeParcel, parseRoomMessage, topicOf } from './bus-messages.ts';
-import type { Load, Parcel, RoomMessage, RoomState } from './bus-messages.ts';
-import type { RoomBus } from './bus.ts';
+import { decodeParcel, encodeParcel, parseRoomMessage, topicOf } from './cluster/bus-messages.ts';
+import type { Load, Parcel, RoomMessage, RoomState } from './cluster/bus-messages.ts';
+import type { RoomBus } from './cluster/bus.ts';
 import type { Counts } from './counts.ts';
 import { expire, leastMissed, step, type RoomDirectory, type DirectoryEvent } from './directory.ts';
 import { deliver, sendMessage, sendRelayed, type Guest } from './guests.ts';
-import { merge, roomOf, stateOf } from './replica.ts';
+import { merge, roomOf, stateOf } from './cluster/replica.ts';
 import { drawCode } from './draw-code.ts';
 import { processOf, refuse, type ConnectionId, type Outgoing, type Room } from './room.ts';
 

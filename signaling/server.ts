@@ -6,7 +6,7 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
-import { MemoryHub, type BusStatus, type RoomBus } from './bus.ts';
+import { MemoryHub, type BusStatus, type RoomBus } from './cluster/bus.ts';
 import { addressOf } from './connections.ts';
 import { createCounts, metricsText, type Levels } from './counts.ts';
 import { createDirectory } from './directory.ts';
@@ -21,7 +21,7 @@ import {
   signalPath,
   type IceServers,
 } from './messages.ts';
-import type { OriginRule } from './origin.ts';
+import type { OriginRule } from './network/origin.ts';
 import { createAddressBuckets, createBucket, forgetQuiet, rates, takeFor } from './rate.ts';
 import type { ConnectionId } from './room.ts';
 import { Rooms } from './rooms.ts';

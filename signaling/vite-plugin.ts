@@ -2,7 +2,7 @@
 import { Server } from 'node:http';
 import type { Plugin, PreviewServer, ViteDevServer } from 'vite';
 import { createSignaling } from './server.ts';
-import { addressesPath, answerJson } from './site.ts';
+import { addressesPath, answerJson } from './network/site.ts';
 
 /** Only upgrades for `/signal` are taken: Vite's hot reload keeps its own. */
 function mount(vite: ViteDevServer | PreviewServer): void {

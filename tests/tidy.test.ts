@@ -140,7 +140,7 @@ hold('site data is asked for where its refusal is expected', siteDataFindings, {
     ['src/lib/room/x.ts', `const channel = new BroadcastChannel('a');`],
   ],
   good: [
-    ['src/lib/tab/site-data.ts', 'localStorage'],
+    ['src/lib/tab/storage/site-data.ts', 'localStorage'],
     ['src/lib/view/x.ts', '// localStorage'],
   ],
 });

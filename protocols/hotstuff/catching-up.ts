@@ -213,7 +213,7 @@ export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
  * is in flight at a time, whatever becomes certified meanwhile.
  */
 
-export function tendFetch(hotStuff: HotStuff): void {
+export function updateFetch(hotStuff: HotStuff): void {
   const { state } = hotStuff;
   if (missingIn(state) && state.stopped === null) {
     if (!state.fetching) askForBlocks(hotStuff, state.committed.height);

@@ -31,7 +31,7 @@ export const timers = {
 } as const;
 
 /** Called after every step. The timer runs while there is something to do, and starts again in each view (C25). */
-export function tendViewTimer(hotStuff: HotStuff): void {
+export function updateViewTimer(hotStuff: HotStuff): void {
   const { state, effects, rules, context } = hotStuff;
   const isBusy = state.stopped === null && hasWork(hotStuff);
   if (!isBusy) {
@@ -70,7 +70,7 @@ function isUnsettled({ state, rules }: HotStuff): boolean {
 }
 
 /** Called after every step. The timer runs only while no other messages would inform them. */
-export function tendLaggardTimer({ state, effects, context }: HotStuff): void {
+export function updateLaggardTimer({ state, effects, context }: HotStuff): void {
   if (state.timedView !== null || state.awaitsLaggards || state.stopped !== null) return;
   if (laggards(state).length === 0) return;
   state.awaitsLaggards = true;

@@ -25,7 +25,7 @@ import {
   onStateData,
   onStatePieces,
   restoreState,
-  tendFetch,
+  updateFetch,
 } from './catching-up.ts';
 import { onForwarded, onRequest } from './clients.ts';
 import { recover, type Recovered } from './durable.ts';
@@ -40,8 +40,8 @@ import {
   onViewTimeout,
   sayTimeout,
   settleTimeouts,
-  tendLaggardTimer,
-  tendViewTimer,
+  updateLaggardTimer,
+  updateViewTimer,
   timers,
 } from './pacemaker.ts';
 import { certificatesOf, type HotStuffOptions, rotationOf, settingOf } from './setting.ts';
@@ -77,11 +77,11 @@ export function createReplica(
       handle(hotStuff, event);
       resume(hotStuff);
       settleTimeouts(hotStuff);
-      tendFetch(hotStuff);
+      updateFetch(hotStuff);
       sayNewView(hotStuff);
       proposeIfDue(hotStuff);
-      tendViewTimer(hotStuff);
-      tendLaggardTimer(hotStuff);
+      updateViewTimer(hotStuff);
+      updateLaggardTimer(hotStuff);
       return hotStuff.effects;
     },
   };

@@ -278,7 +278,7 @@ interface Incoming {
 }
 
 /** Called after every step. Votes for slots that far ahead were not kept, so this replica asks for the decisions. */
-export function tendTransfer(pbft: Pbft): void {
+export function updateTransfer(pbft: Pbft): void {
   const { state, rules } = pbft;
   const { proven, transfer } = state;
   if (!transfer) {

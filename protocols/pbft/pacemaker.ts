@@ -54,7 +54,7 @@ export function disarmRequest({ state, effects }: Pbft): void {
  * restarted if at that point it is waiting to execute some other request".
  */
 
-export function tendRequestTimer(pbft: Pbft): void {
+export function updateRequestTimer(pbft: Pbft): void {
   const { state, rules } = pbft;
   if (rules.isAwaitedDone(state)) disarmRequest(pbft);
   const waits = state.active && primaryOf(state.view, state.setting) !== state.self;
@@ -80,7 +80,7 @@ export function oldestWaiting(pbft: Pbft): string | null {
 
 /** Called after every step: starts the status timer if something is outstanding. */
 
-export function tendStatusTimer(pbft: Pbft): void {
+export function updateStatusTimer(pbft: Pbft): void {
   const { state, effects, context } = pbft;
   if (state.watched !== null || state.stopped !== null || !isOutstanding(state)) return;
   state.watched = progressOf(state);

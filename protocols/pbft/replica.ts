@@ -18,7 +18,7 @@ import {
   sayCheckpoint,
   snapshotFrom,
   snapshotOf,
-  tendTransfer,
+  updateTransfer,
 } from './execution.ts';
 import {
   batchOf,
@@ -58,8 +58,8 @@ import {
   needsHelp,
   noteStillness,
   stopSigning,
-  tendRequestTimer,
-  tendStatusTimer,
+  updateRequestTimer,
+  updateStatusTimer,
   timers,
 } from './pacemaker.ts';
 import {
@@ -103,10 +103,10 @@ export function createReplica(
       started = true;
       handle(pbft, event);
       takeUpEarly(pbft);
-      tendTransfer(pbft);
+      updateTransfer(pbft);
       proposeWaiting(pbft);
-      tendRequestTimer(pbft);
-      tendStatusTimer(pbft);
+      updateRequestTimer(pbft);
+      updateStatusTimer(pbft);
       return effects;
     },
   };

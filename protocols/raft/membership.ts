@@ -86,7 +86,7 @@ function isSameSet(a: readonly ReplicaId[], b: readonly ReplicaId[]): boolean {
 }
 
 /** After every event: continues a change as far as possible. A new leader finishes a change that it finds (R31). */
-export function tendMembership(raft: Raft): void {
+export function updateMembership(raft: Raft): void {
   const { state, rules } = raft;
   const leader = state.role;
   if (leader.name !== 'leader') return;

@@ -49,7 +49,7 @@ import {
   onInstallSnapshotResponse,
 } from './replication.ts';
 import type { RaftNote } from './events.ts';
-import { abortTransfer, onOperate, settleTransfer, tendMembership } from './membership.ts';
+import { abortTransfer, onOperate, settleTransfer, updateMembership } from './membership.ts';
 import type { RaftMessage } from './messages.ts';
 import * as honestRules from './rules.ts';
 
@@ -71,7 +71,7 @@ export function createReplica(
       started = true;
       const before = latestConfiguration(state.log);
       handle(raft, event);
-      tendMembership(raft);
+      updateMembership(raft);
       settleTransfer(raft);
       settleReads(raft);
       compactIfDue(raft);

@@ -410,13 +410,13 @@ export function becomeFollower(raft: Raft, term: number, reason: StepDownReason)
   if (from === 'follower' || from === 'stopped') return;
   effects.push({ type: 'note', note: { note: 'steppedDown', from, term, reason } });
   if (role.name === 'leader') {
-    leaveOffice(raft, role, reason);
+    endLeadership(raft, role, reason);
     armElection(raft);
   }
 }
 
 /** Reads and a transfer in progress end with the leadership, since they are part of the role. */
-function leaveOffice(raft: Raft, { transfer }: Leader, reason: StepDownReason | null): void {
+function endLeadership(raft: Raft, { transfer }: Leader, reason: StepDownReason | null): void {
   const { state, effects } = raft;
   for (const timer of ['heartbeat', 'checkQuorum', 'transfer', 'lease'] as const) {
     disarm(raft, timer);
@@ -447,7 +447,7 @@ export function follow(raft: Raft, leader: ReplicaId): void {
 
 export function stopVoting(raft: Raft, reason: string): void {
   const { state, effects } = raft;
-  if (state.role.name === 'leader') leaveOffice(raft, state.role, null);
+  if (state.role.name === 'leader') endLeadership(raft, state.role, null);
   disarm(raft, 'election');
   state.role = { name: 'stopped', reason };
   state.leaderId = null;

@@ -11,9 +11,9 @@
   import { getApp } from '#lib/view/page/context.ts';
   // Loaded together with this page, not after it.
   import '#lib/view/page/app.svelte.ts';
-  import { saveRun, saveTranscript } from '$lib/view/export.ts';
-  import { stepByHand } from '$lib/view/hand.ts';
-  import type { Orders } from '$lib/view/orders.ts';
+  import { saveRun, saveTranscript } from '$lib/view/controls/export.ts';
+  import { stepByHand } from '$lib/view/controls/hand.ts';
+  import type { Orders } from '$lib/view/controls/orders.ts';
   import { recordedSteps } from '$lib/view/space-time/recorded-steps.ts';
   import type { RoomScreen } from '$lib/view/room-screen.svelte.ts';
 
@@ -65,7 +65,7 @@
     setFault: (fault) => screen.setFault(fault),
     send: (command) => screen.send(command),
     inquire: (local) => screen.inquire(local),
-    behave: (behaviours) => screen.session.conduct.behave(behaviours),
+    behave: (behaviours) => screen.session.forensics.behave(behaviours),
     saveTranscript: () => void saveTranscript(screen.session),
     findStep: recordedSteps(screen.session),
     saveRun: (options) => saveRun(screen.session, options),
@@ -86,7 +86,7 @@
     <Projector
       header={view.header}
       seats={view.seats}
-      budget={view.conduct?.budget ?? null}
+      budget={view.forensics?.budget ?? null}
       flights={view.flights}
       events={view.events}
       onControls={() => (controls = true)}

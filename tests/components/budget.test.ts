@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { declaredText } from '#lib/view/conduct.ts';
+import { declaredText } from '#lib/view/forensics.ts';
 import { lyingOf, spendingOf } from '#lib/components/budget.ts';
 import { idOf, seatOf } from './fixtures.ts';
 

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server } from 'node:net';
 import type { Page } from '@playwright/test';
-import { urlsOf } from '#signaling/listen.ts';
+import { urlsOf } from '#signaling/network/listen.ts';
 import { expect, test } from './fixtures.ts';
 import { expectLinked, giveName, joinRoom, startRoom } from './room.ts';
 import { hostBuild } from './static-host.ts';

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { handTimeOver, waiting } from './hand.ts';
-import { lie } from './conduct.ts';
+import { lie } from './forensics.ts';
 import { chooseProtocol, comeLate, expectEpoch, joinRoom, lever, patienceMs } from './room.ts';
 import { press, send, startEpoch, startRoom, stored, waitCommitted, write } from './room.ts';
 import { expectStanding, nodes, view } from './screen.ts';

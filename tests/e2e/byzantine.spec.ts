@@ -19,13 +19,13 @@ import {
   write,
 } from './room.ts';
 import {
-  conductOf,
+  forensicsOf,
   declared,
   expectConvicted,
   lie,
   verifyTranscript,
   waitForPrimary,
-} from './conduct.ts';
+} from './forensics.ts';
 import { playInPage, saveRun, watchRoom } from './saved.ts';
 import { events } from './screen.ts';
 
@@ -53,12 +53,12 @@ test('[D2, B.4.1] two liars of four fork the two honest ones, and the evidence n
   await lie(ana.page, 'PB1', { along: ['Ben'] });
   const honest = [cleo, dan];
   for (const { page } of honest) {
-    await expect.poll(async () => (await conductOf(page)).budget.warning).not.toBe('');
+    await expect.poll(async () => (await forensicsOf(page)).budget.warning).not.toBe('');
   }
   await send(cleo.page, 'put two = stories');
   for (const { page } of honest) {
     await expect
-      .poll(async () => [...((await conductOf(page)).fork?.liars ?? [])].sort(), {
+      .poll(async () => [...((await forensicsOf(page)).fork?.liars ?? [])].sort(), {
         timeout: 20_000,
       })
       .toEqual(['Ana', 'Ben']);
@@ -106,12 +106,12 @@ test('[G13] the same lie by the leader of Raft: a client reads a value that nobo
   await write(at(tabs, 1).page, 'shade', 'teal');
   const boss = await waitForLeader(tabs);
   await lie(boss.page, 'G13');
-  expect((await conductOf(at(tabs, 1).page)).convictions).toEqual([]);
+  expect((await forensicsOf(at(tabs, 1).page)).convictions).toEqual([]);
   await send(boss.page, 'get shade');
   await expectDone(boss.page, 'get shade');
   await expect(commandLine(boss.page, 'get shade')).not.toContainText('teal');
   await expect
-    .poll(async () => (await conductOf(at(tabs, 1).page)).budget.text)
+    .poll(async () => (await forensicsOf(at(tabs, 1).page)).budget.text)
     .toBe('1 declared, f = 0');
 });
 
@@ -136,12 +136,14 @@ test('[PB1, E1] a primary sends two halves different proposals: the room survive
   const rest = without(tabs, ana);
   await lie(ana.page, 'PB1');
   for (const { page } of rest) {
-    await expect.poll(async () => (await conductOf(page)).budget.text).toBe('1 of f = 1 declared');
+    await expect
+      .poll(async () => (await forensicsOf(page)).budget.text)
+      .toBe('1 of f = 1 declared');
   }
   await write(at(rest, 0).page, 'despite', 'the lie');
   await waitCommitted(rest, 'despite', 'the lie');
   await expectConvicted(rest, [ana.name]);
-  const [first] = (await conductOf(at(rest, 0).page)).convictions;
+  const [first] = (await forensicsOf(at(rest, 0).page)).convictions;
   expect(first).toMatchObject({ name: ana.name, kind: 'E1' });
   expect(first?.statements).toHaveLength(2);
   const caught = at(rest, 0).page.getByRole('list', { name: 'Convictions' });
@@ -151,7 +153,9 @@ test('[PB1, E1] a primary sends two halves different proposals: the room survive
   await expect(told).toContainText('should have sent PRE-PREPARE: view 0');
   await press(ana.page.getByRole('button', { name: 'Stop lying' }));
   for (const { page } of rest) {
-    await expect.poll(async () => (await conductOf(page)).budget.text).toBe('0 of f = 1 declared');
+    await expect
+      .poll(async () => (await forensicsOf(page)).budget.text)
+      .toBe('0 of f = 1 declared');
   }
   const late = await comeLate(room, await room.context.newPage(), 'Zoe');
   await expectConvicted([late], [ana.name]);
@@ -198,7 +202,7 @@ test('[D12, G9] a cloned tab is a twin: declared as Byzantine, and convicted whe
   await expect(copy.getByRole('heading', { level: 1 })).toHaveText('You are twins now');
   for (const { page } of rest) {
     await expect
-      .poll(async () => (await conductOf(page)).budget.declared, { timeout: patienceMs })
+      .poll(async () => (await forensicsOf(page)).budget.declared, { timeout: patienceMs })
       .toMatchObject([{ name: 'Ana', what: expect.stringContaining('runs twice with one key') }]);
   }
   for (const n of [1, 2, 3]) await write(at(rest, 1).page, `n${n}`, 'despite the twins');

@@ -1,7 +1,7 @@
 /** One room for many tests, each in its own epoch, because opening a room takes longer than most tests. */
 import type { Browser, BrowserContext, Page } from '@playwright/test';
 import type { ProtocolName } from '#protocols/registry.ts';
-import { waitForPrimary } from './conduct.ts';
+import { waitForPrimary } from './forensics.ts';
 import { Complaints, expect, test } from './fixtures.ts';
 import { at, chooseProtocol, expectEpoch, lever, openLink, openLobby, paceTitles } from './room.ts';
 import { patienceMs, press, startEpoch, waitForLeader } from './room.ts';

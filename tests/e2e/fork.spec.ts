@@ -18,7 +18,13 @@ import {
   write,
 } from './room.ts';
 import { expectSameLogs, view } from './screen.ts';
-import { conductOf, expectConvicted, lie, verifyTranscript, waitForPrimary } from './conduct.ts';
+import {
+  forensicsOf,
+  expectConvicted,
+  lie,
+  verifyTranscript,
+  waitForPrimary,
+} from './forensics.ts';
 
 const begin = epochsOf(4);
 
@@ -28,7 +34,7 @@ const viewChangesMs = 60_000;
 /** Those whom the evidence names on the screen of each of `tabs`. */
 async function expectNamed(tabs: readonly Tab[], names: readonly string[]): Promise<void> {
   for (const { page } of tabs) {
-    const named = async () => [...((await conductOf(page)).fork?.liars ?? [])].sort();
+    const named = async () => [...((await forensicsOf(page)).fork?.liars ?? [])].sort();
     await expect.poll(named, { timeout: patienceMs }).toEqual([...names].sort());
   }
 }
@@ -86,7 +92,7 @@ test('[B.4.1, E7] two liars fork the two honest ones across views, in slots that
   await press(lever(cleo.page, 'Heal all my links'));
   await expectNamed(tabs, ['Ana', 'Ben']);
   await expectConvicted([cleo, dan], ['Ana', 'Ben']);
-  const [first] = (await conductOf(cleo.page)).convictions;
+  const [first] = (await forensicsOf(cleo.page)).convictions;
   expect(first?.kind).toBe('E7');
   for (const { page } of [cleo, dan]) {
     await expect(page.getByText(/^The evidence names/)).toContainText('Ana and Ben');

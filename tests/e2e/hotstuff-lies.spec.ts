@@ -14,7 +14,7 @@ import {
   without,
   write,
 } from './room.ts';
-import { conductOf, expectConvicted, lie, verifyTranscript } from './conduct.ts';
+import { forensicsOf, expectConvicted, lie, verifyTranscript } from './forensics.ts';
 
 const begin = epochsOf(4);
 
@@ -32,13 +32,15 @@ test('[HB1, E1] the room survives a leader with two proposals, which together co
   const rest = without(tabs, ben);
   await lie(ben.page, 'HB1');
   for (const { page } of rest) {
-    await expect.poll(async () => (await conductOf(page)).budget.text).toBe('1 of f = 1 declared');
+    await expect
+      .poll(async () => (await forensicsOf(page)).budget.text)
+      .toBe('1 of f = 1 declared');
   }
   await load(at(rest, 0), 2_000);
   await write(at(rest, 1).page, 'despite', 'the lie');
   await waitCommitted(rest, 'despite', 'the lie');
   await expectConvicted(rest, ['Ben']);
-  const [first] = (await conductOf(at(rest, 0).page)).convictions;
+  const [first] = (await forensicsOf(at(rest, 0).page)).convictions;
   expect(first).toMatchObject({ name: 'Ben', kind: 'E1' });
   expect(first?.statements.map(({ kind }) => kind)).toEqual(['PROPOSAL', 'PROPOSAL']);
   const told = ben.page.getByRole('list', { name: 'Lies told' });
@@ -64,7 +66,7 @@ test('[HB11, HB5, E11] a leader that hides its certificates, and gives up views 
   await expectConvicted(rest, ['Cleo']);
   for (const { page } of rest) {
     await expect
-      .poll(async () => (await conductOf(page)).convictions.map(({ kind }) => kind), {
+      .poll(async () => (await forensicsOf(page)).convictions.map(({ kind }) => kind), {
         timeout: patienceMs,
       })
       .toContain('E11');
@@ -91,7 +93,7 @@ test('[BH13, HB15] two liars fork HotStuff: two ledgers are shown, and the evide
   await expect(stored(dan.page, 'd2')).toHaveText('right', { timeout: forkMs });
   await press(lever(cleo.page, 'Heal all my links'));
   for (const { page } of [cleo, dan]) {
-    const named = async () => [...((await conductOf(page)).fork?.liars ?? [])].sort();
+    const named = async () => [...((await forensicsOf(page)).fork?.liars ?? [])].sort();
     await expect.poll(named, { timeout: patienceMs }).toEqual(['Ana', 'Ben']);
   }
   await expectConvicted([cleo, dan], ['Ana', 'Ben']);

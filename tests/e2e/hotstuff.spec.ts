@@ -21,7 +21,7 @@ import {
   write,
 } from './room.ts';
 import { expectSameLogs, expectStanding, nodes, view } from './screen.ts';
-import { conductOf, expectConvicted, lie } from './conduct.ts';
+import { forensicsOf, expectConvicted, lie } from './forensics.ts';
 
 const begin = epochsOf(4);
 
@@ -30,7 +30,7 @@ async function expectWorkUnderLoad(tabs: readonly Tab[]): Promise<void> {
   await write(at(tabs, 3).page, 'after', 'the load');
   await waitCommitted(tabs, 'after', 'the load');
   await expectSameLogs(tabs.map(({ page }) => page));
-  for (const { page } of tabs) expect((await conductOf(page)).convictions).toEqual([]);
+  for (const { page } of tabs) expect((await forensicsOf(page)).convictions).toEqual([]);
 }
 
 test('[A.4.5] [HB19, E17] four tabs commit with certificates that are BLS aggregates, and name a tab that adds a false share', async () => {
@@ -48,7 +48,7 @@ test('[A.4.5] [HB19, E17] four tabs commit with certificates that are BLS aggreg
   await expect(form('List')).toHaveText(/3 by Ed25519\s*193\s*[\d.]+ ms/, { timeout: patienceMs });
   await expect(form('Aggregate, here')).toHaveText(/of 3 shares\s*49\s*[\d.]+ ms/);
   await expect(ben.page.getByText('could name nobody')).toBeVisible();
-  for (const { page } of room.tabs) expect((await conductOf(page)).convictions).toEqual([]);
+  for (const { page } of room.tabs) expect((await forensicsOf(page)).convictions).toEqual([]);
 
   const rest = without(room.tabs, ben);
   await lie(ben.page, 'HB19');

@@ -15,7 +15,7 @@ import {
   write,
 } from './room.ts';
 import { events, view } from './screen.ts';
-import { conductOf, waitForPrimary } from './conduct.ts';
+import { forensicsOf, waitForPrimary } from './forensics.ts';
 
 /** The close-up of slot `n` as `who` sees it. */
 const slot = (page: Page, n: number, who: string): Locator =>
@@ -131,9 +131,9 @@ test('[B.2 G10] a wiped disk is no restart: its seat stays empty and counts agai
   });
   for (const { page } of rest) {
     await expect
-      .poll(async () => (await conductOf(page)).budget.text, { timeout: patienceMs })
+      .poll(async () => (await forensicsOf(page)).budget.text, { timeout: patienceMs })
       .toBe('1 of f = 1 declared');
-    expect((await conductOf(page)).budget.declared).toMatchObject([
+    expect((await forensicsOf(page)).budget.declared).toMatchObject([
       { name: 'Dan', what: 'lost its disk' },
     ]);
   }
@@ -156,5 +156,5 @@ test('[P13] the tab of the primary is closed: the view changes, and the others c
   expect(next.name).not.toBe(old.name);
   await write(at(rest, 1).page, 'and', 'on');
   await waitCommitted(rest, 'and', 'on');
-  for (const { page } of rest) expect((await conductOf(page)).convictions).toEqual([]);
+  for (const { page } of rest) expect((await forensicsOf(page)).convictions).toEqual([]);
 });

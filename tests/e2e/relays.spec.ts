@@ -1,7 +1,7 @@
 /** A room with more people than seats: watchers have few links, but still see everything and can send commands. */
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { waitForPrimary } from './conduct.ts';
+import { waitForPrimary } from './forensics.ts';
 import { at, comeLate, openLobby, patienceMs, startEpoch } from './room.ts';
 import { waitCommitted, write, type Tab } from './room.ts';
 

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { lie } from './conduct.ts';
+import { lie } from './forensics.ts';
 import { epochsOf } from './epochs.ts';
 import { expect, test } from './fixtures.ts';
 import { at, cutOff, lever, press, waitCommitted, write, type Tab } from './room.ts';

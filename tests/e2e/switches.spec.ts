@@ -2,7 +2,7 @@
 import { expect, test } from './fixtures.ts';
 import { at, lever, openLobby, patienceMs, press, send, startEpoch } from './room.ts';
 import { expectEpoch, unfoldDetails, waitCommitted, without, write } from './room.ts';
-import { waitForPrimary } from './conduct.ts';
+import { waitForPrimary } from './forensics.ts';
 
 test('[PS34] tentative execution and read-only requests: chosen in the lobby, shown with each answer, and kept or turned off in the next epoch', async ({
   context,

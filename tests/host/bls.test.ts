@@ -10,8 +10,8 @@ import {
   type Aggregate,
 } from '#protocols/kit/aggregate.ts';
 import { shareText, type Signed, type SigningDomain } from '#protocols/kit/signed.ts';
-import { putTogether } from '#lib/host/aggregating.ts';
-import { BlsScheme, isPossessed, shareHolder } from '#lib/host/bls.ts';
+import { putTogether } from '#lib/host/crypto/aggregating.ts';
+import { BlsScheme, isPossessed, shareHolder } from '#lib/host/crypto/bls.ts';
 import { identityOf } from '#lib/room/seats/identity.ts';
 
 const domain: SigningDomain = { protocol: 'x', version: 1, cluster: 'a'.repeat(64), epoch: 2 };

@@ -6,7 +6,7 @@ import { limits } from '#protocols/contract/limits.ts';
 import type { Signed, Statement } from '#protocols/kit/signed.ts';
 import type { Arrival } from '#lib/host/environment.ts';
 import { Intake } from '#lib/host/intake.ts';
-import type { Verifier } from '#lib/host/signer.ts';
+import type { Verifier } from '#lib/host/crypto/signer.ts';
 import { id, peer, self, third } from './world.ts';
 
 interface Vote extends Statement {

@@ -15,9 +15,9 @@ import {
   signedText,
   type Signed,
 } from '#protocols/kit/signed.ts';
-import { createSign, createVerify, type Verify } from '#lib/host/ed25519.ts';
-import { createEpochSigner, EpochVerifier } from '#lib/host/signatures.ts';
-import type { Signer } from '#lib/host/signer.ts';
+import { createSign, createVerify, type Verify } from '#lib/host/crypto/ed25519.ts';
+import { createEpochSigner, EpochVerifier } from '#lib/host/crypto/signatures.ts';
+import type { Signer } from '#lib/host/crypto/signer.ts';
 import { mixedKey, signWithSmallOrderNonce, smallOrderKeys } from '../room/signature-vectors.ts';
 
 const domain = { protocol: 'pbft', version: 1, cluster: 'ab'.repeat(32), epoch: 2 };

@@ -5,7 +5,7 @@ import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Effect } from '#protocols/contract/replica.ts';
 import { notYetSigned, say, type Signed, type Statement } from '#protocols/kit/signed.ts';
 import type { Arrival } from '#lib/host/environment.ts';
-import type { Signer } from '#lib/host/signer.ts';
+import type { Signer } from '#lib/host/crypto/signer.ts';
 import { peer, self, third, World, type Script } from './world.ts';
 
 interface Vote extends Statement {

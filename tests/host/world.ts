@@ -4,7 +4,7 @@ import type { Effect, Event, Write } from '#protocols/contract/replica.ts';
 import type { Signed } from '#protocols/kit/signed.ts';
 import { Host } from '#lib/host/host.ts';
 import type { Environment, Outgoing } from '#lib/host/environment.ts';
-import type { Signer } from '#lib/host/signer.ts';
+import type { Signer } from '#lib/host/crypto/signer.ts';
 import type { PersistOutcome } from '#lib/host/storage.ts';
 import type { TraceEvent } from '#lib/host/trace.ts';
 

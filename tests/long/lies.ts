@@ -21,23 +21,23 @@ const lateMs = 4_000;
 const turn = (tab: Tab, what: string | null): Promise<void> =>
   tab.inPage(({ synod }, kind) => {
     const behaviour = { to: null, with: [], when: null };
-    synod.screen?.session.conduct.behave(kind === null ? [] : [{ what: kind, ...behaviour }]);
+    synod.screen?.session.forensics.behave(kind === null ? [] : [{ what: kind, ...behaviour }]);
   }, what);
 
 /** The declared lies on the screen of `tab`. */
 const declaredAt = (tab: Tab): Promise<readonly string[]> =>
   tab.inPage(({ synod }) =>
-    (synod.screen?.view?.conduct?.budget.declared ?? []).map(({ what }) => what),
+    (synod.screen?.view?.forensics?.budget.declared ?? []).map(({ what }) => what),
   );
 
 /** The convictions on the screen of `tab`, such as `ben E1`. */
 const convictedAt = (tab: Tab): Promise<readonly string[]> =>
   tab.inPage(({ synod }) =>
-    (synod.screen?.view?.conduct?.convictions ?? []).map(({ name, kind }) => `${name} ${kind}`),
+    (synod.screen?.view?.forensics?.convictions ?? []).map(({ name, kind }) => `${name} ${kind}`),
   );
 
 const liesTold = (tab: Tab): Promise<number> =>
-  tab.inPage(({ synod }) => synod.screen?.session.conduct.lies.at(-1)?.number ?? 0);
+  tab.inPage(({ synod }) => synod.screen?.session.forensics.lies.at(-1)?.number ?? 0);
 
 async function answered(tabs: readonly Tab[]): Promise<readonly number[]> {
   return (await Promise.all(tabs.map((tab) => tab.status()))).map(({ answered }) => answered);

@@ -84,7 +84,7 @@ async function play(room: Room, protocol: ProtocolName, faults: Faults): Promise
   const turn = (what: string | null) =>
     liar?.inPage(({ synod }, kind) => {
       const behaviour = { to: null, with: [], when: null };
-      synod.screen?.session.conduct.behave(kind === null ? [] : [{ what: kind, ...behaviour }]);
+      synod.screen?.session.forensics.behave(kind === null ? [] : [{ what: kind, ...behaviour }]);
     }, what);
   if (faults.lie) await turn(faults.lie);
   if (faults.crash) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SimplePeerSource } from '../../src/lib/mesh/simple-peer.ts';
+import { SimplePeerSource } from '../../src/lib/mesh/webrtc/simple-peer.ts';
 import { PlainClock } from '../../src/lib/tab/clock.ts';
 import type { GuestWindow } from './guest-page.ts';
 import { newKeys, TestMember, until, untilLinked } from './members.ts';

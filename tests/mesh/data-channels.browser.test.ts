@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { LoopbackHub, type LoopbackSource } from '../../src/lib/mesh/loopback.ts';
-import { SimplePeerSource } from '../../src/lib/mesh/simple-peer.ts';
+import { SimplePeerSource } from '../../src/lib/mesh/webrtc/simple-peer.ts';
 import { PlainClock } from '../../src/lib/tab/clock.ts';
 import { meshContract } from './contract.ts';
 import {

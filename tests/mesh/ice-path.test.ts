@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pathOf, pulseOf } from '#lib/mesh/ice-path.ts';
+import { pathOf, pulseOf } from '#lib/mesh/webrtc/ice-path.ts';
 
 /** A report with a chosen pair of these two kinds of address. `told`: this end got an address by STUN. */
 function report(local: string, remote: string, told: boolean): RTCStatsReport {

@@ -2,10 +2,10 @@
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest';
 import { randomBytes, bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { claimLine, type PeerLine } from '#lib/mesh/peerjs-line.ts';
+import { claimLine, type PeerLine } from '#lib/mesh/webrtc/peerjs-line.ts';
 import { meshLimits } from '#lib/mesh/limits.ts';
-import type { PeerCall } from '#lib/mesh/peerjs-call.ts';
-import { PeerJsSource, type Exchange } from '#lib/mesh/peerjs.ts';
+import type { PeerCall } from '#lib/mesh/webrtc/peerjs-call.ts';
+import { PeerJsSource, type Exchange } from '#lib/mesh/webrtc/peerjs.ts';
 import { PlainClock } from '#lib/tab/clock.ts';
 import { codeAlphabet, peerIdOf } from '#signaling/messages.ts';
 import { meshContract } from './contract.ts';

@@ -15,7 +15,7 @@ describe('a member', () => {
   const [ben, eva] = [newKeys().id, newKeys().id];
   const [cluster, state] = ['0'.repeat(16), '0'.repeat(64)];
   let said: MemberId[];
-  let conduct: number;
+  let forensics: number;
   let tours: number;
   let clock: ManualClock;
   let gossip: Gossip;
@@ -26,7 +26,7 @@ describe('a member', () => {
 
   beforeEach(() => {
     said = [];
-    conduct = 0;
+    forensics = 0;
     tours = 0;
     clock = new ManualClock();
     const keys = newKeys();
@@ -48,8 +48,8 @@ describe('a member', () => {
       histories: () => undefined,
       steppedByHand: () => undefined,
       lookBack: () => tours++,
-      conduct: () => {
-        conduct++;
+      forensics: () => {
+        forensics++;
         return null;
       },
       known: () => [],
@@ -91,8 +91,8 @@ describe('a member', () => {
 
   test('[K11] has only a few questions for votes answered, but all other messages are handled', async () => {
     await asks(ben, { type: 'certificateWanted', cluster, slot: 7 }, 200);
-    expect(conduct).toBe(4);
+    expect(forensics).toBe(4);
     await asks(ben, { type: 'certificate', cluster, slot: 7, votes: [] }, 20);
-    expect(conduct).toBe(24);
+    expect(forensics).toBe(24);
   });
 });

@@ -8,7 +8,7 @@ import {
   Histories,
   type HistoryReport,
 } from '#lib/room/epoch/histories.ts';
-import { ClientHistory } from '#lib/tab/client-history.ts';
+import { ClientHistory } from '#lib/tab/client/client-history.ts';
 
 const member = (n: number) => n.toString(16).padStart(32, '0') as MemberId;
 const client = (n: number) => clientId(member(n), '0000abcd');

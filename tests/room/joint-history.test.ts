@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Command, Served } from '#protocols/contract/client.ts';
 import { checkLinearizability } from '#protocols/checking/linearizability/index.ts';
-import type { RecordedOperation } from '#lib/tab/client-history.ts';
+import type { RecordedOperation } from '#lib/tab/client/client-history.ts';
 import { bounds, driftShare, jointHistory, type Gathered } from '#lib/room/epoch/joint-history.ts';
 
 const all = new Set<Served>(['log', 'index', 'lease', 'local']);

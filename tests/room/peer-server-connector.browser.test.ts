@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, inject, test } from 'vitest';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { claimLine, type PeerLine } from '#lib/mesh/peerjs-line.ts';
+import { claimLine, type PeerLine } from '#lib/mesh/webrtc/peerjs-line.ts';
 import { firstCharter, signCharter } from '#lib/room/charter.ts';
 import { roomCodeOf } from '#lib/room/entry/rendezvous.ts';
 import { PeerServerConnector } from '#lib/room/entry/peer-server-connector.ts';

@@ -14,8 +14,8 @@ import {
   type Seat,
   type SeatOutcome,
 } from '#lib/room/seats/seats.ts';
-import { SeatDisk } from '../../src/lib/tab/disk.ts';
-import { deleteSeatDb } from '../../src/lib/tab/seat-db.ts';
+import { SeatDisk } from '../../src/lib/tab/storage/disk.ts';
+import { deleteSeatDb } from '../../src/lib/tab/storage/seat-db.ts';
 import { persist } from '../host/storage-contract.ts';
 import { put } from '../host/storage-entries.ts';
 import { openRaw } from '../tab/seats-for-tests.ts';

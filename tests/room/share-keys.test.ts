@@ -9,8 +9,8 @@ import { evidenceProblem, prove, proveFalseShare } from '#protocols/kit/evidence
 import { shareText, signedText, type Signed } from '#protocols/kit/signed.ts';
 import { transcriptLines } from '#protocols/kit/transcript.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
-import { putTogether } from '#lib/host/aggregating.ts';
-import { BlsScheme, shareHolder } from '#lib/host/bls.ts';
+import { putTogether } from '#lib/host/crypto/aggregating.ts';
+import { BlsScheme, shareHolder } from '#lib/host/crypto/bls.ts';
 import { charterProblem, firstCharter, signCharter, signGenesis } from '#lib/room/charter.ts';
 import { genesisSchema, genesisText, settingOf, type Genesis } from '#lib/room/epoch/genesis.ts';
 import { createSigner, identityOf } from '#lib/room/seats/identity.ts';

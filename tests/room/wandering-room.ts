@@ -166,7 +166,7 @@ export class Tab {
       histories: () => undefined,
       steppedByHand: () => undefined,
       lookBack: () => undefined,
-      conduct: () => null,
+      forensics: () => null,
       known: () => [],
       changed: () => undefined,
     });

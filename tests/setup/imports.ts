@@ -95,6 +95,9 @@ const sharedFolders = [
   'page',
   'played',
   'world',
+  'measured',
+  'links',
+  'controls',
 ];
 
 export function areaOf(path: string): string {

@@ -70,7 +70,8 @@ const siteData = /^(localStorage|sessionStorage|BroadcastChannel|indexedDB|cache
 /** A browser may refuse storage at every access. So only two files may use it. */
 export function siteDataFindings(source: Source): string[] {
   const { path, tree } = source;
-  if (!path.startsWith('src/') || /^src\/lib\/tab\/(site-data|seat-db)\.ts$/.test(path)) return [];
+  if (!path.startsWith('src/') || /^src\/lib\/tab\/storage\/(site-data|seat-db)\.ts$/.test(path))
+    return [];
   return [...nodesOf(tree)]
     .filter((node) => ts.isIdentifier(node) && siteData.test(node.text) && isReference(node))
     .map((node) => at(source, node, node.getText(tree)));

@@ -1,8 +1,8 @@
 /** What every bus promises, over memory and over a real Redis. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { MemoryHub, type RoomBus } from '#signaling/bus.ts';
+import { MemoryHub, type RoomBus } from '#signaling/cluster/bus.ts';
 import type { Log } from '#signaling/log.ts';
-import { RedisBus } from '#signaling/redis-bus.ts';
+import { RedisBus } from '#signaling/cluster/redis-bus.ts';
 import { noRedis, RedisProcess } from '../setup/redis.ts';
 
 /** A process on a bus, and everything that it received. */

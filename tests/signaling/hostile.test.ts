@@ -11,7 +11,7 @@ import {
 } from '#signaling/connections.ts';
 import { guestLimits } from '#signaling/guests.ts';
 import { closeReasons, signalingLimits } from '#signaling/messages.ts';
-import { originRuleOf, type OriginRule } from '#signaling/origin.ts';
+import { originRuleOf, type OriginRule } from '#signaling/network/origin.ts';
 import { rates } from '#signaling/rate.ts';
 import { identity } from './identity.ts';
 import { codeIn, openServer, Tab, type LiveServer } from './live.ts';

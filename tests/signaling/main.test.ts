@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import type { ChildProcess } from 'node:child_process';
 import { networkInterfaces } from 'node:os';
 import { afterEach, expect, test } from 'vitest';
-import { urlsOf } from '#signaling/listen.ts';
+import { urlsOf } from '#signaling/network/listen.ts';
 import { spawnServer, type Settings } from '../setup/server-process.ts';
 
 const running: ChildProcess[] = [];

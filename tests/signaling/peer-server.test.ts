@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { mountPeerServer, type MountedPeerServer } from '#signaling/peer-server.ts';
+import { mountPeerServer, type MountedPeerServer } from '#signaling/network/peer-server.ts';
 import { identity } from './identity.ts';
 import { openServer, Tab, type LiveServer } from './live.ts';
 

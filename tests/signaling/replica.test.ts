@@ -1,15 +1,15 @@
 /** Merging a room that went on separately in two processes, and malformed messages between processes. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { decodeParcel, encodeParcel, parseRoomMessage } from '#signaling/bus-messages.ts';
-import type { Parcel } from '#signaling/bus-messages.ts';
+import { decodeParcel, encodeParcel, parseRoomMessage } from '#signaling/cluster/bus-messages.ts';
+import type { Parcel } from '#signaling/cluster/bus-messages.ts';
 import {
   createDirectory,
   step,
   type RoomDirectory,
   type DirectoryEvent,
 } from '#signaling/directory.ts';
-import { merge, roomOf, stateOf } from '#signaling/replica.ts';
+import { merge, roomOf, stateOf } from '#signaling/cluster/replica.ts';
 import type { Room } from '#signaling/room.ts';
 import { identity, stranger, successionOf } from './identity.ts';
 

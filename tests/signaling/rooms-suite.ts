@@ -1,6 +1,6 @@
 /** What one signaling server of several processes promises, over any bus. */
 import { afterEach, expect, test } from 'vitest';
-import type { RoomBus } from '#signaling/bus.ts';
+import type { RoomBus } from '#signaling/cluster/bus.ts';
 import { closeReasons, signalingLimits, type ToTab } from '#signaling/messages.ts';
 import { identity, successionOf, type Identity } from './identity.ts';
 import { codeIn, openServer, Tab, type LiveServer } from './live.ts';

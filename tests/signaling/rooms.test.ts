@@ -1,6 +1,6 @@
 /** One signaling server of several processes, with members of one room at each of them. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { MemoryHub } from '#signaling/bus.ts';
+import { MemoryHub } from '#signaling/cluster/bus.ts';
 import { codeIn } from './live.ts';
 import { ana, arrived, ben, cy, departed, error, connect, open, suite } from './rooms-suite.ts';
 

@@ -6,8 +6,8 @@ import { connect, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { urlsOf } from '#signaling/listen.ts';
-import { createSite } from '#signaling/site.ts';
+import { urlsOf } from '#signaling/network/listen.ts';
+import { createSite } from '#signaling/network/site.ts';
 
 const stats = () => ({ rooms: 2, connections: 3 });
 const metrics = () => 'synod_rooms 2\n';

@@ -1,8 +1,8 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { iceServersOf, stunAt } from '#signaling/ice.ts';
-import { answerTo, openStun, type Stun } from '#signaling/stun.ts';
+import { iceServersOf, stunAt } from '#signaling/network/ice.ts';
+import { answerTo, openStun, type Stun } from '#signaling/network/stun.ts';
 
 const transaction = Buffer.from('b7e7a701bc34d686fa87dfae', 'hex');
 

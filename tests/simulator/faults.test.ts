@@ -1,7 +1,7 @@
 /** Each requested fault has its effect, and is counted. */
 import { describe, expect, test } from 'vitest';
 import type { TraceEvent } from '#lib/host/trace.ts';
-import type { FaultId } from '#lib/simulator/counts.ts';
+import type { FaultId } from '#lib/simulator/faults/counts.ts';
 import { runScript } from '#lib/simulator/run.ts';
 import { replicaNumbered } from '#lib/simulator/machine.ts';
 import { quietWorld, type Step, type World } from '#protocols/checking/schedule.ts';

@@ -1,7 +1,7 @@
 /** The checkers find nothing in the honest protocol, although its runs have faults and commits. */
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#lib/host/trace.ts';
-import { noFaults, addFaults, type FaultId } from '#lib/simulator/counts.ts';
+import { noFaults, addFaults, type FaultId } from '#lib/simulator/faults/counts.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { lineOf } from '#lib/simulator/story.ts';
 import { honest, harness } from './fixtures.ts';

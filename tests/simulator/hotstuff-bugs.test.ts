@@ -1,7 +1,7 @@
 /** A.4.9: HotStuff's planted bugs, and the checks that find them. */
 import { describe, expect, test } from 'vitest';
 import { harnessOf } from '../protocols/fixtures/harnesses.ts';
-import { bugNamed } from '#lib/simulator/arguments.ts';
+import { bugNamed } from '#lib/simulator/cli/arguments.ts';
 import { hunt } from '#lib/simulator/bug-lab.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 

@@ -4,10 +4,10 @@ import type { Effect, Event, Replica } from '#protocols/contract/replica.ts';
 import type { Script, Step, World } from '#protocols/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/checking/harness.ts';
 import { limits } from '#protocols/contract/limits.ts';
-import { Questions } from '#lib/simulator/questions.ts';
+import { Questions } from '#lib/simulator/checks/questions.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { replicaNumbered } from '#lib/simulator/machine.ts';
-import { busy, drawSwarm } from '#lib/simulator/swarm.ts';
+import { busy, drawSwarm } from '#lib/simulator/faults/swarm.ts';
 import { harness, script } from './fixtures.ts';
 
 type AnyReplica = Replica<unknown, unknown, unknown>;

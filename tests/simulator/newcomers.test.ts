@@ -1,12 +1,12 @@
 /** Machines outside the first configuration, membership changes, and their counts. */
 import { describe, expect, test } from 'vitest';
-import { Chaos } from '#lib/simulator/chaos.ts';
-import { Healing } from '#lib/simulator/healing.ts';
+import { Chaos } from '#lib/simulator/faults/chaos.ts';
+import { Healing } from '#lib/simulator/faults/healing.ts';
 import { campaign } from '#lib/simulator/campaign.ts';
-import { figuresOf, reportOf } from '#lib/simulator/report.ts';
-import { simulateArguments } from '#lib/simulator/arguments.ts';
+import { figuresOf, reportOf } from '#lib/simulator/cli/report.ts';
+import { simulateArguments } from '#lib/simulator/cli/arguments.ts';
 import { replicaNumbered } from '#lib/simulator/machine.ts';
-import { drawSwarm, recoverable } from '#lib/simulator/swarm.ts';
+import { drawSwarm, recoverable } from '#lib/simulator/faults/swarm.ts';
 import { first } from '#protocols/raft/testing/schedules.ts';
 import { majority } from '#protocols/contract/quorum.ts';
 import type { Step } from '#protocols/checking/schedule.ts';

@@ -1,7 +1,7 @@
 /** CI10: `--outsiders crashed` tries every combination of f crashed machines. */
 import { describe, expect, test } from 'vitest';
 import { harnessOf } from '../protocols/fixtures/harnesses.ts';
-import { choicesOf } from '#lib/simulator/healing.ts';
+import { choicesOf } from '#lib/simulator/faults/healing.ts';
 import { runSeed } from '#lib/simulator/run.ts';
 
 test('every choice of two of four comes once', () => {

@@ -1,6 +1,6 @@
 /** Reads outside the log: `index` reads are always current; `lease` and `local` reads may be stale. */
 import { describe, expect, test } from 'vitest';
-import { judgeHistory, staleReads } from '#lib/simulator/history.ts';
+import { judgeHistory, staleReads } from '#lib/simulator/checks/history.ts';
 import { runScript } from '#lib/simulator/run.ts';
 import type { Step } from '#protocols/checking/schedule.ts';
 import { first, hurries, inOrder } from '#protocols/raft/testing/schedules.ts';

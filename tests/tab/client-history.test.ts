@@ -1,6 +1,6 @@
 /** A client's record of its operations: limited in size, and clear about what is missing. */
 import { describe, expect, test } from 'vitest';
-import { ClientHistory, operationsMax } from '#lib/tab/client-history.ts';
+import { ClientHistory, operationsMax } from '#lib/tab/client/client-history.ts';
 
 const put = (value: string) => ({ op: 'put', key: 'x', value }) as const;
 const done = { ok: true, value: 'v' } as const;

@@ -1,7 +1,7 @@
 /** When a recording has whole effects, and what their checksums tell apart. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { checksumOfValue } from '#lib/tab/checksum.ts';
-import { Recorder } from '#lib/tab/recorder.ts';
+import { checksumOfValue } from '#lib/tab/storage/checksum.ts';
+import { Recorder } from '#lib/tab/replica/recorder.ts';
 
 afterEach(() => void vi.useRealTimers());
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { clientId, type ReplicaId } from '#protocols/contract/ids.ts';
 import { Service } from '#protocols/contract/service.ts';
 import type { TracedEffect, TraceEvent } from '#lib/host/trace.ts';
-import { StorePublisher, storeShownMax } from '#lib/tab/store-publisher.ts';
+import { StorePublisher, storeShownMax } from '#lib/tab/replica/store-publisher.ts';
 
 const replica = 'a'.repeat(32) as ReplicaId;
 const client = clientId(replica, '0'.repeat(8));

@@ -10,7 +10,7 @@ import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { unpack } from '#lib/host/packing.ts';
 import { traceBatchSchema } from '#lib/host/trace-wire.ts';
 import type { TracedEffect, TraceEvent } from '#lib/host/trace.ts';
-import { TracePublisher, routineMax } from '#lib/tab/trace-publisher.ts';
+import { TracePublisher, routineMax } from '#lib/tab/replica/trace-publisher.ts';
 
 const self = 'a'.repeat(32) as ReplicaId;
 const other = 'b'.repeat(32) as ReplicaId;

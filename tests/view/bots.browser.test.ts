@@ -8,8 +8,8 @@ import { Facilitator } from '#lib/room/facilitator.ts';
 import { openMember, type Member } from '#lib/room/member.ts';
 import { createSeat, forgetAll, offers, type Seat } from '#lib/room/seats/seats.ts';
 import { WorkerClock } from '#lib/tab/clock.ts';
-import { seatOfTab } from '#lib/tab/seat-index.ts';
-import { type Orders, ordersOf } from '#lib/view/orders.ts';
+import { seatOfTab } from '#lib/tab/storage/seat-index.ts';
+import { type Orders, ordersOf } from '#lib/view/controls/orders.ts';
 
 const code = 'K7PQ2X';
 const pace = { lagMs: 0, pageLagMs: 0, presence: 'visible', sleeps: 0, sleptMs: 0 } as const;

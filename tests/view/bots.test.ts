@@ -1,8 +1,8 @@
 /** Which bot gives up its seat, and how many bots a room needs. */
 import { describe, expect, test } from 'vitest';
-import { givingBot, giveSeat, seatsEnough, withoutAtFirst } from '#lib/view/bots.ts';
+import { givingBot, giveSeat, seatsEnough, withoutAtFirst } from '#lib/view/controls/bots.ts';
 import type { LobbyMember } from '#lib/view/types.ts';
-import { devicesOf } from '#lib/view/link-quality.ts';
+import { devicesOf } from '#lib/view/links/link-quality.ts';
 import { idOf, seatOf, summaryOf } from '../components/fixtures.ts';
 
 const bot = 'a bot in Ana’s tab';

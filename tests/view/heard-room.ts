@@ -18,7 +18,7 @@ import type { TraceEvent } from '#lib/host/trace.ts';
 import { parse } from '#lib/host/wire.ts';
 import { EventQueue } from '#lib/simulator/queue.ts';
 import { Random } from '#lib/simulator/random.ts';
-import { ScreenFeed, type FeedOptions } from '#lib/tab/screen-feed.ts';
+import { ScreenFeed, type FeedOptions } from '#lib/tab/replica/screen-feed.ts';
 import type { Step } from '#lib/view/story/causal-order.ts';
 
 export const replicas = ['1', '2', '3', '4', '5'].map((n) => n.repeat(32) as ReplicaId);

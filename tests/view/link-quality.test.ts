@@ -12,7 +12,7 @@ import {
   proposalOf,
   verdictOf,
   worstFirst,
-} from '#lib/view/link-quality.ts';
+} from '#lib/view/links/link-quality.ts';
 import { idOf } from '../components/fixtures.ts';
 
 const facts: DeviceFacts = {

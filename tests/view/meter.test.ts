@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { comparedSentence, measuredSentence } from '#lib/components/panels/counts-words.ts';
 import { sumOf, Tally } from '#lib/host/tally.ts';
 import { crashTerms } from '#protocols/contract/terms.ts';
-import { decisionsMin, Meter } from '#lib/view/meter.ts';
+import { decisionsMin, Meter } from '#lib/view/measured/meter.ts';
 import { profiles } from '#protocols/contract/timing.ts';
 import { counts, messagesPer } from '#protocols/raft/summary.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { LinkStatus } from '#lib/mesh/transport.ts';
 import type { TabPace } from '#lib/room/messages.ts';
-import { lateMsMin, paceNews, slownessOf } from '#lib/view/slowness.ts';
+import { lateMsMin, paceNews, slownessOf } from '#lib/view/links/slowness.ts';
 
 const onTime: TabPace = {
   lagMs: 4,

@@ -5,7 +5,7 @@ import type { ShownEvent, TraceBatch } from '#lib/host/trace-wire.ts';
 import type { Declaration } from '#lib/room/messages.ts';
 import { CausalOrder, type Cut } from '#lib/view/story/causal-order.ts';
 import { EventBook } from '#lib/view/story/event-book.ts';
-import { leversOf, type Prospect } from '#lib/view/forecast.ts';
+import { leversOf, type Prospect } from '#lib/view/controls/forecast.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { SeatFold } from '#lib/view/seat-fold.ts';
 import { EventWriter } from '#lib/view/story/event-writer.ts';
@@ -258,10 +258,10 @@ describe('a forecast', () => {
 });
 
 describe('news about lies', () => {
-  const told = (...news: readonly Parameters<EventWriter['conduct']>[0][]): string[] => {
+  const told = (...news: readonly Parameters<EventWriter['forensics']>[0][]): string[] => {
     const book = new EventBook();
     const eventWriter = new EventWriter(book, name);
-    for (const one of news) eventWriter.conduct(one);
+    for (const one of news) eventWriter.forensics(one);
     return book.lines.map(({ text }) => text);
   };
   const declared = (before: Declaration, declaration: Declaration) =>

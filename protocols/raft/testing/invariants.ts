@@ -407,7 +407,7 @@ class LocalInvariants {
     if (role.name !== 'leader') return;
     if (this.#ledTerm !== currentTerm) this.#matchIndex.clear();
     this.#checkProgress(role, lastIndexOf(state.log), found);
-    checkOffice(role, state, found);
+    checkLeadership(role, state, found);
   }
 
   /** I10, I11, R21 and R36 for each follower's progress. */
@@ -436,7 +436,7 @@ class LocalInvariants {
 }
 
 /** A leader's read indices (R36), lease (R39) and leadership transfer (I1). */
-function checkOffice(leader: Leader, state: Readonly<RaftState>, found: Violation[]): void {
+function checkLeadership(leader: Leader, state: Readonly<RaftState>, found: Violation[]): void {
   const { owed, round, leaseRound, transfer, toldSuccessor } = leader;
   for (const { index, after } of owed) {
     if (after > round) {

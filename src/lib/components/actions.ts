@@ -5,8 +5,8 @@ import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { PeerPlace } from '../room/entry/rendezvous.ts';
 import type { SaveOptions } from '../room/recording/saved-run.ts';
-import type { HandStep } from '../tab/waiting.ts';
-import type { Orders } from '../view/orders.ts';
+import type { HandStep } from '../tab/replica/waiting.ts';
+import type { Orders } from '../view/controls/orders.ts';
 import type { FindStep } from '../view/space-time/recorded-steps.ts';
 import type { ClientCommand, LeverId, LinkFaultView } from '../view/types.ts';
 
@@ -43,8 +43,6 @@ export interface ControlActions {
   pull(lever: LeverId): void;
   /** Asks this tab's replica, which leads, to hand over or to change who votes. */
   operate(operation: Operation): void;
-  /** While the room is played by hand: lets messages in, or a timer expire. */
-  stepByHand(step: HandStep): void;
   /** Replaces all faults of this tab's link to `fault.peer`. */
   setFault(fault: LinkFaultView): void;
   send(command: ClientCommand): void;
@@ -53,6 +51,8 @@ export interface ControlActions {
 }
 
 export interface RoomActions extends Orders, ControlActions {
+  /** While the room is played by hand: lets messages in, or a timer expire. */
+  stepByHand(step: HandStep): void;
   /** Checks whether one order explains what clients saw; `local`: checks local reads too. */
   inquire(local: boolean): void;
   /** Saves everything that was signed in this epoch as a file. */

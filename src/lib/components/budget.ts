@@ -1,5 +1,5 @@
 /** How many tolerated faults are left, given the declared faults and the replicas that are not heard. */
-import type { BudgetView } from '../view/conduct-types.ts';
+import type { BudgetView } from '../view/forensics-types.ts';
 import { isAlive, isUnheard } from '../view/pictures.ts';
 import type { SeatView } from '../view/types.ts';
 import { count } from './amounts.ts';

@@ -4,12 +4,12 @@ import type { LinkStatus } from '../mesh/transport.ts';
 import { lettersOf } from '#signaling/names.ts';
 import type { TabPace } from '../room/messages.ts';
 import type { Terms } from '#protocols/contract/terms.ts';
-import { pathWords } from '../view/path-words.ts';
+import { pathWords } from '../view/links/path-words.ts';
 import { count } from './amounts.ts';
 import type { ProtocolScreen } from '../view/protocol-screen.ts';
 import { isUnheard } from '../view/pictures.ts';
-import type { Slowness } from '../view/slowness.ts';
-import type { AbsenceView } from '../view/facilitation.ts';
+import type { Slowness } from '../view/links/slowness.ts';
+import type { AbsenceView } from '../view/controls/facilitation.ts';
 import type { Condition, EventLine, LinkFaultView, RoomHeader, SeatView } from '../view/types.ts';
 import type { StoreView } from '../view/store.ts';
 

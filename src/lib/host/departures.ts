@@ -6,8 +6,8 @@ import type { ClientReply } from '#protocols/contract/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { Write } from '#protocols/contract/replica.ts';
 import { Outbox } from './outbox.ts';
-import { isLater } from './signer.ts';
-import type { Signing } from './signing.ts';
+import { isLater } from './crypto/signer.ts';
+import type { Signing } from './crypto/signing.ts';
 import type { PersistOutcome } from './storage.ts';
 
 export interface DeparturesContext<M> {

@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Answer, Job, Ticks } from '#protocols/contract/replica.ts';
 import type { Signed } from '#protocols/kit/signed.ts';
-import type { Eventually, Signer } from './signer.ts';
+import type { Eventually, Signer } from './crypto/signer.ts';
 
 export interface HostOptions {
   readonly self: ReplicaId;

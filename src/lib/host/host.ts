@@ -12,8 +12,8 @@
 import type { ClientMessage } from '#protocols/contract/client.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import type { DurableState, Effect, Event, Replica, Ticks } from '#protocols/contract/replica.ts';
-import { ask } from './asking.ts';
-import { ownStatementsIn } from './claims.ts';
+import { ask } from './crypto/asking.ts';
+import { ownStatementsIn } from './crypto/claims.ts';
 import type { Arrival, Environment } from './environment.ts';
 import type { HostCounters, HostOptions } from './host-options.ts';
 import { Departures, type DeparturesContext } from './departures.ts';
@@ -21,7 +21,7 @@ import { LogicalClock } from './logical-clock.ts';
 import { MachineClock } from './machine-clock.ts';
 import type { Outbox } from './outbox.ts';
 import { Senders } from './senders.ts';
-import { Signing } from './signing.ts';
+import { Signing } from './crypto/signing.ts';
 import { Timers, type RunningTimer } from './timers.ts';
 import type { TracedCause, TracedEffect } from './trace.ts';
 

@@ -4,17 +4,17 @@
  * refused as a whole. Nobody is accused, because anybody can have made it.
  *
  * Of the votes for one decision, only as many are verified as the replica needs; they may overtake other messages of
- * their sender (`ballots.ts`). A vote that comes after the decision is delivered unverified, and marked so.
+ * their sender (`crypto/vote-queue.ts`). A vote that comes after the decision is delivered unverified, and marked so.
  */
 import { statementsOf, type Aggregate } from '#protocols/kit/aggregate.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import type { Use } from '#protocols/contract/protocol.ts';
 import type { Signed, Standing } from '#protocols/kit/signed.ts';
-import { VoteQueue } from './ballots.ts';
-import { claimsIn, soleStatementIn, type Claims } from './claims.ts';
+import { VoteQueue } from './crypto/vote-queue.ts';
+import { claimsIn, soleStatementIn, type Claims } from './crypto/claims.ts';
 import type { Arrival, Envelope } from './environment.ts';
-import { isLater, type Eventually, type Verifier } from './signer.ts';
+import { isLater, type Eventually, type Verifier } from './crypto/signer.ts';
 
 export interface IntakeOptions<M> {
   /** `null` in a protocol without signatures: messages are delivered without a check. */

@@ -1,6 +1,6 @@
 /** What channels need of an RTCPeerConnection, whichever library negotiated it. */
 import { meshLimits } from './limits.ts';
-import { pathOf, pulseOf } from './ice-path.ts';
+import { pathOf, pulseOf } from './webrtc/ice-path.ts';
 import type { Path } from './transport.ts';
 
 /** Whether WebRTC exists: some browsers have it switched off, by policy or by a privacy setting. */

@@ -14,7 +14,7 @@ import type { Clock } from '../tab/clock.ts';
 import type { ChannelSource } from './channel.ts';
 import { LoopbackHub } from './loopback.ts';
 import type { Mesh } from './mesh.ts';
-import { RelaySource } from './relay.ts';
+import { RelaySource } from './relay/relay.ts';
 import type { Relay } from './signaling.ts';
 import { TabsSource } from './tabs-source.ts';
 

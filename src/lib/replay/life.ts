@@ -5,10 +5,10 @@ import { Service } from '#protocols/contract/service.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { settingOf } from '../room/epoch/genesis.ts';
 import type { LifeEnd, LifeLine, Line } from '../room/recording/lines.ts';
-import { coresOf, type CreateCore } from '../tab/cores.ts';
-import { turned } from '../tab/lying.ts';
-import { eventOf, isRecordedAs, mapOf } from '../tab/recorder.ts';
-import type { AnyReplica } from '../tab/turnable.ts';
+import { coresOf, type CreateCore } from '../tab/replica/cores.ts';
+import { turned } from '../tab/replica/lying.ts';
+import { eventOf, isRecordedAs, mapOf } from '../tab/replica/recorder.ts';
+import type { AnyReplica } from '../tab/replica/turnable.ts';
 import type { Mark } from './order.ts';
 
 type Step = Extract<Line, { type: 'step' }>;

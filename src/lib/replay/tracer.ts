@@ -6,8 +6,8 @@ import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import type { TracedCause, TracedEffect, TraceEvent } from '../host/trace.ts';
 import type { Genesis } from '../room/epoch/genesis.ts';
 import type { Line } from '../room/recording/lines.ts';
-import { eventOf } from '../tab/recorder.ts';
-import { StorePublisher } from '../tab/store-publisher.ts';
+import { eventOf } from '../tab/replica/recorder.ts';
+import { StorePublisher } from '../tab/replica/store-publisher.ts';
 import type { ReplayedLife } from './life.ts';
 
 type StepLine = Extract<Line, { type: 'step' }>;

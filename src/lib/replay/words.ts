@@ -4,7 +4,7 @@ import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { shownMessage } from '../host/shown-message.ts';
 import type { LifeLine, RunLine } from '../room/recording/lines.ts';
 import { requestWords, wordsOf } from '../tab/message-words.ts';
-import { isRecordedAs } from '../tab/recorder.ts';
+import { isRecordedAs } from '../tab/replica/recorder.ts';
 import type { ReplayedLife } from './life.ts';
 import type { Replayed } from './replay.ts';
 

@@ -6,7 +6,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { goneMs } from '#signaling/succession.ts';
 import type { MeshTransport } from '../mesh/transport.ts';
 import type { Clock } from '../tab/clock.ts';
-import { tabNotes } from '../tab/site-data.ts';
+import { tabNotes } from '../tab/storage/site-data.ts';
 import type { Charter } from './charter.ts';
 import type { Members } from './members.ts';
 

@@ -143,7 +143,7 @@ export const roomMessageSchema = v.variant('type', [
 export type RoomMessage = v.InferOutput<typeof roomMessageSchema>;
 export type HistoryMessage = Extract<RoomMessage, { type: 'historyWanted' | 'history' }>;
 /** Messages about replicas that do not follow the protocol. */
-export type ConductMessage = Extract<
+export type ForensicsMessage = Extract<
   RoomMessage,
   {
     type:

@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import type { FaultyMesh, LinkFaults } from '../mesh/faults.ts';
-import type { MachineState } from '../tab/replica-machine.ts';
+import type { MachineState } from '../tab/replica/replica-machine.ts';
 import type { FromReplica } from '../tab/worker-messages.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import {

@@ -3,7 +3,7 @@ import type { Evidence } from '#protocols/kit/evidence.ts';
 import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { TraceBatch } from '../host/trace-wire.ts';
 import type { LinkStatus } from '../mesh/transport.ts';
-import type { Settled } from '../tab/client-machine.ts';
+import type { Settled } from '../tab/client/client-machine.ts';
 import type { Fork } from './accountability/evidence-archive.ts';
 import type { Adopted } from './charter-keeper.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';

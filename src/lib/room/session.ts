@@ -7,10 +7,10 @@ import { timingOf } from '#protocols/contract/timing.ts';
 import { encodeJson } from '../host/wire.ts';
 import type { FaultyMesh, LinkFaults } from '../mesh/faults.ts';
 import type { LinkStatus, Section } from '../mesh/transport.ts';
-import type { MachineState } from '../tab/replica-machine.ts';
+import type { MachineState } from '../tab/replica/replica-machine.ts';
 import type { Charter } from './charter.ts';
 import type { Adopted } from './charter-keeper.ts';
-import { Conduct } from './accountability/conduct.ts';
+import { RoomForensics } from './accountability/forensics.ts';
 import { DeviceTalk, type DeviceReport } from './entry/device.ts';
 import { type EpochNews, EpochRun } from './epoch/epoch-run.ts';
 import { Freeze } from './epoch/freeze.ts';
@@ -29,7 +29,7 @@ export class RoomSession {
   readonly gossip: Gossip;
   readonly relays: Relays;
   /** Who lies, by declaration and by evidence. */
-  readonly conduct: Conduct;
+  readonly forensics: RoomForensics;
   /** Number of frames and messages that this tab refused, by member. */
   readonly refused = new Map<MemberId, number>();
   run: EpochRun | null = null;
@@ -51,7 +51,7 @@ export class RoomSession {
       receive: (from, section) => this.#receive(from, [section]),
       refuse: (from) => this.#refuse(from),
     });
-    this.conduct = new Conduct({
+    this.forensics = new RoomForensics({
       self: this.id,
       signer: seat.signer,
       say: (to, message) => this.gossip.say(to, message),
@@ -69,8 +69,8 @@ export class RoomSession {
       lookBack: (order) => this.#tell(order),
       steppedByHand: () => this.freeze.prolong(),
       histories: (from, said) => void this.inquiry?.take(from, said),
-      conduct: (from, message) => this.conduct.receive(from, message),
-      known: () => this.conduct.known(),
+      forensics: (from, message) => this.forensics.receive(from, message),
+      known: () => this.forensics.known(),
       changed: this.#changed,
     });
     this.freeze = new Freeze(clock, (frozen) => {
@@ -191,7 +191,7 @@ export class RoomSession {
     if (said.type === 'machine') this.relays.reported(from, said);
     if (said.type === 'steps') {
       run.membership.learn(said.summary);
-      this.conduct.compare(from, said.summary);
+      this.forensics.compare(from, said.summary);
       this.#tell({ type: 'steps', from, batch: said });
     } else if (said.type === 'machine') this.#tell({ type: 'machine', from, report: said });
     else if (!run.seated) this.#tell({ ...said, from });
@@ -219,7 +219,7 @@ export class RoomSession {
     const { charter, before } = news;
     if (before && charter.heals > before.heals) this.heal();
     if (charter.genesis) this.#enter(charter.genesis.genesis);
-    if (!charter.lies && this.conduct.isLying) this.conduct.behave([]);
+    if (!charter.lies && this.forensics.isLying) this.forensics.behave([]);
     this.freeze.order(charter);
     this.#tell({ type: 'charter', ...news });
     this.#changed();
@@ -235,7 +235,7 @@ export class RoomSession {
     );
     this.run = run;
     this.inquiry = new Inquiry(this.id, this.gossip, run);
-    this.conduct.begin(run);
+    this.forensics.begin(run);
     run.setFrozen(this.freeze.frozen);
     const { carried } = genesis;
     void run.begin((stopped) =>
@@ -273,7 +273,7 @@ export class RoomSession {
       case 'refused':
         return this.#refuse(news.from);
       default:
-        return this.conduct.take(news);
+        return this.forensics.take(news);
     }
   }
 

@@ -1,6 +1,6 @@
 /** Runs many seeds in order and sums up the results. The first failure is reduced to a short script and explained. */
 import type { Script } from '#protocols/checking/schedule.ts';
-import type { Outsiders } from './healing.ts';
+import type { Outsiders } from './faults/healing.ts';
 import { modes, runScript, runSeed, type Mode, type RunOptions } from './run.ts';
 import { shrink } from './shrink.ts';
 import { lineOf, shortIds } from './story.ts';

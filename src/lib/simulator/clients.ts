@@ -10,9 +10,9 @@ import type {
 } from '#protocols/contract/client.ts';
 import { clientId, type ClientId, type MemberId, type ReplicaId } from '#protocols/contract/ids.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
-import { RequestSigning } from '#lib/host/request-signing.ts';
-import { isLater, type Signer } from '#lib/host/signer.ts';
-import type { FaultCounts } from './counts.ts';
+import { RequestSigning } from '#lib/host/crypto/request-signing.ts';
+import { isLater, type Signer } from '#lib/host/crypto/signer.ts';
+import type { FaultCounts } from './faults/counts.ts';
 import type { EventQueue } from './queue.ts';
 import { Random } from './random.ts';
 

@@ -5,7 +5,7 @@
 import type { DurableState, Json, Write } from '#protocols/contract/replica.ts';
 import type { World } from '#protocols/checking/schedule.ts';
 import { applyWrites } from '#lib/host/storage.ts';
-import type { FaultCounts } from './counts.ts';
+import type { FaultCounts } from './faults/counts.ts';
 import type { EventQueue } from './queue.ts';
 import type { Random } from './random.ts';
 

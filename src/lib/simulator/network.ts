@@ -6,7 +6,7 @@ import type { ClientMessage, ClientReply } from '#protocols/contract/client.ts';
 import type { PathFaults, Step, World } from '#protocols/checking/schedule.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
 import type { Envelope } from '#lib/host/environment.ts';
-import type { FaultCounts } from './counts.ts';
+import type { FaultCounts } from './faults/counts.ts';
 import type { EventQueue } from './queue.ts';
 import { Random } from './random.ts';
 

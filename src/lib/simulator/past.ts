@@ -9,7 +9,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Effect, Event, Json, Replica } from '#protocols/contract/replica.ts';
 import { canonical } from '#protocols/kit/encoding.ts';
 import { notYetSigned, type Signed, type Statement } from '#protocols/kit/signed.ts';
-import { claimsIn, type Claims } from '#lib/host/claims.ts';
+import { claimsIn, type Claims } from '#lib/host/crypto/claims.ts';
 import type { SimulatedDisk } from './disk.ts';
 
 type AnyReplica = Replica<unknown, unknown, unknown>;

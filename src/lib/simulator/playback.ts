@@ -2,9 +2,9 @@
 import { variantNamed, type AnyHarness } from '#protocols/checking/harness.ts';
 import type { Script, Step } from '#protocols/checking/schedule.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
-import { Convergence } from './convergence.ts';
-import { Forensics } from './forensics.ts';
-import type { Source } from './healing.ts';
+import { Convergence } from './checks/convergence.ts';
+import { Forensics } from './checks/forensics.ts';
+import type { Source } from './faults/healing.ts';
 import { Simulation, type SimulationOptions } from './simulation.ts';
 
 export interface PlaybackOptions extends SimulationOptions {

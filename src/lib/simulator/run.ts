@@ -3,12 +3,12 @@ import type { Violation } from '#protocols/checking/checker.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
 import type { Script, Step, World } from '#protocols/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/checking/harness.ts';
-import { Chaos } from './chaos.ts';
-import { drawConspiracy } from './conspiracy.ts';
-import type { FaultCounts } from './counts.ts';
-import { recordOf, type ForensicRecord } from './forensics.ts';
-import { Healing, type Outsiders } from './healing.ts';
-import { judgeHistory, staleReads } from './history.ts';
+import { Chaos } from './faults/chaos.ts';
+import { drawConspiracy } from './faults/conspiracy.ts';
+import type { FaultCounts } from './faults/counts.ts';
+import { recordOf, type ForensicRecord } from './checks/forensics.ts';
+import { Healing, type Outsiders } from './faults/healing.ts';
+import { judgeHistory, staleReads } from './checks/history.ts';
 import { Playback, sourceOf, type PlaybackOptions } from './playback.ts';
 import type { Simulation, SimulationOptions } from './simulation.ts';
 import {
@@ -19,7 +19,7 @@ import {
   withoutNewcomers,
   withSwitches,
   type Swarm,
-} from './swarm.ts';
+} from './faults/swarm.ts';
 
 /**
  * `safety`: faults never stop. `liveness`: at some point a core is healed, and must converge. `busy`: clients write a

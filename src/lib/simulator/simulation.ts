@@ -8,17 +8,17 @@ import type { Signed, SigningDomain, Standing } from '#protocols/kit/signed.ts';
 import type { Step, World } from '#protocols/checking/schedule.ts';
 import { Service } from '#protocols/contract/service.ts';
 import { timingOf, type Timing } from '#protocols/contract/timing.ts';
-import { falseSharesAmong } from '#lib/host/aggregating.ts';
+import { falseSharesAmong } from '#lib/host/crypto/aggregating.ts';
 import type { Outgoing } from '#lib/host/environment.ts';
 import type { TraceEvent } from '#lib/host/trace.ts';
 import { inKeyOrder } from '#lib/host/storage.ts';
 import { Clients } from './clients.ts';
 import { SkewedClock } from './clock.ts';
-import { noFaults } from './counts.ts';
-import { Crossing } from './crossing.ts';
+import { noFaults } from './faults/counts.ts';
+import { WireCheck } from './checks/wire-check.ts';
 import { SimulatedDisk } from './disk.ts';
-import { inject } from './inject.ts';
-import { Liars, type Lied } from './liars.ts';
+import { inject } from './faults/inject.ts';
+import { Liars, type Lied } from './faults/liars.ts';
 import { Machine, replicaNumbered } from './machine.ts';
 import { Network, type Transit } from './network.ts';
 import { continued, RealSignatures } from './past.ts';
@@ -26,7 +26,7 @@ import { EventQueue } from './queue.ts';
 import { Random } from './random.ts';
 import { SymbolicKeys } from './symbolic.ts';
 import { Texts } from './texts.ts';
-import { Watch } from './watch.ts';
+import { Watch } from './checks/watch.ts';
 
 export interface SimulationOptions {
   readonly harness: AnyHarness;
@@ -63,7 +63,7 @@ export class Simulation {
   /** `null` in a protocol without signatures. */
   readonly #keys: SymbolicKeys | null;
   readonly #domain: SigningDomain;
-  readonly #crossing: Crossing;
+  readonly #wire: WireCheck;
 
   constructor(options: SimulationOptions) {
     this.#options = options;
@@ -72,7 +72,7 @@ export class Simulation {
     const timing = (this.timing = timingOf(world.pace ?? 'fast'));
     const { protocol } = harness;
     const { queue, counts } = this;
-    this.#crossing = new Crossing(protocol, (text) => this.watch.found([{ id: 'wire', text }]));
+    this.#wire = new WireCheck(protocol, (text) => this.watch.found([{ id: 'wire', text }]));
     const replicas = Array.from(
       { length: nodes },
       (_, i) => past?.lives[i]?.id ?? replicaNumbered(i),
@@ -252,9 +252,9 @@ export class Simulation {
     this.watch.released(self, outgoing);
     const { nodes } = this.#options.world;
     const lies = this.liars.has(self);
-    const crossing = this.#crossing;
+    const wire = this.#wire;
     for (const { to, envelope } of outgoing.messages) {
-      const passed = lies ? crossing.fromLiar(envelope) : crossing.fromHonest(envelope);
+      const passed = lies ? wire.fromLiar(envelope) : wire.fromHonest(envelope);
       if (!passed) {
         this.counts.refused++;
         continue;

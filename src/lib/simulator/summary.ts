@@ -1,7 +1,7 @@
 /** The combined results of many runs. */
 import type { Violation } from '#protocols/checking/checker.ts';
 import type { Script } from '#protocols/checking/schedule.ts';
-import { addFaults, noFaults, type FaultCounts } from './counts.ts';
+import { addFaults, noFaults, type FaultCounts } from './faults/counts.ts';
 import type { Outcome } from './run.ts';
 
 export interface Failure {

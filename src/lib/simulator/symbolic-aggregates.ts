@@ -3,8 +3,8 @@ import { isBitmap, namedBy, type Aggregate } from '#protocols/kit/aggregate.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Answer, Job } from '#protocols/contract/replica.ts';
 import type { Statement } from '#protocols/kit/signed.ts';
-import { putTogether, type AggregateScheme } from '#lib/host/aggregating.ts';
-import type { Aggregates } from '#lib/host/signer.ts';
+import { putTogether, type AggregateScheme } from '#lib/host/crypto/aggregating.ts';
+import type { Aggregates } from '#lib/host/crypto/signer.ts';
 import type { RealSignatures } from './past.ts';
 
 const shareDigits = 96;

@@ -14,7 +14,7 @@ import {
   type SigningDomain,
   type Statement,
 } from '#protocols/kit/signed.ts';
-import type { Signer, Verifier } from '#lib/host/signer.ts';
+import type { Signer, Verifier } from '#lib/host/crypto/signer.ts';
 import type { RealSignatures } from './past.ts';
 import { Random } from './random.ts';
 import { shareFrom, shows, SymbolicAggregates } from './symbolic-aggregates.ts';

@@ -3,10 +3,10 @@ import { ed25519 } from '@noble/curves/ed25519.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { SigningDomain } from '#protocols/kit/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { aggregatesOf, BlsScheme, shareHolder } from '../host/bls.ts';
-import { browserSubtle, createSign, createVerify } from '../host/ed25519.ts';
-import { createEpochSigner, EpochVerifier } from '../host/signatures.ts';
-import type { Signer } from '../host/signer.ts';
+import { aggregatesOf, BlsScheme, shareHolder } from '../host/crypto/bls.ts';
+import { browserSubtle, createSign, createVerify } from '../host/crypto/ed25519.ts';
+import { createEpochSigner, EpochVerifier } from '../host/crypto/signatures.ts';
+import type { Signer } from '../host/crypto/signer.ts';
 import type { EpochSetting } from './worker-messages.ts';
 
 /** The domain that every signature of the epoch covers. */

@@ -1,6 +1,6 @@
 /** Fetches the workers' programs before the first epoch, because the server may be gone by then. */
-import client from './client.worker.ts?worker&url';
-import replica from './replica.worker.ts?worker&url';
+import client from './client/client.worker.ts?worker&url';
+import replica from './replica/replica.worker.ts?worker&url';
 
 /** Puts them into the browser's cache for the workers. */
 export function fetchPrograms(): void {

@@ -16,9 +16,9 @@ import type { Operation } from '#protocols/contract/replica.ts';
 import type { ServiceSnapshot } from '#protocols/contract/service.ts';
 import type { Timing } from '#protocols/contract/timing.ts';
 import type { Section } from '../mesh/transport.ts';
-import type { HistoryPage } from './client-history.ts';
-import type { LoadOptions } from './load.ts';
-import type { HandStep, Waiting } from './waiting.ts';
+import type { HistoryPage } from './client/client-history.ts';
+import type { LoadOptions } from './client/load.ts';
+import type { HandStep, Waiting } from './replica/waiting.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 
 /** The epoch of a replica or a client. */

@@ -8,12 +8,12 @@ import type { EpochRun } from '../room/epoch/epoch-run.ts';
 import { rosterProblem } from '../room/epoch/genesis.ts';
 import type { MemberInfo } from '../room/members.ts';
 import type { RoomSession } from '../room/session.ts';
-import { botWords } from './bots.ts';
-import type { FacilitationView } from './facilitation.ts';
+import { botWords } from './controls/bots.ts';
+import type { FacilitationView } from './controls/facilitation.ts';
 import { list } from '#protocols/contract/words.ts';
 import { type SeatFold, type SeatFolds, staleMs } from './seat-fold.ts';
-import { slownessOf } from './slowness.ts';
-import { groupView } from './split.ts';
+import { slownessOf } from './links/slowness.ts';
+import { groupView } from './controls/split.ts';
 import type {
   Condition,
   LobbyMember,
@@ -60,7 +60,7 @@ export function seatsOf(session: RoomSession, folds: SeatFolds, now: number): re
 
 /** The state of its machine. Every screen knows by itself whether the room is frozen, even if it is cut off. */
 function conditionOf(session: RoomSession, id: ReplicaId, fold: SeatFold): Condition {
-  if (session.conduct.declarationOf(id).lostDisk) return 'wiped';
+  if (session.forensics.declarationOf(id).lostDisk) return 'wiped';
   const mine = id === session.id;
   const said = (mine ? session.machine?.condition : fold.condition) ?? 'unknown';
   if (said !== 'running') return said;

@@ -12,22 +12,22 @@ import type { EpochRun } from '../room/epoch/epoch-run.ts';
 import type { RoomSession } from '../room/session.ts';
 import type { SessionNews } from '../room/session-news.ts';
 import { Asked } from './story/asked.ts';
-import { botsOf } from './bots.ts';
+import { botsOf } from './controls/bots.ts';
 import { CommandBook, withoutWay } from './story/commands.ts';
 import { CausalOrder, patienceOf } from './story/causal-order.ts';
 import { ClusterFold } from './cluster-fold.ts';
-import { conductIn } from './conduct.ts';
+import { forensicsIn } from './forensics.ts';
 import { EventBook } from './story/event-book.ts';
-import { facilitationOf } from './facilitation.ts';
-import { handOf } from './hand.ts';
-import { Measured } from './measured.ts';
-import { type Orders, ordersOf } from './orders.ts';
-import { leadershipIn } from './leadership.ts';
+import { facilitationOf } from './controls/facilitation.ts';
+import { handOf } from './controls/hand.ts';
+import { Measured } from './measured/measured.ts';
+import { type Orders, ordersOf } from './controls/orders.ts';
+import { leadershipIn } from './controls/leadership.ts';
 import { headerOf, lobbyMembersOf, nameOf, seatsOf, vitalsOf, whyNotStart } from './pictures.ts';
-import { diskKeptBecause, leversOf } from './forecast.ts';
+import { diskKeptBecause, leversOf } from './controls/forecast.ts';
 import { Redraw } from './redraw.ts';
 import { SeatFolds } from './seat-fold.ts';
-import { splitOf } from './split.ts';
+import { splitOf } from './controls/split.ts';
 import { storeOf } from './store.ts';
 import { History } from './time/history.ts';
 import { LookBack } from './time/look-back.svelte.ts';
@@ -196,7 +196,7 @@ export class RoomScreen {
       case 'convicted':
       case 'doubt':
       case 'forked':
-        this.#eventWriter.conduct(news);
+        this.#eventWriter.forensics(news);
         break;
       case 'lookBack':
         this.lookBack.follow(news);
@@ -261,7 +261,7 @@ export class RoomScreen {
       members: lobbyMembersOf(session),
       counts: this.#measured.counts(folds, seats.length, now),
       inquiry: this.#measured.inquiry,
-      conduct: conductIn(session),
+      forensics: forensicsIn(session),
       vitals: vitalsOf(session, folds, this.#storage),
       startDisabledBecause: whyNotStart(session),
       split: splitOf(session, this.#signaling),

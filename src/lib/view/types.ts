@@ -6,21 +6,21 @@ import type { Command, Served } from '#protocols/contract/client.ts';
 import type { Tone } from '#protocols/contract/events.ts';
 import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
-import type { Operation } from '#protocols/contract/replica.ts';
 import type { PaceChoice } from '#protocols/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { LinkStatus } from '../mesh/transport.ts';
 import type { DeviceReport } from '../room/entry/device.ts';
 import type { TabPace } from '../room/messages.ts';
-import type { BotsView, SeatGift } from './bots.ts';
-import type { CountsView, InquiryView } from './measured-types.ts';
-import type { ConductView } from './conduct-types.ts';
+import type { BotsView, SeatGift } from './controls/bots.ts';
+import type { CountsView, InquiryView } from './measured/measured-types.ts';
+import type { ForensicsView } from './forensics-types.ts';
+import type { LeadershipMember } from './controls/leadership.ts';
 import type { FlightView } from './flights.ts';
-import type { HandView } from './hand.ts';
+import type { HandView } from './controls/hand.ts';
 import type { Silence } from './seat-fold.ts';
-import type { Slowness } from './slowness.ts';
-import type { FacilitationView } from './facilitation.ts';
-import type { GroupView, SplitView } from './split.ts';
+import type { Slowness } from './links/slowness.ts';
+import type { FacilitationView } from './controls/facilitation.ts';
+import type { GroupView, SplitView } from './controls/split.ts';
 import type { StepsView } from './space-time/chart.ts';
 import type { StoreView } from './store.ts';
 
@@ -144,24 +144,6 @@ export interface LeverView {
   readonly forecast: string;
   /** `null` if it is enabled. */
   readonly disabledBecause: string | null;
-}
-
-/** A button for the person of the leading replica. If it is disabled, it stays visible and says why. */
-export interface OfficeAct {
-  readonly label: string;
-  /** What it will do to the room. */
-  readonly forecast: string;
-  readonly operation: Operation;
-  readonly disabledBecause: string | null;
-}
-
-/** Somebody whom the leader's user can admit, remove or make the new leader. */
-export interface LeadershipMember {
-  readonly id: MemberId;
-  readonly name: string;
-  /** `outside`: has a ready replica, but is not a member. */
-  readonly standing: Standing | 'outside';
-  readonly acts: readonly OfficeAct[];
 }
 
 export interface LobbyMember {
@@ -291,7 +273,7 @@ export interface RoomView {
   readonly counts: CountsView | null;
   readonly inquiry: InquiryView;
   /** Declared and proved lies; `null` before the first epoch. */
-  readonly conduct: ConductView | null;
+  readonly forensics: ForensicsView | null;
   /** Why the first epoch cannot start now, in words; `null` if it can. */
   readonly startDisabledBecause: string | null;
   readonly split: SplitView;
@@ -303,7 +285,7 @@ export interface RoomView {
 /** What the controls of one replica show, in a room and in a simulated cluster. */
 export interface ControlsView extends Pick<
   RoomView,
-  'seats' | 'commands' | 'levers' | 'leadership' | 'asked' | 'faults' | 'conduct'
+  'seats' | 'commands' | 'levers' | 'leadership' | 'asked' | 'faults' | 'forensics'
 > {
   readonly header: Pick<
     RoomHeader,

@@ -4,7 +4,7 @@
  */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { byzantineQuorum } from '#protocols/contract/quorum.ts';
-import { createSign, createVerify } from '#lib/host/ed25519.ts';
+import { createSign, createVerify } from '#lib/host/crypto/ed25519.ts';
 import {
   costOf,
   median,

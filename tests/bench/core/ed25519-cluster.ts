@@ -10,11 +10,11 @@ import { memberIdOf } from '#protocols/contract/keys.ts';
 import { Service } from '#protocols/contract/service.ts';
 import type { SigningDomain } from '#protocols/kit/signed.ts';
 import { profiles } from '#protocols/contract/timing.ts';
-import { createSign, createVerify, type Sign, type Verify } from '#lib/host/ed25519.ts';
+import { createSign, createVerify, type Sign, type Verify } from '#lib/host/crypto/ed25519.ts';
 import type { Environment, Outgoing } from '#lib/host/environment.ts';
 import { Host } from '#lib/host/host.ts';
 import { Intake } from '#lib/host/intake.ts';
-import { createEpochSigner, EpochVerifier } from '#lib/host/signatures.ts';
+import { createEpochSigner, EpochVerifier } from '#lib/host/crypto/signatures.ts';
 import type { Measured } from './protocols.ts';
 import { requestOf } from './subject.ts';
 

@@ -1,6 +1,6 @@
-/** Measures what it costs a busy replica to record a step (`src/lib/tab/recorder.ts`), with the events of simulated replicas. */
+/** Measures what it costs a busy replica to record a step (`src/lib/tab/replica/recorder.ts`), with the events of simulated replicas. */
 import { Service } from '#protocols/contract/service.ts';
-import { Recorder } from '#lib/tab/recorder.ts';
+import { Recorder } from '#lib/tab/replica/recorder.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { livesOf, stepsOf } from '../../protocols/fixtures/lives.ts';
 import { costOf, interleaved, median, type BenchOptions, type Row } from './measure.ts';

@@ -2,10 +2,10 @@
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { memberIdOf } from '#protocols/contract/keys.ts';
 import { signedText, type Signed } from '#protocols/kit/signed.ts';
-import { claimsIn } from '#lib/host/claims.ts';
-import { createSign, createVerify, type Verify } from '#lib/host/ed25519.ts';
-import { createEpochSigner, EpochVerifier } from '#lib/host/signatures.ts';
-import type { Signer } from '#lib/host/signer.ts';
+import { claimsIn } from '#lib/host/crypto/claims.ts';
+import { createSign, createVerify, type Verify } from '#lib/host/crypto/ed25519.ts';
+import { createEpochSigner, EpochVerifier } from '#lib/host/crypto/signatures.ts';
+import type { Signer } from '#lib/host/crypto/signer.ts';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { SymbolicKeys } from '#lib/simulator/symbolic.ts';
 

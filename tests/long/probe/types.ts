@@ -3,7 +3,7 @@
  * the disk, and the messages that the replica's worker gives to the page. It never changes or delays them.
  */
 import type { App } from '#lib/view/page/app.svelte.ts';
-import type { MachineState } from '#lib/tab/replica-machine.ts';
+import type { MachineState } from '#lib/tab/replica/replica-machine.ts';
 
 /** One log entry on the disk. `client` is `null` for a no-op. */
 export interface Row {

@@ -14,7 +14,7 @@ import type { HotStuffState } from '#protocols/hotstuff/state.ts';
 import type { Environment } from '#lib/host/environment.ts';
 import { Host } from '#lib/host/host.ts';
 import { Intake } from '#lib/host/intake.ts';
-import { createEpochSigner, EpochVerifier } from '#lib/host/signatures.ts';
+import { createEpochSigner, EpochVerifier } from '#lib/host/crypto/signatures.ts';
 
 const cluster = 'ab'.repeat(32);
 const domain = { protocol: 'hotstuff', version: hotStuff.version, cluster, epoch: 1 };

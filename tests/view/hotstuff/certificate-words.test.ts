@@ -1,6 +1,6 @@
 /** What a screen says about the two forms of a certificate (A.4.5). */
 import { expect, test } from 'vitest';
-import { certificateCosts } from '#lib/host/certificate-costs.ts';
+import { certificateCosts } from '#lib/host/crypto/certificate-costs.ts';
 import {
   bytesText,
   certificatesTitle,

@@ -40,7 +40,7 @@ export function busyRoom(n: number, seats = 5): Shown {
       total: 48,
       holder: 'your replica',
     },
-    conduct: null,
+    forensics: null,
     events: [],
   };
 }

@@ -96,7 +96,7 @@ test.each(versions)('$name shows what its captions say', async ({ name, script, 
   expect(stops).toHaveLength(claims[name]?.length ?? 0);
   for (const [i, { at, steps = script.steps }] of stops.entries()) {
     const timeline = await played({ ...script, bug, steps: [...steps] });
-    const [logs, ...lines] = claims[name]?.[i] as Claim;
+    const [logs, ...lines] = claims[name]?.[i] ?? [''];
     const told = timeline.run.events
       .flatMap(({ moment, text }) => (moment <= at ? text : []))
       .join('\n');

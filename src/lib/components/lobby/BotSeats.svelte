@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { MemberId } from '#protocols/contract/ids.ts';
-  import type { BotsView } from '../../view/bots.ts';
+  import type { BotsView } from '../../view/controls/bots.ts';
   import { count } from '../amounts.ts';
 
   /** Adds and removes bots, which fill seats that nobody takes. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ProtocolName } from '#protocols/registry.ts';
-  import { bugChoices, type BugChoice } from '../../view/lab.ts';
+  import { bugChoices, type BugChoice } from '../../view/controls/lab.ts';
 
   /** Makes an epoch a lab: all its replicas make one classic mistake. The list of mistakes is loaded on request. */
   interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GroupLine } from '../../view/split.ts';
+  import type { GroupLine } from '../../view/controls/split.ts';
   import type { LobbyActions } from '../actions.ts';
   import ConfirmButton from '../parts/ConfirmButton.svelte';
   import Icon from '../parts/Icon.svelte';

@@ -10,7 +10,7 @@
     proposalOf,
     verdictOf,
     worstFirst,
-  } from '../../view/link-quality.ts';
+  } from '../../view/links/link-quality.ts';
   import TripMatrix from './TripMatrix.svelte';
 
   /** How well the devices reach each other, what would help, and the pace that suits them. */

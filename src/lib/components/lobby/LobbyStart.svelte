@@ -1,9 +1,9 @@
 <script lang="ts">
   import { limits } from '#protocols/contract/limits.ts';
-  import type { BotsView } from '../../view/bots.ts';
-  import type { SplitView } from '../../view/split.ts';
+  import type { BotsView } from '../../view/controls/bots.ts';
+  import type { SplitView } from '../../view/controls/split.ts';
   import type { LobbyMember, RoomHeader } from '../../view/types.ts';
-  import { devicesOf, pairsOf, proposalOf } from '../../view/link-quality.ts';
+  import { devicesOf, pairsOf, proposalOf } from '../../view/links/link-quality.ts';
   import type { LobbyActions } from '../actions.ts';
   import BotSeats from './BotSeats.svelte';
   import Icon from '../parts/Icon.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { drawGroups, randomBelow } from '../../room/epoch/draw.ts';
   import type { Drawn } from '../../room/epoch/split.ts';
-  import type { SplitView } from '../../view/split.ts';
+  import type { SplitView } from '../../view/controls/split.ts';
   import DrawnGroups from './DrawnGroups.svelte';
   import Icon from '../parts/Icon.svelte';
   import Sheet from '../parts/Sheet.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { LobbyMember } from '../../view/types.ts';
-  import { cellText, pairWords, type PairQuality } from '../../view/link-quality.ts';
+  import { cellText, pairWords, type PairQuality } from '../../view/links/link-quality.ts';
   import { initials } from '../words.ts';
 
   /** A table of the round trips between all pairs, as colours and numbers in ms. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Icon, { type IconName } from '../parts/Icon.svelte';
-  import type { InquiryView } from '../../view/measured-types.ts';
+  import type { InquiryView } from '../../view/measured/measured-types.ts';
   import { latency } from '../words.ts';
 
   /** Checks on request whether one order explains all answers to the room's clients (linearizability). */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ConvictionView } from '../../view/conduct-types.ts';
+  import type { ConvictionView } from '../../view/forensics-types.ts';
   import MomentLink from '../time/MomentLink.svelte';
 
   /** The replicas that evidence convicts, with the signed statements that prove it. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BudgetView } from '../../view/conduct-types.ts';
+  import type { BudgetView } from '../../view/forensics-types.ts';
   import type { SeatView } from '../../view/types.ts';
   import { spendingOf } from '../budget.ts';
 

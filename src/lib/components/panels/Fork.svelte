@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ForkView } from '../../view/conduct-types.ts';
+  import type { ForkView } from '../../view/forensics-types.ts';
   import MomentLink from '../time/MomentLink.svelte';
   import { list } from '../words.ts';
 

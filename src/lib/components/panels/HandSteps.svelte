@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { HandStep } from '../../tab/waiting.ts';
+  import type { HandStep } from '../../tab/replica/waiting.ts';
   import { eraColour } from '../../view/colours.ts';
-  import type { HandView } from '../../view/hand.ts';
+  import type { HandView } from '../../view/controls/hand.ts';
   import type { RoomView } from '../../view/types.ts';
   import { count } from '../amounts.ts';
   import Icon from '../parts/Icon.svelte';

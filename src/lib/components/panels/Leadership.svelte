@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { OfficeAct, LeadershipMember } from '../../view/types.ts';
+  import type { LeaderAction, LeadershipMember } from '../../view/controls/leadership.ts';
   import ConfirmButton from '../parts/ConfirmButton.svelte';
 
   /** For the person whose replica leads: hand over, admit latecomers, and remove members that are gone. */
   interface Props {
     readonly members: readonly LeadershipMember[];
-    readonly onAct: (operation: OfficeAct['operation']) => void;
+    readonly onAct: (operation: LeaderAction['operation']) => void;
   }
   const { members, onAct }: Props = $props();
   const id = $props.id();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LieView } from '../../view/conduct-types.ts';
+  import type { LieView } from '../../view/forensics-types.ts';
 
   /** Each lie of this tab's replica, next to what an honest replica would have done. */
   interface Props {

@@ -2,7 +2,7 @@
   import { comparedSentence, measuredSentence, rate } from './counts-words.ts';
   import { roomProtocol } from '../protocol.ts';
   import { count } from '../amounts.ts';
-  import type { CountsView } from '../../view/measured-types.ts';
+  import type { CountsView } from '../../view/measured/measured-types.ts';
 
   /** Messages between replicas for each entry or slot: the count in this room, and what theory predicts. */
   interface Props {

@@ -1,6 +1,6 @@
 /** Sentences about the message counts. */
 import type { Terms } from '#protocols/contract/terms.ts';
-import type { CountsView } from '../../view/measured-types.ts';
+import type { CountsView } from '../../view/measured/measured-types.ts';
 
 /** The words for what a protocol decides one by one: entries, slots or blocks. */
 export type Decided = Pick<Terms, 'entry' | 'anEntry' | 'entries'>;

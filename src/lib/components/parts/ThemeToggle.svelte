@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { browserNotes } from '../../tab/site-data.ts';
+  import { browserNotes } from '../../tab/storage/site-data.ts';
   import Icon from './Icon.svelte';
 
   /** Switches between light and dark, whatever the system prefers. The browser remembers the choice. */

@@ -9,7 +9,7 @@
   import MyReplica from '../panels/MyReplica.svelte';
   import Icon from '../parts/Icon.svelte';
   import Panel from '../parts/Panel.svelte';
-  import TraitorMenu from '../panels/TraitorMenu.svelte';
+  import LiarMenu from '../panels/LiarMenu.svelte';
   import type { ControlsView } from '../../view/types.ts';
   import type { Picture } from '../../view/time/run.ts';
   import { roomProtocol } from '../protocol.ts';
@@ -39,17 +39,17 @@
       <Icon name="lock" size={18} />Closed while you look back: these act on the room as it is now.
     </p>
   {/if}
-  {#if view.conduct?.fork}
+  {#if view.forensics?.fork}
     <div data-panel="mine">
-      <Panel title="Fork" summary={view.conduct.fork.what}>
-        <Fork fork={view.conduct.fork} />
+      <Panel title="Fork" summary={view.forensics.fork.what}>
+        <Fork fork={view.forensics.fork} />
       </Panel>
     </div>
   {/if}
-  {#if view.conduct && view.conduct.convictions.length > 0}
+  {#if view.forensics && view.forensics.convictions.length > 0}
     <div data-panel="mine">
-      <Panel title="Caught" summary={count(view.conduct.convictions.length, 'conviction')}>
-        <Caught convictions={view.conduct.convictions} />
+      <Panel title="Caught" summary={count(view.forensics.convictions.length, 'conviction')}>
+        <Caught convictions={view.forensics.convictions} />
       </Panel>
     </div>
   {/if}
@@ -80,15 +80,15 @@
       </fieldset>
     </Panel>
   </div>
-  {#if view.conduct}
+  {#if view.forensics}
     <div data-panel="mine">
-      <Panel title="Lies" summary={view.conduct.budget.text}>
+      <Panel title="Lies" summary={view.forensics.budget.text}>
         <fieldset disabled={past !== null}>
           {#key view.header.epoch}
-            <TraitorMenu
+            <LiarMenu
               protocol={view.header.protocol}
-              budget={view.conduct.budget}
-              traitor={view.conduct.traitor}
+              budget={view.forensics.budget}
+              liar={view.forensics.liar}
               onBehave={actions.behave}
             />
           {/key}

@@ -2,7 +2,7 @@
   import type { MemberId } from '#protocols/contract/ids.ts';
   import { protocolNamed } from '#protocols/registry.ts';
   import type { EpochPlan, LobbyMember, RoomHeader, SeatView } from '../../view/types.ts';
-  import { withoutAtFirst } from '../../view/bots.ts';
+  import { withoutAtFirst } from '../../view/controls/bots.ts';
   import RulesPicker from '../lobby/RulesPicker.svelte';
   import Sheet from '../parts/Sheet.svelte';
   import { count } from '../amounts.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { BotsView, SeatGift } from '../../view/bots.ts';
+  import type { BotsView, SeatGift } from '../../view/controls/bots.ts';
   import type { LobbyMember, RoomHeader, SeatView } from '../../view/types.ts';
-  import type { Orders } from '../../view/orders.ts';
+  import type { Orders } from '../../view/controls/orders.ts';
   import ConfirmButton from '../parts/ConfirmButton.svelte';
   import EpochSheet from './EpochSheet.svelte';
   import Icon from '../parts/Icon.svelte';

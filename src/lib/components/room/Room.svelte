@@ -64,7 +64,7 @@
     <RoomBar
       header={view.header}
       seats={view.seats}
-      budget={view.conduct?.budget ?? null}
+      budget={view.forensics?.budget ?? null}
       onSheet={(kind) => (sheet = { kind })}
       onLeave={actions.leave}
     />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BudgetView } from '../../view/conduct-types.ts';
+  import type { BudgetView } from '../../view/forensics-types.ts';
   import type { RoomHeader, SeatView } from '../../view/types.ts';
   import FaultBudget from '../panels/FaultBudget.svelte';
   import Icon from '../parts/Icon.svelte';

@@ -55,7 +55,7 @@
     <div data-panel="mine">
       <Panel title="Recording" summary={view.header.recorded ? 'on' : 'off'}>
         <SaveRun recorded={view.header.recorded} onSave={actions.saveRun} />
-        {#if view.conduct?.exports}
+        {#if view.forensics?.exports}
           <button type="button" onclick={actions.saveTranscript}>Save what was signed</button>
         {/if}
       </Panel>

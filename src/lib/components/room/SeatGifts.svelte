@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SeatGift } from '../../view/bots.ts';
+  import type { SeatGift } from '../../view/controls/bots.ts';
 
   /** Gives the seat of a bot to a latecomer. */
   interface Props {

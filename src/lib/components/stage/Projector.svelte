@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { FlightView } from '../../view/flights.ts';
   import type { EventLine, RoomHeader, SeatView } from '../../view/types.ts';
-  import type { BudgetView } from '../../view/conduct-types.ts';
+  import type { BudgetView } from '../../view/forensics-types.ts';
   import EventList from '../panels/EventList.svelte';
   import FaultBudget from '../panels/FaultBudget.svelte';
   import Icon from '../parts/Icon.svelte';

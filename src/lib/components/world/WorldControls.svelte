@@ -59,9 +59,9 @@
   {#snippet last()}
     <div data-panel="run">
       <Panel title="Cluster" summary="epoch {view.header.epoch}, {protocol.title}">
-        {#if view.conduct}
+        {#if view.forensics}
           <p class="small">
-            <FaultBudget budget={view.conduct.budget} seats={view.seats} title={protocol.title} />
+            <FaultBudget budget={view.forensics.budget} seats={view.seats} title={protocol.title} />
           </p>
         {/if}
         {#if bug}<p class="small">

@@ -13,8 +13,8 @@
 
 <script lang="ts">
   import { linkTo } from '../../simulator/script-link.ts';
-  import { download } from '../../view/export.ts';
-  import type { InquiryView } from '../../view/measured-types.ts';
+  import { download } from '../../view/controls/export.ts';
+  import type { InquiryView } from '../../view/measured/measured-types.ts';
   import { digestOf } from '../../view/world/frame.ts';
   import { countsAt, inquire } from '../../view/world/measures.ts';
   import type { World } from '../../view/world/world.svelte.ts';

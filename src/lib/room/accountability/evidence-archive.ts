@@ -51,7 +51,7 @@ export interface Fork {
   readonly verdict: Verdict;
 }
 
-export interface CaseBookOptions {
+export interface EvidenceArchiveOptions {
   readonly genesis: Genesis;
   /** Of the running epoch. */
   readonly cluster: string;
@@ -64,7 +64,7 @@ export interface CaseBookOptions {
 }
 
 export class EvidenceArchive {
-  readonly #options: CaseBookOptions;
+  readonly #options: EvidenceArchiveOptions;
   readonly #evidenceSchema: v.GenericSchema<unknown, Evidence>;
   readonly #votesSchema: v.GenericSchema<unknown, Certificate>;
   readonly #groundsSchema: v.GenericSchema<unknown, readonly Signed[]>;
@@ -80,7 +80,7 @@ export class EvidenceArchive {
   /** Something has come in that forensics have not seen yet. */
   #summoned = false;
 
-  constructor(options: CaseBookOptions) {
+  constructor(options: EvidenceArchiveOptions) {
     const { statement } = options.rules;
     this.#options = options;
     this.#evidenceSchema = evidenceSchema(statement);

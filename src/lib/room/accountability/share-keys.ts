@@ -5,7 +5,7 @@
  */
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import { isPossessed, shareHolder } from '../../host/bls.ts';
+import { isPossessed, shareHolder } from '../../host/crypto/bls.ts';
 import { inTurn } from '../../host/turns.ts';
 import type { Signer } from '../../mesh/hello.ts';
 import { verifySignature } from '../seats/identity.ts';

@@ -4,8 +4,8 @@ import { hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { aggregateOf, namedBy } from '#protocols/kit/aggregate.ts';
 import type { VerificationContext } from '#protocols/kit/evidence.ts';
 import { signedText, type Signed, type SigningDomain } from '#protocols/kit/signed.ts';
-import { falseSharesAmong } from '../../host/aggregating.ts';
-import { BlsScheme } from '../../host/bls.ts';
+import { falseSharesAmong } from '../../host/crypto/aggregating.ts';
+import { BlsScheme } from '../../host/crypto/bls.ts';
 import { genesisDigest, settingOf, type Genesis } from '../epoch/genesis.ts';
 
 /** What is needed to verify an epoch. Each signature is checked once, and only with noble (ZIP215). */

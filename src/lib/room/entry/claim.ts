@@ -5,10 +5,10 @@
  *
  * A frozen holder answers only when it wakes. If another tab has taken the seat by then, that tab hears the answer and
  * loses its claim. Until then two tabs hold the seat, which cannot be prevented in an insecure context. The disk itself
- * stops the second one that writes (tab/disk.ts).
+ * stops the second one that writes (tab/storage/disk.ts).
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { openChannel } from '../../tab/site-data.ts';
+import { openChannel } from '../../tab/storage/site-data.ts';
 
 export interface Claim {
   readonly id: MemberId;

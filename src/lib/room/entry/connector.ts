@@ -2,8 +2,8 @@
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { ChannelSource } from '../../mesh/channel.ts';
 import { PathSource } from '../../mesh/paths.ts';
-import { RelaySource } from '../../mesh/relay.ts';
-import { SimplePeerSource } from '../../mesh/simple-peer.ts';
+import { RelaySource } from '../../mesh/relay/relay.ts';
+import { SimplePeerSource } from '../../mesh/webrtc/simple-peer.ts';
 import type { Clock } from '../../tab/clock.ts';
 import { drawRoomCode, randomBelow } from '../epoch/draw.ts';
 import { overWebSocket, type OpenSignalingLine } from './signaling-line.ts';

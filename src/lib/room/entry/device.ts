@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
-import { surveyAddresses } from '../../mesh/ice-survey.ts';
+import { surveyAddresses } from '../../mesh/webrtc/ice-survey.ts';
 import type { LinkStatus, MeshTransport } from '../../mesh/transport.ts';
 import type { Clock } from '../../tab/clock.ts';
 

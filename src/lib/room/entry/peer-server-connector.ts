@@ -18,9 +18,14 @@ import {
 import { hasWebRtc } from '../../mesh/connection.ts';
 import type { Bytes } from '../../mesh/framing.ts';
 import { decodeText } from '../../mesh/control.ts';
-import type { PeerCall } from '../../mesh/peerjs-call.ts';
-import { absent, claimLine, type ClaimOutcome, type PeerLine } from '../../mesh/peerjs-line.ts';
-import { PeerJsSource, type Exchange } from '../../mesh/peerjs.ts';
+import type { PeerCall } from '../../mesh/webrtc/peerjs-call.ts';
+import {
+  absent,
+  claimLine,
+  type ClaimOutcome,
+  type PeerLine,
+} from '../../mesh/webrtc/peerjs-line.ts';
+import { PeerJsSource, type Exchange } from '../../mesh/webrtc/peerjs.ts';
 import type { Clock } from '../../tab/clock.ts';
 import { SignalingHost, slotOf } from './signaling-host.ts';
 import type { SignalingLine, SignalingLineEvents, OpenSignalingLine } from './signaling-line.ts';

@@ -21,8 +21,8 @@ import { createBucket, messageCost, rates, take, type Bucket } from '#signaling/
 import type { ConnectionId } from '#signaling/room.ts';
 import { decodeText } from '../../mesh/control.ts';
 import { meshLimits } from '../../mesh/limits.ts';
-import type { PeerCall } from '../../mesh/peerjs-call.ts';
-import type { PeerLine } from '../../mesh/peerjs-line.ts';
+import type { PeerCall } from '../../mesh/webrtc/peerjs-call.ts';
+import type { PeerLine } from '../../mesh/webrtc/peerjs-line.ts';
 import type { Clock } from '../../tab/clock.ts';
 import type { SignalingLine, SignalingLineEvents } from './signaling-line.ts';
 

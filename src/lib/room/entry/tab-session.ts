@@ -5,7 +5,7 @@
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Json } from '#protocols/contract/replica.ts';
-import { setSeatOfTab } from '../../tab/seat-index.ts';
+import { setSeatOfTab } from '../../tab/storage/seat-index.ts';
 import { RoomEntry, type EnterNews, type EnterOptions, type Visit } from './room-entry.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { SignalingState } from './signaling-client.ts';

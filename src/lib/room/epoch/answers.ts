@@ -1,7 +1,7 @@
 /** Limits answers to other members: a question of a hundred bytes may cost a whole state (K11). */
 import { mayGive, type Answered } from '#protocols/kit/answers.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { pageMax } from '../../tab/client-history.ts';
+import { pageMax } from '../../tab/client/client-history.ts';
 import type { Clock } from '../../tab/clock.ts';
 import { slotsPerAnswerMax } from '../accountability/divergence.ts';
 import type { RoomMessage } from '../messages.ts';

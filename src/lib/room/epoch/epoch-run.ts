@@ -6,11 +6,15 @@ import type { Command, ReadMode } from '#protocols/contract/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { ServiceSnapshot } from '#protocols/contract/service.ts';
 import type { Section } from '../../mesh/transport.ts';
-import type { HistoryPage } from '../../tab/client-history.ts';
-import { ClientMachine, type ClientNews } from '../../tab/client-machine.ts';
-import { type MachineNews, type MachineState, ReplicaMachine } from '../../tab/replica-machine.ts';
-import type { LoadOptions } from '../../tab/load.ts';
-import type { HandStep, Waiting } from '../../tab/waiting.ts';
+import type { HistoryPage } from '../../tab/client/client-history.ts';
+import { ClientMachine, type ClientNews } from '../../tab/client/client-machine.ts';
+import {
+  type MachineNews,
+  type MachineState,
+  ReplicaMachine,
+} from '../../tab/replica/replica-machine.ts';
+import type { LoadOptions } from '../../tab/client/load.ts';
+import type { HandStep, Waiting } from '../../tab/replica/waiting.ts';
 import type { EpochSetting, LoadReport } from '../../tab/worker-messages.ts';
 import { settingOf, versionProblem, type Genesis } from './genesis.ts';
 import type { Seat } from '../seats/seats.ts';

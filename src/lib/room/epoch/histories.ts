@@ -17,7 +17,7 @@ import {
   pageMax,
   type HistoryPage,
   type RecordedOperation,
-} from '../../tab/client-history.ts';
+} from '../../tab/client/client-history.ts';
 import type { Gathered, Sighting } from './joint-history.ts';
 
 /** How long to wait for one part, in ms. */

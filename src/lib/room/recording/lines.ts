@@ -1,6 +1,6 @@
 /**
  * The format of a saved run: text, compressed with gzip, with one JSON value per line. It begins with the run. Each life
- * of a replica follows with its head, what its worker recorded (`tab/recorder.ts`), and its end.
+ * of a replica follows with its head, what its worker recorded (`tab/replica/recorder.ts`), and its end.
  */
 import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/checking/behaviour.ts';

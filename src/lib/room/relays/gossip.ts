@@ -3,7 +3,7 @@
  * where epochs ended; and the states that new epochs start from.
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
-import type { Eventually } from '../../host/signer.ts';
+import type { Eventually } from '../../host/crypto/signer.ts';
 import { decodeJson, encodeJson } from '../../host/wire.ts';
 import type { Section } from '../../mesh/transport.ts';
 import type { Clock, TimerHandle } from '../../tab/clock.ts';
@@ -16,7 +16,7 @@ import { keepWish } from '../entry/room-record.ts';
 import { Members } from '../members.ts';
 import type { Subject } from './relayed-message.ts';
 import { roomMessageBytesMax, roomMessageSchema } from '../messages.ts';
-import type { ConductMessage, DeclaredFaults, HistoryMessage, RoomMessage } from '../messages.ts';
+import type { ForensicsMessage, DeclaredFaults, HistoryMessage, RoomMessage } from '../messages.ts';
 import type { Messenger } from './messenger.ts';
 import type { FromReplica } from '../../tab/worker-messages.ts';
 import type { Seat } from '../seats/seats.ts';
@@ -64,7 +64,7 @@ export interface GossipOptions {
   readonly lookBack: (order: Extract<RoomMessage, { type: 'lookBack' }>) => void;
   readonly steppedByHand: () => void;
   /** Returns what is wrong with it, `null` if nothing is. */
-  readonly conduct: (from: MemberId, message: ConductMessage) => Eventually<string | null>;
+  readonly forensics: (from: MemberId, message: ForensicsMessage) => Eventually<string | null>;
   /** What a latecomer must hear of the running epoch. */
   readonly known: () => readonly RoomMessage[];
   /** Members or reports of ended epochs have changed. */
@@ -276,7 +276,7 @@ export class Gossip {
       case 'state':
         return this.bases.offer(message.state, message.snapshot);
       default:
-        return this.#options.conduct(from, message);
+        return this.#options.forensics(from, message);
     }
   }
 

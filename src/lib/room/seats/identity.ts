@@ -1,6 +1,6 @@
 /** Who a member is: an Ed25519 key pair. */
 import { memberIdOf } from '#protocols/contract/keys.ts';
-import { browserSubtle, createSign, createVerify, type Verify } from '../../host/ed25519.ts';
+import { browserSubtle, createSign, createVerify, type Verify } from '../../host/crypto/ed25519.ts';
 import type { Signer } from '../../mesh/hello.ts';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import type { MemberId } from '#protocols/contract/ids.ts';

@@ -4,8 +4,13 @@ import { hexToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Json } from '#protocols/contract/replica.ts';
 import type { PersistOutcome } from '../../host/storage.ts';
-import type { GetOutcome, SeatFacts, SeatRecords, UpdateOutcome } from '../../tab/seat-records.ts';
-import { dropSeatOfTab, setSeatOfTab } from '../../tab/seat-index.ts';
+import type {
+  GetOutcome,
+  SeatFacts,
+  SeatRecords,
+  UpdateOutcome,
+} from '../../tab/storage/seat-records.ts';
+import { dropSeatOfTab, setSeatOfTab } from '../../tab/storage/seat-index.ts';
 import type { Claim } from '../entry/claim.ts';
 import { createSigner, type Identity } from './identity.ts';
 import { createShareKey, type ShareKey } from '../accountability/share-keys.ts';

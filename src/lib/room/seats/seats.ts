@@ -1,11 +1,11 @@
 /**
  * The seats of this browser: creates, reopens, offers and forgets them. A seat is held by one tab at a time (claim.ts);
- * its key, its counters and its log are one database (tab/seat-db.ts).
+ * its key, its counters and its log are one database (tab/storage/seat-db.ts).
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { PersistOutcome } from '../../host/storage.ts';
-import { deleteSeatDb } from '../../tab/seat-db.ts';
+import { deleteSeatDb } from '../../tab/storage/seat-db.ts';
 import {
   addToIndex,
   allSeats,
@@ -13,8 +13,8 @@ import {
   dropSeatOfTab,
   seatOfTab,
   setSeatOfTab,
-} from '../../tab/seat-index.ts';
-import { SeatRecords, type SeatFacts } from '../../tab/seat-records.ts';
+} from '../../tab/storage/seat-index.ts';
+import { SeatRecords, type SeatFacts } from '../../tab/storage/seat-records.ts';
 import { claimNewSeat, claimSeat, isHeld, type Claim } from '../entry/claim.ts';
 import { createIdentity } from './identity.ts';
 import { Seat } from './seat.ts';

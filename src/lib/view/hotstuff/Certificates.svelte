@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { CertificateCosts } from '../../host/certificate-costs.ts';
+  import type { CertificateCosts } from '../../host/crypto/certificate-costs.ts';
   import { measureCertificates } from '../../tab/certificate-costs.ts';
   import { bytesText, certificatesTitle, evidenceTexts, formRows } from './certificate-words.ts';
 

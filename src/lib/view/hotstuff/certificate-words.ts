@@ -1,6 +1,6 @@
 /** What a screen says about the two forms of a certificate. */
 import { faultsTolerated } from '#protocols/contract/quorum.ts';
-import type { CertificateCost, CertificateCosts } from '../../host/certificate-costs.ts';
+import type { CertificateCost, CertificateCosts } from '../../host/crypto/certificate-costs.ts';
 
 export interface FormRow {
   readonly form: string;

@@ -12,7 +12,7 @@ import type { SignalingState } from '../../room/entry/signaling-client.ts';
 import { TabSession, chooseGroup } from '../../room/entry/tab-session.ts';
 import type { TabState } from '../../tab/lifecycle.ts';
 import { fetchPrograms } from '../../tab/programs.ts';
-import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '../../tab/seat-index.ts';
+import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '../../tab/storage/seat-index.ts';
 import { invitationElsewhere, inviteUrl, rendezvousFor, placeIn, roomHash } from './addresses.ts';
 import { forgetEverything, keepName, lastName, seatNamed, seatOffers } from './browser-seats.ts';
 import { seatToWatch } from './browser-seats.ts';
@@ -21,7 +21,7 @@ import { troubleOf, troubleOfSeat, whyNoSeats, type Place, type Trouble } from '
 import type { RoomScreen } from '../room-screen.svelte.ts';
 import { TabLife } from './tab-life.svelte.ts';
 import { TabScreens } from './tab-screens.svelte.ts';
-import { signalingView } from '../signaling-words.ts';
+import { signalingView } from '../links/signaling-words.ts';
 import type { SeatOffer } from '../types.ts';
 
 export class App {
@@ -152,7 +152,7 @@ export class App {
     const seat = this.#seat;
     const code = this.#visit?.code;
     if (!seat || !code) return;
-    await this.#visit?.session.conduct.loseDisk();
+    await this.#visit?.session.forensics.loseDisk();
     this.#leave('its disk was wiped');
     this.place = { at: 'entering' };
     const wiped = await wipe(seat);
@@ -184,7 +184,7 @@ export class App {
     if (how !== 'to watch') keepName(outcome.seat.name);
     outcome.seat.onGone(() => void this.#enterAgain());
     this.#stopListening = onAskedFor(outcome.seat.id, (wish) => {
-      if (wish === 'twin') return this.screen?.session.conduct.beTwins();
+      if (wish === 'twin') return this.screen?.session.forensics.beTwins();
       this.#leave('its seat moved to another tab');
       dropSeatOfTab(outcome.seat.id);
       this.#trouble('moved');

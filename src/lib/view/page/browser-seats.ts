@@ -1,6 +1,6 @@
 /** The seats that this browser keeps. The home page offers them, and can forget them. */
 import { lettersOf, looksLike, parseName } from '#signaling/names.ts';
-import { browserNotes } from '../../tab/site-data.ts';
+import { browserNotes } from '../../tab/storage/site-data.ts';
 import {
   createSeat,
   forgetAll,

@@ -1,7 +1,7 @@
 /** The places of a tab: the home page, a room, or a page about a problem. */
 import type { SignalingError } from '#signaling/messages.ts';
 import type { SeatOutcome } from '../../room/seats/seats.ts';
-import { refusesDisk } from '../../tab/disk-trial.ts';
+import { refusesDisk } from '../../tab/storage/disk-trial.ts';
 import { noData } from './preflight-words.ts';
 
 /** Problems that have a full page. */

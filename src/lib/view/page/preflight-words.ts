@@ -1,7 +1,7 @@
 /** The results of the preflight in words, each with a remedy. */
 import type { DiskFinding, ServerFinding, Findings } from '../../room/entry/preflight.ts';
-import type { IceSurvey } from '../../mesh/ice-survey.ts';
-import type { Tone } from '../link-quality.ts';
+import type { IceSurvey } from '../../mesh/webrtc/ice-survey.ts';
+import type { Tone } from '../links/link-quality.ts';
 
 export interface CheckView {
   readonly title: string;

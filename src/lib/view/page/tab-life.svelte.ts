@@ -2,7 +2,7 @@
 import type { TabSession } from '../../room/entry/tab-session.ts';
 import type { TabOrder, TabState } from '../../tab/lifecycle.ts';
 import { ScreenHold } from '../../tab/screen-hold.ts';
-import { browserNotes } from '../../tab/site-data.ts';
+import { browserNotes } from '../../tab/storage/site-data.ts';
 import { TabWatch } from '../../tab/tab-watch.ts';
 
 const saidRecord = 'synod-screen-note';

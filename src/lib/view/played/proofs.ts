@@ -6,8 +6,8 @@ import { EvidenceArchive } from '../../room/accountability/evidence-archive.ts';
 import { settingOf, type Genesis } from '../../room/epoch/genesis.ts';
 import { roomMessageSchema } from '../../room/messages.ts';
 import type { SessionNews } from '../../room/session-news.ts';
-import type { ConvictionView, ForkView } from '../conduct-types.ts';
-import { convictionOf, forkOf, type Cast } from '../conduct.ts';
+import type { ConvictionView, ForkView } from '../forensics-types.ts';
+import { convictionOf, forkOf, type Cast } from '../forensics.ts';
 
 type Proved = Extract<SessionNews, { type: 'convicted' | 'forked' }>;
 

@@ -7,7 +7,7 @@ import { show } from '../../host/trace-wire.ts';
 import { settingOf, type Genesis } from '../../room/epoch/genesis.ts';
 import type { Tracer } from '../../replay/tracer.ts';
 import { ClusterFold } from '../cluster-fold.ts';
-import type { ForkView } from '../conduct-types.ts';
+import type { ForkView } from '../forensics-types.ts';
 import type { FlightView } from '../flights.ts';
 import type { StepsView } from '../space-time/chart.ts';
 import { sentBy } from '../space-time/sendings.ts';
@@ -83,14 +83,14 @@ export class Stage {
     const declaration = { behaviours: [...behaviours], lostDisk: false };
     const before = { behaviours: [], lostDisk: false };
     this.#now = this.#after(this.#now);
-    this.#writer.conduct({ type: 'declared', from, before, declaration });
+    this.#writer.forensics({ type: 'declared', from, before, declaration });
   }
 
   /** The page of `player` claims evidence or a fork. It is shown only if it is valid. */
   async prove({ member, genesis }: Tracer, message: unknown): Promise<void> {
     for (const news of (await this.#proofs.get(genesis.epoch)?.offer(member, message)) ?? []) {
       this.#now = this.#after(this.#now);
-      this.#writer.conduct(news);
+      this.#writer.forensics(news);
       this.#draw([], true);
     }
   }

@@ -1,6 +1,6 @@
 /** The commands that this tab's client sent, and their results. */
 import type { Command, Result, Served } from '#protocols/contract/client.ts';
-import type { Settled } from '../../tab/client-machine.ts';
+import type { Settled } from '../../tab/client/client-machine.ts';
 import type { ClientCommand, CommandLine } from '../types.ts';
 
 /** Lines kept. */

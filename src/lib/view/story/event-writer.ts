@@ -10,13 +10,13 @@ import type { Charter, Handover } from '../../room/charter.ts';
 import { genesisDigest, type Genesis } from '../../room/epoch/genesis.ts';
 import type { SessionNews } from '../../room/session-news.ts';
 import type { Cut } from './causal-order.ts';
-import { declaredWords } from '../conduct.ts';
+import { declaredWords } from '../forensics.ts';
 import type { Condition, LinkFaultView, SeatView } from '../types.ts';
 import { describeCommand } from './commands.ts';
 import type { EventBook } from './event-book.ts';
 import { EventSelection, sceneOf } from './event-selection.ts';
-import { pathWords } from '../path-words.ts';
-import { paceNews } from '../slowness.ts';
+import { pathWords } from '../links/path-words.ts';
+import { paceNews } from '../links/slowness.ts';
 
 /** Commits of a batch that get a line each. If there are more, or some are missing, one line counts them. */
 const commitsToldMax = 3;
@@ -103,7 +103,7 @@ export class EventWriter {
   }
 
   /** Tells declarations, convictions, doubtful claims and forks. */
-  conduct(
+  forensics(
     news: Extract<SessionNews, { type: 'declared' | 'convicted' | 'doubt' | 'forked' }>,
   ): number {
     switch (news.type) {

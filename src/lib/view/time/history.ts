@@ -16,7 +16,7 @@ export const seatPicturesMax = 10_000;
 /** The parts of a view that the history keeps. */
 export type Shown = Pick<
   RoomView,
-  'header' | 'seats' | 'flights' | 'commands' | 'store' | 'conduct' | 'events'
+  'header' | 'seats' | 'flights' | 'commands' | 'store' | 'forensics' | 'events'
 >;
 
 export class History {
@@ -29,8 +29,8 @@ export class History {
 
   take(view: Shown, at: number, totals: Totals): void {
     const sent = Object.values(totals).reduce((sum, count) => sum + count, 0);
-    const { header, seats, flights, commands, store, conduct } = view;
-    const convictions = conduct?.convictions ?? [];
+    const { header, seats, flights, commands, store, forensics } = view;
+    const convictions = forensics?.convictions ?? [];
     const picture = this.#sharing.share({
       header,
       seats,
@@ -38,7 +38,7 @@ export class History {
       commands,
       store,
       convictions,
-      isForked: Boolean(conduct?.fork),
+      isForked: Boolean(forensics?.fork),
     });
     const moments = thinned([...this.#run.moments, { at, picture, sent }], at);
     const most = Math.ceil(seatPicturesMax / Math.max(5, seats.length));

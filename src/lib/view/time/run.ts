@@ -7,7 +7,7 @@
 import type { EntrySummary } from '#protocols/contract/summary.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Terms } from '#protocols/contract/terms.ts';
-import type { ConvictionView } from '../conduct-types.ts';
+import type { ConvictionView } from '../forensics-types.ts';
 import type { FlightView } from '../flights.ts';
 import type { EventLine, RoomHeader, RoomView, SeatView } from '../types.ts';
 

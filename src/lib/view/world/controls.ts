@@ -6,9 +6,9 @@ import { timingOf } from '#protocols/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { shownMessage } from '../../host/shown-message.ts';
 import { wordsOf } from '../../tab/message-words.ts';
-import { conductOf } from '../conduct.ts';
-import { leversOf } from '../forecast.ts';
-import { leadershipOf } from '../leadership.ts';
+import { forensicsOf } from '../forensics.ts';
+import { leversOf } from '../controls/forecast.ts';
+import { leadershipOf } from '../controls/leadership.ts';
 import type { ControlsView, SeatView } from '../types.ts';
 import { ringing } from './actions.ts';
 import type { Frame, ReplicaFrame } from './frame.ts';
@@ -31,7 +31,7 @@ export function controlsOf(frame: Frame, cast: WorldCast): ControlsView {
     ...{ leads: summary?.role === 'leader', faulty: faults.length > 0, frozen: false },
     ...{ diskKeptBecause: null, electionMsMax: timingOf(profile).electionTicksMax },
   });
-  const conduct = conductOf({
+  const forensics = forensicsOf({
     ...{ ...cast, voters, lies, convictions: frame.convictions, fork: frame.fork },
     ...{ isRunning: condition === 'running', mayLie: true },
     declarationOf: (id) => ({
@@ -42,7 +42,7 @@ export function controlsOf(frame: Frame, cast: WorldCast): ControlsView {
   const ways = ['log', ...protocol.reads(switches)] as const;
   return {
     header: { protocol: name, epoch, ways, voters: voters.length, unseatedBecause: '', tabUrl: '' },
-    ...{ seats, faults, conduct, commands: frame.commands, asked: frame.asked },
+    ...{ seats, faults, forensics, commands: frame.commands, asked: frame.asked },
     // A replica without its disk would come back as a new machine.
     levers: condition === 'wiped' ? [] : levers.filter(({ id }) => id !== 'restartWiped'),
     leadership: leadershipOf({

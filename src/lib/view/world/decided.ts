@@ -5,8 +5,8 @@
  */
 import { stepsAt, type Action, type Script } from '#protocols/checking/schedule.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
-import { standsStill } from '../../simulator/inject.ts';
-import { judgeHistory } from '../../simulator/history.ts';
+import { standsStill } from '../../simulator/faults/inject.ts';
+import { judgeHistory } from '../../simulator/checks/history.ts';
 import { playbackOf } from '../../simulator/playback.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
 import { describeCommand } from '../story/commands.ts';

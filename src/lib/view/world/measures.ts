@@ -2,9 +2,9 @@
 import type { Served } from '#protocols/contract/client.ts';
 import { sumOf } from '../../host/tally.ts';
 import type { Finding } from '../../room/epoch/inquiry.ts';
-import { judge } from '../../tab/judge.ts';
-import { Measured } from '../measured.ts';
-import type { CountsView, InquiryView } from '../measured-types.ts';
+import { judge } from '../../tab/client/judge.ts';
+import { Measured } from '../measured/measured.ts';
+import type { CountsView, InquiryView } from '../measured/measured-types.ts';
 import type { Frame } from './frame.ts';
 import { membershipOf } from './picture.ts';
 import type { Timeline } from './timeline.ts';

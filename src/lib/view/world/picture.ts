@@ -6,7 +6,7 @@ import { shownMessage } from '../../host/shown-message.ts';
 import type { Genesis } from '../../room/epoch/genesis.ts';
 import { Membership } from '../../room/membership.ts';
 import type { Transit } from '../../simulator/network.ts';
-import { convictionOf, type Cast } from '../conduct.ts';
+import { convictionOf, type Cast } from '../forensics.ts';
 import { flightsMax, isLightShown, visibleMs, type FlightView } from '../flights.ts';
 import type { Picture } from '../time/run.ts';
 import type { SeatView } from '../types.ts';

@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../host/trace.ts';
 import { show, type ShownEvent } from '../../host/trace-wire.ts';
 import type { Genesis } from '../../room/epoch/genesis.ts';
 import type { Asked as Call } from '../../simulator/clients.ts';
-import { judgeHistory } from '../../simulator/history.ts';
+import { judgeHistory } from '../../simulator/checks/history.ts';
 import type { Playback } from '../../simulator/playback.ts';
 import { ClusterFold } from '../cluster-fold.ts';
 import { Asked } from '../story/asked.ts';
@@ -158,14 +158,14 @@ export class Story {
     this.#evidenceSeen = all.length;
     if (fork && !this.#isForkTold) {
       this.#isForkTold = true;
-      this.#writer.conduct({ type: 'forked', fork });
+      this.#writer.forensics({ type: 'forked', fork });
       fresh.push(...fork.verdict.evidence);
     }
     for (const evidence of fresh) {
       const { accused, kind } = evidence;
       if (this.#convictions.some((one) => one.accused === accused && one.kind === kind)) continue;
       this.#convictions = [...this.#convictions, evidence];
-      this.#writer.conduct({ type: 'convicted', evidence });
+      this.#writer.forensics({ type: 'convicted', evidence });
     }
   }
 

@@ -14,7 +14,7 @@ import type { Genesis } from '../../room/epoch/genesis.ts';
 import type { Transit } from '../../simulator/network.ts';
 import { playbackOf, type Playback } from '../../simulator/playback.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
-import { shownLie } from '../../tab/lying.ts';
+import { shownLie } from '../../tab/replica/lying.ts';
 import type { FindStep } from '../space-time/recorded-steps.ts';
 import { indexAt, type Moment, type Run } from '../time/run.ts';
 import { ReplicaFrames, type Frame } from './frame.ts';

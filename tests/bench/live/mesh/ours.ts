@@ -2,8 +2,8 @@
 import { FaultyMesh } from '#lib/mesh/faults.ts';
 import { Mesh } from '#lib/mesh/mesh.ts';
 import { PathSource } from '#lib/mesh/paths.ts';
-import { RelaySource } from '#lib/mesh/relay.ts';
-import { SimplePeerSource } from '#lib/mesh/simple-peer.ts';
+import { RelaySource } from '#lib/mesh/relay/relay.ts';
+import { SimplePeerSource } from '#lib/mesh/webrtc/simple-peer.ts';
 import { verifySignature } from '#lib/room/seats/identity.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import {

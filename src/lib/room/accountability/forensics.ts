@@ -1,0 +1,267 @@
+/**
+ * Who follows the protocol in the running epoch: what people declare about their own replicas, what evidence proves,
+ * and the lies that this tab's replica is told to tell. A declaration convicts nobody, and evidence needs no
+ * declaration.
+ */
+import type { Behaviour } from '#protocols/checking/behaviour.ts';
+import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReplicaSummary } from '#protocols/contract/summary.ts';
+import { transcriptLines } from '#protocols/kit/transcript.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { Eventually } from '../../host/crypto/signer.ts';
+import type { Signer } from '../../mesh/hello.ts';
+import type { LieShown } from '../../tab/worker-messages.ts';
+import { EvidenceArchive, sidesPerReplicaMax } from './evidence-archive.ts';
+import { stepOf, type SignedCharter } from '../charter.ts';
+import type { EpochNews, EpochRun } from '../epoch/epoch-run.ts';
+import { DivergenceDetector, type Question } from './divergence.ts';
+import { signDiskLost, whoseDisk, type DiskLost } from '../seats/lost-disk.ts';
+import type { ForensicsMessage, Declaration, RoomMessage } from '../messages.ts';
+import type { SessionNews } from '../session-news.ts';
+
+/** Lies that the screen of a lying replica remembers. */
+const liesMax = 60;
+
+/** Questions for votes, some 15 s in all, before people are told that a replica claims a decision without votes. */
+const doubtfulAfter = 4;
+
+/** Messages kept that came before the charter of their epoch. */
+const earlyMax = 64;
+
+/** Two replicas with one key. */
+const twin: Behaviour = { what: 'G9', to: null, with: [], when: null };
+
+const keeps: Declaration = { behaviours: [], lostDisk: false };
+
+export interface ForensicsOptions {
+  readonly self: MemberId;
+  readonly signer: Signer;
+  readonly say: (to: MemberId, message: RoomMessage) => void;
+  readonly tellAll: (message: RoomMessage) => void;
+  readonly tell: (news: SessionNews) => void;
+}
+
+/** One lie of this tab's replica; `number` counts from 1. */
+export interface NumberedLie extends LieShown {
+  readonly number: number;
+}
+
+export class RoomForensics {
+  /** `null` before the first epoch, and in protocols without signed statements. */
+  cases: EvidenceArchive | null = null;
+  /** Lies of this tab's replica, the newest last. */
+  lies: readonly NumberedLie[] = [];
+  readonly #options: ForensicsOptions;
+  readonly #declared = new Map<MemberId, Declaration>();
+  #lostDisks: readonly DiskLost[] = [];
+  #ledgers = new DivergenceDetector();
+  #run: EpochRun | null = null;
+  #early: readonly { readonly from: MemberId; readonly message: ForensicsMessage }[] = [];
+
+  constructor(options: ForensicsOptions) {
+    this.#options = options;
+  }
+
+  /** Starts a new epoch: everybody counts as honest until a declaration or evidence says otherwise. */
+  begin(run: EpochRun): void {
+    this.#run = run;
+    this.#declared.clear();
+    this.#lostDisks = [];
+    this.lies = [];
+    this.#ledgers = new DivergenceDetector();
+    const { tellAll, tell } = this.#options;
+    const { accountability: rules } = protocolNamed(run.setting.protocol);
+    this.cases =
+      rules &&
+      new EvidenceArchive({
+        genesis: run.genesis,
+        cluster: run.setting.cluster,
+        rules,
+        tellAll: (message) => {
+          run.recordProof(message);
+          tellAll(message);
+        },
+        testify: () => run.machine?.testify(null) ?? Promise.resolve(null),
+        convicted: (evidence) => tell({ type: 'convicted', evidence }),
+        forked: (fork) => tell({ type: 'forked', fork }),
+      });
+    this.#declare([]);
+    const early = this.#early;
+    this.#early = [];
+    for (const { from, message } of early) void this.receive(from, message);
+  }
+
+  /** Takes in what the worker of this tab's replica reports. */
+  take(news: Extract<EpochNews, { type: 'evidence' | 'executed' | 'lies' }>): void {
+    switch (news.type) {
+      case 'evidence':
+        return this.cases?.found(news.evidence);
+      case 'executed':
+        return this.#pursue(this.#ledgers.executed(news.slots));
+      case 'lies': {
+        const first = news.total - news.lies.length + 1;
+        const numbered = news.lies.map((lie, i) => ({ ...lie, number: first + i }));
+        this.lies = [...this.lies, ...numbered].slice(-liesMax);
+        return this.#options.tell({ type: 'changed' });
+      }
+    }
+  }
+
+  declarationOf(member: MemberId): Declaration {
+    return this.#declared.get(member) ?? keeps;
+  }
+
+  get isLying(): boolean {
+    return this.declarationOf(this.#options.self).behaviours.length > 0;
+  }
+
+  /** Makes this tab's replica lie in these ways, and tells everybody. With none it is honest again. */
+  behave(behaviours: readonly Behaviour[]): void {
+    const machine = this.#run?.machine;
+    if (!machine) return;
+    machine.behave(behaviours);
+    this.#declare([...behaviours]);
+  }
+
+  /** A copy of this tab was opened: two replicas with one key and one memory, each heard by half of the others. */
+  beTwins(): void {
+    const others = this.declarationOf(this.#options.self).behaviours;
+    if (others.some(({ what }) => what === twin.what)) return;
+    this.behave([...others, twin]);
+  }
+
+  /** This tab's disk is about to be deleted. Resolves when everybody has been told. */
+  async loseDisk(): Promise<void> {
+    const { signer } = this.#options;
+    if (this.#run) await this.#takeLostDisk(await signDiskLost(this.#run.setting.cluster, signer));
+  }
+
+  /** Takes in what a member says. Returns what is wrong with it, `null` if nothing is. */
+  receive(from: MemberId, message: ForensicsMessage): Eventually<string | null> {
+    const run = this.#run;
+    if (!run || message.cluster !== run.setting.cluster) {
+      this.#early = [...this.#early.slice(1 - earlyMax), { from, message }];
+      return null;
+    }
+    switch (message.type) {
+      case 'declared':
+        this.#note(from, { behaviours: message.behaviours });
+        return null;
+      case 'diskLost':
+        return this.#takeLostDisk(message);
+      case 'evidence':
+        return this.cases?.offer(from, message.evidence) ?? null;
+      case 'certificate':
+        return this.cases?.offerDecision(from, message) ?? null;
+      case 'fork':
+        return this.cases?.offerFork(from, message) ?? null;
+      case 'slotsWanted': {
+        const slots = [...this.#ledgers.from(message.first)];
+        this.#options.say(from, { type: 'slots', cluster: message.cluster, slots });
+        return null;
+      }
+      case 'slots':
+        this.#pursue(this.#ledgers.answered(from, message.slots));
+        return null;
+      case 'certificateWanted':
+        void this.#show(message.slot, (answer) => this.#options.say(from, answer));
+        return null;
+    }
+  }
+
+  /** Compares what `from` says it has executed with what this tab's replica executed. */
+  compare(from: ReplicaId, { executed }: ReplicaSummary): void {
+    const others = this.#run?.setting.voters.filter((id) => id !== this.#options.self) ?? [];
+    if (!executed || !others.includes(from)) return;
+    this.#pursue(this.#ledgers.compare(from, executed));
+  }
+
+  #pursue(questions: readonly Question[]): void {
+    const run = this.#run;
+    if (!run || !this.cases || this.cases.fork) return;
+    const { cluster } = run.setting;
+    const { self, say } = this.#options;
+    for (const question of questions) {
+      const { replica } = question;
+      if (question.about === 'slots') {
+        say(replica, { type: 'slotsWanted', cluster, first: question.first });
+        continue;
+      }
+      const { slot, times } = question;
+      if (times === doubtfulAfter) this.#options.tell({ type: 'doubt', replica, slot });
+      this.cases.inquire(slot);
+      say(replica, { type: 'certificateWanted', cluster, slot });
+      void this.#show(slot, (answer) => void this.receive(self, answer));
+    }
+  }
+
+  /** What latecomers must hear. */
+  known(): readonly RoomMessage[] {
+    const run = this.#run;
+    if (!run) return [];
+    const { cluster } = run.setting;
+    const { behaviours } = this.declarationOf(this.#options.self);
+    const own = { type: 'declared', cluster, behaviours } as const;
+    return [own, ...this.#lostDisks, ...(this.cases?.known() ?? [])];
+  }
+
+  /** A transcript of the epoch: lines of JSON for `npm run verify`. `null` in protocols without signed statements. */
+  async transcript(signed: SignedCharter): Promise<string | null> {
+    const run = this.#run;
+    const { cases } = this;
+    const { charter } = signed;
+    if (!run || !cases || !charter.genesis) return null;
+    const testimony = (await run.machine?.testify(null)) ?? null;
+    const { self: replica } = this.#options;
+    const own = (testimony?.certificates ?? []).map((votes) => ({ replica, votes }));
+    const lines = transcriptLines({
+      genesis: { ...charter.genesis, publicKey: stepOf(signed).publicKey },
+      statements: [...(testimony?.statements ?? []), ...cases.grounds],
+      certificates: [...own, ...(cases.fork?.sides ?? [])],
+      evidence: cases.convictions,
+    });
+    return `${[...lines].join('\n')}\n`;
+  }
+
+  async #show(slot: number, answer: (message: ForensicsMessage) => void): Promise<void> {
+    const run = this.#run;
+    const decided = this.#ledgers.at(slot);
+    const testimony = decided && (await run?.machine?.testify(decided));
+    if (!run || !testimony) return;
+    const { cluster } = run.setting;
+    for (const votes of testimony.certificates.slice(0, sidesPerReplicaMax)) {
+      answer({ type: 'certificate', cluster, slot, votes });
+    }
+  }
+
+  #declare(behaviours: Declaration['behaviours']): void {
+    const { self, tellAll } = this.#options;
+    const run = this.#run;
+    if (!run) return;
+    this.#note(self, { behaviours });
+    tellAll({ type: 'declared', cluster: run.setting.cluster, behaviours });
+  }
+
+  /** Everybody who learns of a lost disk forwards the news. Resolves to what is wrong with it, `null` if nothing is. */
+  async #takeLostDisk(lost: DiskLost): Promise<string | null> {
+    if (this.#lostDisks.some(({ publicKey }) => publicKey === lost.publicKey)) return null;
+    const from = await whoseDisk(lost);
+    if (from === null) return 'a lost disk with a false signature';
+    // Another epoch may have begun, or somebody else told it meanwhile.
+    const isOurs = lost.cluster === this.#run?.setting.cluster;
+    const isMember = this.#run?.membership.members.includes(from) ?? false;
+    if (!isOurs || !isMember || this.declarationOf(from).lostDisk) return null;
+    this.#lostDisks = [...this.#lostDisks, lost];
+    this.#note(from, { lostDisk: true });
+    this.#options.tellAll(lost);
+    return null;
+  }
+
+  #note(from: MemberId, change: Partial<Declaration>): void {
+    const before = this.declarationOf(from);
+    const declaration = { ...before, ...change };
+    this.#declared.set(from, declaration);
+    if (JSON.stringify(before) === JSON.stringify(declaration)) return;
+    this.#options.tell({ type: 'declared', from, before, declaration });
+  }
+}

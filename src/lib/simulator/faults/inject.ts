@@ -1,0 +1,168 @@
+/** Applies one step of a schedule to a running cluster. */
+import type { Operation } from '#protocols/contract/replica.ts';
+import type { Step } from '#protocols/checking/schedule.ts';
+import type { Simulation } from '../simulation.ts';
+
+/** Millionths by which a clock must run slower to stand still for hours. */
+export const standsStill = -1_000_000;
+
+/** A step for a missing machine or client has no effect. */
+export function inject(simulation: Simulation, step: Step): void {
+  const { network, clients, texts, counts, idOf } = simulation;
+  network.isFlowing = false;
+  switch (step.type) {
+    case 'request':
+      return clients.ask(step.client, texts.commandOf(step.command));
+    case 'flood':
+      return clients.ask(step.client, ...Array.from({ length: step.texts }, () => texts.long()));
+    case 'query':
+      return clients.query(step.client, step.key, step.read ?? 'index');
+    case 'vanish':
+      return clients.vanish(step.client);
+    case 'transfer':
+      return operate(simulation, step.machine, {
+        type: 'transferLeadership',
+        to: idOf(step.to),
+      });
+    case 'membership':
+      return operate(simulation, step.machine, {
+        type: 'changeMembership',
+        voters: step.voters.map(idOf),
+        learners: step.learners.map(idOf),
+      });
+    case 'turn':
+      return turn(simulation, step);
+    case 'cut':
+      if (step.bothWays) counts.F7++;
+      else counts.F8++;
+      network.cut(step.from, step.to);
+      if (step.bothWays) network.cut(step.to, step.from);
+      return;
+    case 'mend':
+      network.mend(step.from, step.to);
+      network.mend(step.to, step.from);
+      return;
+    case 'clog':
+      counts.F5++;
+      return network.clog(step.from, step.to, step.ticks);
+    case 'filter':
+      return network.filter(step);
+    case 'unfilter':
+      return network.unfilter();
+    case 'calm':
+      return network.calm();
+    case 'link':
+      return link(simulation, step);
+    case 'freeze':
+    case 'unfreeze':
+      return freeze(simulation, step.type);
+    case 'deliverAll':
+    case 'dropAll':
+      return network[step.type]();
+    case 'retry':
+      return clients.retry(step.client);
+    case 'heal':
+      return heal(simulation, step.core);
+    default:
+      return 'nth' in step ? network.handle(step) : onMachine(simulation, step);
+  }
+}
+
+type OnMachine = Extract<
+  Step,
+  { type: 'crash' | 'restart' | 'lose' | 'pause' | 'wake' | 'slow' | 'jump' | 'drift' | 'ring' }
+>;
+
+function onMachine({ machines, watch, counts }: Simulation, step: OnMachine): void {
+  const machine = machines[step.machine];
+  if (!machine) return;
+  switch (step.type) {
+    case 'crash':
+      if (!machine.isUp) return;
+      counts.F11++;
+      machine.crash(step.write);
+      return watch.crashed(machine.self);
+    case 'restart':
+      return machine.start();
+    case 'lose':
+      counts.F17++;
+      machine.crash('lost');
+      machine.lost = true;
+      return watch.crashed(machine.self);
+    case 'pause':
+      if (machine.isUp) counts.F12++;
+      return machine.pause();
+    case 'wake':
+      return machine.wake();
+    case 'slow':
+      if (step.ticks > 0) counts.F13++;
+      return machine.slow(step.ticks);
+    case 'jump':
+      counts.F14++;
+      return machine.jump(step.ticks);
+    case 'ring':
+      return machine.ring(step.timer);
+    case 'drift':
+      if (step.millionths !== 0) counts.F14++;
+      return machine.drift(step.millionths);
+  }
+}
+
+function freeze(
+  { network, machines, clients, queue }: Simulation,
+  what: 'freeze' | 'unfreeze',
+): void {
+  if (what === 'freeze') network.frozenAt ??= queue.now;
+  else network.unfreeze();
+  for (const machine of machines) machine.drift(what === 'freeze' ? standsStill : 0);
+  clients[what]();
+}
+
+function link(
+  { network, machines }: Simulation,
+  { machine, peers, cut, faults }: Extract<Step, { type: 'link' }>,
+): void {
+  const here = [machine, machines.length + machine];
+  const there = peers.flatMap((peer) => [peer, machines.length + peer]);
+  network[cut === 'both' || cut === 'out' ? 'cut' : 'mend'](here, there);
+  network[cut === 'both' || cut === 'in' ? 'cut' : 'mend'](there, here);
+  network.setFaults(here, there, faults);
+}
+
+function operate(
+  { machines, counts, idOf }: Simulation,
+  machine: number,
+  operation: Operation,
+): void {
+  const self = idOf(machine);
+  if (machines[machine]?.receive(self, { type: 'operation', operation })) counts.F19++;
+}
+
+function turn(
+  { machines, watch, counts, liars }: Simulation,
+  { machine, behaviour }: Extract<Step, { type: 'turn' }>,
+): void {
+  const self = machines[machine]?.self;
+  if (self === undefined) return;
+  if (behaviour) counts.turned++;
+  watch.distrust(self);
+  liars.turn(self, behaviour);
+}
+
+/** Repairs the core's machines, their links and all clients. Machines outside the core stay as they are. */
+function heal({ machines, network, clients }: Simulation, core: readonly number[]): void {
+  const all = [...core, ...clients.endpoints(machines.length)];
+  network.calm();
+  network.unfilter();
+  network.mend(all, all);
+  network.unclog(all, all);
+  network.setFaults(all, all, null);
+  for (const i of core) {
+    const machine = machines[i];
+    if (!machine) continue;
+    machine.slow(0);
+    machine.drift(0);
+    machine.start();
+    machine.wake();
+  }
+}

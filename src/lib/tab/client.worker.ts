@@ -1,9 +1,0 @@
-/// <reference lib="webworker" />
-/** A worker for the tab's client, so that it retries on time even if the tab is hidden or its replica has crashed. */
-import { ClientProcess } from './client-process.ts';
-import type { FromClient, ToClient } from './worker-messages.ts';
-
-const scope = self as unknown as DedicatedWorkerGlobalScope;
-
-const client = new ClientProcess((message: FromClient) => scope.postMessage(message));
-scope.onmessage = ({ data }: MessageEvent<ToClient>) => client.take(data);

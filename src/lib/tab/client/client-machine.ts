@@ -1,0 +1,107 @@
+/** The page's interface to the tab's client: commands, results, and the connections to the replicas. */
+import type { Command, ReadMode } from '#protocols/contract/client.ts';
+import { clientId, type ClientId, type MemberId, type ReplicaId } from '#protocols/contract/ids.ts';
+import type { HistoryPage } from './client-history.ts';
+import type { ReplicaMachine } from '../replica/replica-machine.ts';
+import type { LoadOptions } from './load.ts';
+import type { EpochSetting, FromClient, LoadReport, ToClient } from '../worker-messages.ts';
+
+export type Settled = Extract<FromClient, { type: 'settled' }>;
+
+/** News of a client for its owner: the messages of its worker, unchanged. */
+export type ClientNews = Exclude<FromClient, { readonly type: 'loaded' | 'history' }>;
+
+export interface ClientMachineOptions {
+  /** The member whose client it is. */
+  readonly self: MemberId;
+  /** The 32-byte seed of its Ed25519 key. */
+  readonly secretKey: Uint8Array;
+  readonly epoch: EpochSetting;
+}
+
+export class ClientMachine {
+  readonly #worker: Worker;
+  #nextId = 1;
+  readonly id: ClientId;
+  readonly #pages = new Map<number, (page: HistoryPage) => void>();
+  #loaded: (report: LoadReport) => void = () => undefined;
+
+  /** Starts a new session in a new worker. */
+  constructor({ self, secretKey, epoch }: ClientMachineOptions, tell: (news: ClientNews) => void) {
+    this.#worker = new Worker(new URL('./client.worker.ts', import.meta.url), { type: 'module' });
+    this.#worker.onmessage = ({ data }: MessageEvent<FromClient>) => {
+      if (data.type === 'loaded') this.#loaded(data.report);
+      else if (data.type === 'history') this.#hand(data.id, data.page);
+      else tell(data);
+    };
+    this.id = clientId(self, nonceNow());
+    this.#post({ type: 'boot', self: this.id, secretKey, epoch });
+  }
+
+  /** Submits a command and returns its id. `settled` brings the result with this id, or never: then it is unknown. */
+  submit(command: Command): number {
+    const id = this.#nextId++;
+    this.#post({ type: 'submit', id, command });
+    return id;
+  }
+
+  /** Reads `key` without a log entry, in one of the protocol's `reads` modes. Answered like a command. */
+  query(key: string, read: ReadMode): number {
+    const id = this.#nextId++;
+    this.#post({ type: 'query', id, key, read });
+    return id;
+  }
+
+  /** Runs a load and resolves to its measurements. One load at a time. */
+  load(options: LoadOptions): Promise<LoadReport> {
+    this.#post({ type: 'load', ...options });
+    return new Promise((resolve) => (this.#loaded = resolve));
+  }
+
+  /** The recorded history, from operation `first` on. */
+  history(first: number): Promise<HistoryPage> {
+    const id = this.#nextId++;
+    this.#post({ type: 'history', id, first });
+    return new Promise((resolve) => this.#pages.set(id, resolve));
+  }
+
+  /** Connects the client directly to the tab's own replica, which has just started; `null`: it is gone. */
+  connect(replica: ReplicaMachine | null): void {
+    if (!replica) return this.#post({ type: 'replica', port: null });
+    const { port1, port2 } = new MessageChannel();
+    replica.connectClient(port1);
+    this.#worker.postMessage({ type: 'replica', port: port2 } satisfies ToClient, [port2]);
+  }
+
+  setFrozen(frozen: boolean): void {
+    this.#post({ type: frozen ? 'freeze' : 'unfreeze' });
+  }
+
+  /** Sends the unanswered commands again. */
+  retry(): void {
+    this.#post({ type: 'retry' });
+  }
+
+  deliver(from: ReplicaId, bytes: Uint8Array): void {
+    this.#post({ type: 'reply', from, bytes });
+  }
+
+  close(): void {
+    this.#worker.terminate();
+  }
+
+  #hand(id: number, page: HistoryPage): void {
+    this.#pages.get(id)?.(page);
+    this.#pages.delete(id);
+  }
+
+  #post(message: ToClient): void {
+    this.#worker.postMessage(message);
+  }
+}
+
+/** 8 hex digits that grow with time, because the client table drops a member's oldest sessions first. */
+function nonceNow(): string {
+  const tenthsOfSecond = Math.floor(Date.now() / 100) % 2 ** 32;
+  return tenthsOfSecond.toString(16).padStart(8, '0');
+}

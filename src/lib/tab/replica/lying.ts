@@ -1,0 +1,74 @@
+/** Lies of this tab's own replica. Loaded only when its person chooses a lie. */
+import { byzantine, type LieTold } from '#protocols/byzantine/liar.ts';
+import type { Behaviour, LiarContext } from '#protocols/checking/behaviour.ts';
+import { ownerOf, type MemberId } from '#protocols/contract/ids.ts';
+import { protocolNamed, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
+import { shownMessage } from '../../host/shown-message.ts';
+import type { AnyReplica } from './turnable.ts';
+import { answerWords, requestWords, wordsOf } from '../message-words.ts';
+import { liesShownMax, type LieShown, type ToldMessage } from '../worker-messages.ts';
+
+export type LiarsTools = Omit<LiarContext<unknown, unknown, unknown>, 'state'>;
+
+export interface Order {
+  readonly protocol: ProtocolName;
+  readonly behaviours: readonly Behaviour[];
+  readonly tools: LiarsTools;
+  readonly tell: (lie: LieShown) => void;
+}
+
+type Told = LieTold<unknown, unknown>;
+
+/** Makes `honest` lie in all the chosen ways. Lies that are not on the protocol's menu have no effect. */
+export async function turned(
+  honest: AnyReplica,
+  { protocol: name, behaviours, tools, tell }: Order,
+): Promise<AnyReplica> {
+  const protocol = protocolNamed(name);
+  const menu = (await protocol.harness()).behaviours;
+  return behaviours.reduce((replica, behaviour) => {
+    const kind = menu.find(({ id }) => id === behaviour.what);
+    if (!kind) return replica;
+    return byzantine(replica, {
+      kind,
+      behaviour,
+      context: tools,
+      viewOf: (state) => protocol.summarize(state).term,
+      tell: (told) => tell(shownLie(protocol, kind.id, told)),
+    });
+  }, honest);
+}
+
+/** A lie of the kind `what`, in words. */
+export function shownLie(protocol: AnyProtocol, what: string, told: Told): LieShown {
+  return {
+    what,
+    instead: told.instead.slice(0, liesShownMax).map((said) => saidWords(protocol, said)),
+    sent: told.sent.slice(0, liesShownMax).map((said) => saidWords(protocol, said)),
+    heard: told.heard.map((heard) => heardWords(protocol, heard)),
+    taken: told.taken.slice(0, liesShownMax).map((taken) => heardWords(protocol, taken)),
+  };
+}
+
+function saidWords(protocol: AnyProtocol, said: Told['sent'][number]): ToldMessage {
+  if (said.type === 'reply') {
+    const { to, reply } = said;
+    return { with: [ownerOf(to)], name: 'answer', text: answerWords(reply) };
+  }
+  return messageWords(protocol, said.message, said.to);
+}
+
+function heardWords(protocol: AnyProtocol, heard: Told['heard'][number]): ToldMessage {
+  if (heard.type === 'receive') return messageWords(protocol, heard.message, [heard.from]);
+  const { requests } = heard;
+  const members = requests.map(({ client }) => ownerOf(client));
+  return { with: [...new Set(members)], name: 'requests', text: requestWords(requests) };
+}
+
+function messageWords(
+  protocol: AnyProtocol,
+  message: unknown,
+  members: readonly MemberId[],
+): ToldMessage {
+  return { with: members, name: shownMessage(protocol, message).name, text: wordsOf(message) };
+}

@@ -1,0 +1,179 @@
+/** The page's interface to one replica: a worker that can crash, pause and freeze. Its disk survives a crash. */
+import type { Behaviour } from '#protocols/checking/behaviour.ts';
+import type { Decided } from '#protocols/kit/evidence.ts';
+import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
+import type { Operation } from '#protocols/contract/replica.ts';
+import type { ServiceSnapshot } from '#protocols/contract/service.ts';
+import type { Section } from '../../mesh/transport.ts';
+import type { EpochSetting, FromReplica, Testimony, ToReplica } from '../worker-messages.ts';
+
+export type MachineState =
+  | { readonly condition: 'starting' | 'running' | 'paused' | 'crashed' }
+  /** `why` is a sentence. `forGood`: a restart cannot help. */
+  | { readonly condition: 'halted'; readonly why: string; readonly forGood: boolean };
+
+export interface MachineOptions {
+  readonly self: ReplicaId;
+  /** The 32-byte seed of its Ed25519 key. */
+  readonly secretKey: Uint8Array;
+  readonly epoch: EpochSetting;
+  /** The state the epoch starts from; `null` for an empty one. */
+  readonly base: ServiceSnapshot | null;
+}
+
+/** News of a machine for its owner: its condition, and the messages of its worker, unchanged. */
+export type MachineNews =
+  | { readonly type: 'condition'; readonly state: MachineState }
+  | Exclude<FromReplica, { readonly type: 'booted' | 'halted' | 'testimony' }>;
+
+export class ReplicaMachine {
+  readonly #options: MachineOptions;
+  readonly #tell: (news: MachineNews) => void;
+  #worker: Worker | null = null;
+  #state: MachineState = { condition: 'crashed' };
+  #frozen = false;
+  /** The current or last incarnation; 0 before the first start. */
+  #incarnation = 0;
+  #behaviours: readonly Behaviour[] = [];
+  /** Callbacks that wait for a testimony, in the order of the requests. */
+  #asking: ((testimony: Testimony | null) => void)[] = [];
+
+  constructor(options: MachineOptions, tell: (news: MachineNews) => void) {
+    this.#options = options;
+    this.#tell = tell;
+  }
+
+  get incarnation(): number {
+    return this.#incarnation;
+  }
+
+  get state(): MachineState {
+    return this.#state;
+  }
+
+  /** Starts the worker, which recovers from its disk. `incarnation` must be durable and never used before. */
+  start(incarnation: number): void {
+    if (this.#worker) return;
+    this.#incarnation = incarnation;
+    const worker = new Worker(new URL('./replica.worker.ts', import.meta.url), { type: 'module' });
+    worker.onmessage = ({ data }: MessageEvent<FromReplica>) => {
+      // Of a terminated worker, only messages that it had already sent to others still count.
+      if (this.#worker === worker) this.#take(data);
+      else if (data.type === 'send') this.#tell({ ...data, recorded: '' });
+    };
+    worker.onerror = (event) => this.#fail(worker, event.message || 'its program failed to load');
+    this.#worker = worker;
+    this.#post({ type: 'boot', ...this.#options, incarnation, frozen: this.#frozen });
+    if (this.#behaviours.length > 0) this.behave(this.#behaviours);
+    this.#become({ condition: 'starting' });
+  }
+
+  /** Terminates the worker at once, even during a step. Only acknowledged writes survive. */
+  crash(): void {
+    if (!this.#worker) return;
+    this.#worker.terminate();
+    this.#worker = null;
+    this.#become({ condition: 'crashed' });
+  }
+
+  /** Stops the replica's clock and inbox; the rest of the room goes on. */
+  pause(): void {
+    if (this.#state.condition !== 'running') return;
+    this.#post({ type: 'pause' });
+    this.#become({ condition: 'paused' });
+  }
+
+  wake(): void {
+    if (this.#state.condition !== 'paused') return;
+    this.#post({ type: 'wake' });
+    this.#become({ condition: 'running' });
+  }
+
+  /** Gives the replica an order of its person. If the replica cannot obey, it says why in a note. */
+  operate(operation: Operation): void {
+    this.#post({ type: 'operate', operation });
+  }
+
+  /** Sets its lies from now on, also after a restart. An empty list makes it honest. */
+  behave(behaviours: readonly Behaviour[]): void {
+    this.#behaviours = behaviours;
+    this.#post({ type: 'behave', behaviours });
+  }
+
+  /** The statements that it has seen, about one slot, or all with `null`. Resolves to `null` if it does not run. */
+  testify(slot: Decided | null): Promise<Testimony | null> {
+    if (this.#state.condition !== 'running') return Promise.resolve(null);
+    return new Promise((resolve) => {
+      this.#asking.push(resolve);
+      this.#post({ type: 'testify', slot });
+    });
+  }
+
+  /** Nothing more of this life is recorded. */
+  stopRecording(): void {
+    this.#post({ type: 'stopRecording' });
+  }
+
+  /** Stops or continues the room's time for this replica, also if it starts later. */
+  setFrozen(frozen: boolean): void {
+    if (frozen === this.#frozen) return;
+    this.#frozen = frozen;
+    this.#post({ type: frozen ? 'freeze' : 'unfreeze' });
+  }
+
+  step(step: Extract<ToReplica, { type: 'deliver' | 'expire' }>): void {
+    this.#post(step);
+  }
+
+  deliver(from: MemberId, sections: readonly Section[]): void {
+    this.#worker?.postMessage({ type: 'sections', from, sections } satisfies ToReplica);
+  }
+
+  /** The last batch of trace was sent; the worker may post the next. */
+  traceTaken(): void {
+    this.#post({ type: 'traceTaken' });
+  }
+
+  /** @param port one end of a direct connection to the tab's client worker. */
+  connectClient(port: MessagePort): void {
+    this.#worker?.postMessage({ type: 'client', port } satisfies ToReplica, [port]);
+  }
+
+  #take(message: FromReplica): void {
+    switch (message.type) {
+      case 'booted':
+        return this.#become({ condition: 'running' });
+      case 'halted':
+        this.#worker?.terminate();
+        this.#worker = null;
+        return this.#become({
+          condition: 'halted',
+          why: message.why,
+          forGood: message.damaged,
+        });
+      case 'testimony':
+        return this.#asking.shift()?.(message);
+      default:
+        return this.#tell(message);
+    }
+  }
+
+  #fail(worker: Worker, why: string): void {
+    if (this.#worker !== worker) return;
+    worker.terminate();
+    this.#worker = null;
+    this.#become({ condition: 'halted', why: `The replica stopped: ${why}.`, forGood: false });
+  }
+
+  #post(message: ToReplica): void {
+    this.#worker?.postMessage(message);
+  }
+
+  #become(state: MachineState): void {
+    this.#state = state;
+    if (state.condition === 'crashed' || state.condition === 'halted') {
+      for (const unanswered of this.#asking.splice(0)) unanswered(null);
+    }
+    this.#tell({ type: 'condition', state });
+  }
+}

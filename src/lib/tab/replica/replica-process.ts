@@ -1,0 +1,289 @@
+/** The program of a replica's worker: the core in its host, with its disk and its trace. */
+import type { Behaviour } from '#protocols/checking/behaviour.ts';
+import type { Evidence } from '#protocols/kit/evidence.ts';
+import type { DurableState } from '#protocols/contract/replica.ts';
+import type { ExecutedSlot } from '#protocols/contract/protocol.ts';
+import { Service } from '#protocols/contract/service.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { MemberId } from '#protocols/contract/ids.ts';
+import type { GenericSchema } from 'valibot';
+import { answering } from '../../host/crypto/aggregating.ts';
+import { Envelopes } from '../../host/envelopes.ts';
+import { Gate } from '../../host/gate.ts';
+import { Host } from '../../host/host.ts';
+import { Intake } from '../../host/intake.ts';
+import type { Signer, Verifier } from '../../host/crypto/signer.ts';
+import type { Storage } from '../../host/storage.ts';
+import type { TraceEvent } from '../../host/trace.ts';
+import { decodeRequests, requestEnvelopeSchema, type RequestEnvelope } from '../../host/wire.ts';
+import type { Section } from '../../mesh/transport.ts';
+import { coresOf, type CreateCore } from './cores.ts';
+import { readDurable, SeatDisk } from '../storage/disk.ts';
+import { signerFor, verifierFor } from '../epoch-keys.ts';
+import { remembering } from './evidence-store.ts';
+import { Recorder } from './recorder.ts';
+import { ScreenFeed } from './screen-feed.ts';
+import { TabEnvironment } from './tab-environment.ts';
+import { Turnable, type AnyReplica } from './turnable.ts';
+import { waitingOf } from './waiting.ts';
+import { EvidencePool } from './evidence-pool.ts';
+import {
+  type FromReplica,
+  type LieShown,
+  liesShownMax,
+  type LineToReplica,
+  type ToReplica,
+} from '../worker-messages.ts';
+
+/** How often a worker checks for news for the screens, in ms. */
+const publishMs = { live: 50, lecture: 100 } as const;
+
+type Boot = Extract<ToReplica, { type: 'boot' }>;
+type Live = Exclude<ToReplica, { type: 'boot' | 'traceTaken' }>;
+
+/** A running replica that has read its disk. */
+interface Running {
+  readonly host: Host<unknown, unknown, unknown>;
+  readonly gate: Gate<unknown>;
+  readonly envelopes: Envelopes<unknown>;
+  readonly requests: GenericSchema<unknown, RequestEnvelope>;
+  readonly environment: TabEnvironment<unknown, unknown>;
+  readonly feed: ScreenFeed<unknown, unknown, unknown>;
+  /** `null` in a protocol without signatures. */
+  readonly pool: EvidencePool | null;
+  readonly core: Turnable;
+  readonly recorder: Recorder;
+  /** Creates a new replica like `core` at its start. */
+  readonly another: () => AnyReplica;
+}
+
+/** The parts from which a replica is made. `signer` and `verifier` are `null` in a protocol without signatures. */
+interface Making {
+  readonly create: CreateCore;
+  readonly signer: Signer | null;
+  readonly verifier: Verifier | null;
+}
+
+export class ReplicaProcess {
+  readonly #post: (message: FromReplica) => void;
+  #boot: Boot | null = null;
+  #running: Running | null = null;
+  /** Messages that came while the disk was being read. */
+  #early: Live[] = [];
+  #lies: LieShown[] = [];
+  #liesTold = 0;
+  /** The newest executed slot, and the slots that the page does not know yet. */
+  #executed = 0;
+  #untold: ExecutedSlot[] = [];
+  /** The waiting messages and timers that the page knows, as text. */
+  #waiting = 'null';
+
+  constructor(post: (message: FromReplica) => void) {
+    this.#post = post;
+  }
+
+  take(message: ToReplica): void {
+    if (message.type === 'boot') void this.#start(message);
+    else if (message.type === 'traceTaken') this.#running?.feed.taken();
+    else if (this.#running) this.#handle(this.#running, message);
+    else this.#early.push(message);
+  }
+
+  async #start(boot: Boot): Promise<void> {
+    this.#boot = boot;
+    const storage = new SeatDisk(boot.self, boot.epoch.cluster);
+    const loaded = await storage.load();
+    if (!loaded.ok) {
+      this.#post({ type: 'halted', why: loaded.error, damaged: loaded.damaged });
+      return;
+    }
+    const create = await coresOf(boot);
+    const { signed } = protocolNamed(boot.epoch.protocol);
+    const verifier = signed ? verifierFor(boot.epoch) : null;
+    const signer = verifier && (await signerFor({ ...boot, verifier }));
+    if (create) return this.#run(storage, loaded.durable, { create, signer, verifier });
+    const why = `This version does not know the bug “${boot.epoch.bug}”.`;
+    this.#post({ type: 'halted', why, damaged: false });
+  }
+
+  #run(storage: Storage, durable: DurableState, { create, signer, verifier }: Making): void {
+    const boot = this.#boot as Boot;
+    const { self, epoch, incarnation } = boot;
+    const protocol = protocolNamed(epoch.protocol);
+    const service = new Service();
+    const recorder = new Recorder();
+    const core = new Turnable(create(service), (behaviours) => recorder.lies(behaviours));
+    const found = (evidence: Evidence) => this.#post({ type: 'evidence', evidence });
+    const pool = verifier && EvidencePool.of({ self, epoch, verifier, found });
+    const hears = pool && remembering(pool, self, epoch);
+    const envelopes = new Envelopes(protocol);
+    const environment = new TabEnvironment<unknown, unknown>({
+      self,
+      cluster: epoch.cluster,
+      storage,
+      envelopes,
+      dispatch: (dispatches) => this.#post({ type: 'send', dispatches, recorded: recorder.take() }),
+      trace: (event) => {
+        recorder.complete(event);
+        feed.add(event);
+        this.#noticeEnd(event, service);
+        this.#noticeExecuted(protocol.executedAbove?.(core.state, this.#executed) ?? []);
+      },
+      halted: (why) => this.#post({ type: 'halted', why, damaged: false }),
+    });
+    const host = new Host(recorder.over(core), environment, {
+      self,
+      voters: epoch.voters,
+      cluster: epoch.cluster,
+      incarnation,
+      stallTicks: epoch.timing.electionTicksMin,
+      signer,
+      ...(verifier?.aggregates && pool
+        ? { answer: answering(verifier.aggregates, pool.shareRefused) }
+        : {}),
+      watch: hears?.signed ?? null,
+      intervalEnds: () => feed.follow(),
+      turned: () => intake.turned(),
+    });
+    environment.onAlarm = () => host.alarm();
+    const about = { protocol, epoch, incarnation, state: core.state, service };
+    const feed = new ScreenFeed({ ...about, host, environment, post: this.#post });
+    const intake = new Intake<unknown>({
+      verifier,
+      deliver: (arrival) => host.receive(arrival),
+      refused: (from, error) => this.#post({ type: 'refused', from, error }),
+      useOf: (message) => protocol.useOf?.(core.state, message) ?? 'needed',
+      watch: hears?.letIn ?? null,
+    });
+    const requests = requestEnvelopeSchema(protocol.clientMessage);
+    const another = (): AnyReplica => create(new Service());
+    const gate = new Gate<unknown>((from, arrival) => intake.receive(from, arrival));
+    const ways = { host, gate, envelopes, requests, environment, feed };
+    this.#begin({ ...ways, pool, core, recorder, another }, durable);
+  }
+
+  #begin(running: Running, durable: DurableState): void {
+    const { frozen, epoch } = this.#boot as Boot;
+    const { host, gate, feed, recorder } = (this.#running = running);
+    this.#post({ type: 'booted' });
+    if (frozen) this.#handle(running, { type: 'freeze' });
+    host.start(durable);
+    for (const message of this.#early) this.#handle(running, message);
+    this.#early = [];
+    const every = epoch.timing.flightTicks > 0 ? publishMs.lecture : publishMs.live;
+    setInterval(() => {
+      this.#publishNews();
+      this.#publishWaiting(running);
+      // Screens show each step by hand at once, even a routine one.
+      if (gate.held) feed.follow();
+      feed.look();
+      const recorded = recorder.take();
+      if (recorded !== '') this.#post({ type: 'send', dispatches: [], recorded });
+    }, every);
+  }
+
+  #handle(running: Running, message: Live): void {
+    const { host, gate, environment, pool } = running;
+    const { self, epoch } = this.#boot as Boot;
+    switch (message.type) {
+      case 'sections':
+        for (const section of message.sections) this.#receive(running, message.from, section);
+        return;
+      case 'client':
+        environment.client = message.port;
+        message.port.onmessage = ({ data }: MessageEvent<LineToReplica>) =>
+          gate.receive(self, { type: 'requests', requests: data });
+        return;
+      case 'operate':
+        return gate.receive(self, { type: 'operation', operation: message.operation });
+      case 'behave':
+        return void this.#behave(running, message.behaviours);
+      case 'testify':
+        return void pool
+          ?.testify(message.slot)
+          .then((testimony) => this.#post({ type: 'testimony', ...testimony }));
+      case 'stopRecording':
+        return running.recorder.stop();
+      case 'pause':
+        return host.pause();
+      case 'wake':
+        return host.wake();
+      case 'freeze':
+        gate.close();
+        return host.freeze();
+      case 'unfreeze':
+        host.unfreeze();
+        return gate.open();
+      case 'deliver':
+        return gate.pass(message.ids);
+      case 'expire': {
+        const before = protocolNamed(epoch.protocol).terms.timers[message.timer]?.after ?? [];
+        return host.expire([...before, message.timer]);
+      }
+    }
+  }
+
+  #receive({ gate, envelopes, ...running }: Running, from: MemberId, section: Section): void {
+    if (section.kind === 'consensus') {
+      const decoded = envelopes.decode(section.bytes);
+      if (decoded.ok) gate.receive(from, { type: 'envelope', from, envelope: decoded.value });
+      else this.#post({ type: 'refused', from, error: decoded.error });
+      return;
+    }
+    const decoded = decodeRequests(running.requests, section.bytes, from);
+    if (!decoded.ok) return this.#post({ type: 'refused', from, error: decoded.error });
+    const { cluster, requests } = decoded.value;
+    if (cluster === this.#boot?.epoch.cluster) gate.receive(from, { type: 'requests', requests });
+  }
+
+  #behave({ core, recorder, another }: Running, behaviours: readonly Behaviour[]): Promise<void> {
+    const { self, epoch } = this.#boot as Boot;
+    const { voters, timing, protocol, cluster } = epoch;
+    return core.behave(behaviours, async (honest) => {
+      const [{ turned }, durable] = await Promise.all([
+        import('./lying.ts'),
+        readDurable(self, cluster),
+      ]);
+      const tools = { self, voters, timing, another, durable: () => recorder.read(durable) };
+      const tell = (lie: LieShown): void => {
+        this.#liesTold++;
+        this.#lies = [...this.#lies.slice(1 - liesShownMax), lie];
+      };
+      return turned(honest, { protocol, behaviours, tools, tell });
+    });
+  }
+
+  #publishWaiting({ gate: { held }, host }: Running): void {
+    const protocol = protocolNamed((this.#boot as Boot).epoch.protocol);
+    const waiting = held && waitingOf(protocol, held, host.runningTimers);
+    const text = JSON.stringify(waiting);
+    if (text !== this.#waiting) this.#post({ type: 'waiting', waiting });
+    this.#waiting = text;
+  }
+
+  #publishNews(): void {
+    if (this.#lies.length > 0) {
+      this.#post({ type: 'lies', lies: this.#lies, total: this.#liesTold });
+      this.#lies = [];
+    }
+    if (this.#untold.length > 0) {
+      this.#post({ type: 'executed', slots: this.#untold });
+      this.#untold = [];
+    }
+  }
+
+  #noticeExecuted(slots: readonly ExecutedSlot[]): void {
+    this.#executed = slots.at(-1)?.n ?? this.#executed;
+    this.#untold.push(...slots);
+  }
+
+  #noticeEnd({ effects }: TraceEvent<unknown, unknown>, service: Service): void {
+    const index = service.stoppedAt;
+    if (index === null) return;
+    const isEnd = effects.some((effect) => {
+      return effect.type === 'restore' || (effect.type === 'apply' && effect.index === index);
+    });
+    if (!isEnd) return;
+    this.#post({ type: 'ended', index, digest: service.digest(), snapshot: service.snapshot() });
+  }
+}

@@ -1,0 +1,71 @@
+/**
+ * Decides when a replica's worker sends its page news for the screens: the trace, and the replica's copy of the store.
+ */
+import type { Protocol } from '#protocols/contract/protocol.ts';
+import type { Service } from '#protocols/contract/service.ts';
+import type { Environment } from '../../host/environment.ts';
+import type { Host } from '../../host/host.ts';
+import type { TraceEvent } from '../../host/trace.ts';
+import { StorePublisher } from './store-publisher.ts';
+import { TracePublisher } from './trace-publisher.ts';
+import type { EpochSetting, FromReplica } from '../worker-messages.ts';
+
+export interface FeedOptions<M, S, N> {
+  readonly protocol: Protocol<M, S, N>;
+  readonly epoch: Pick<EpochSetting, 'cluster' | 'voters'>;
+  readonly incarnation: number;
+  readonly state: S;
+  readonly service: Service;
+  readonly host: Pick<Host<M, S, N>, 'endInterval'>;
+  readonly environment: Pick<Environment<M, N>, 'now' | 'wallClock'>;
+  readonly post: (message: Extract<FromReplica, { type: 'trace' | 'store' }>) => void;
+}
+
+export class ScreenFeed<M, S, N> {
+  readonly #options: FeedOptions<M, S, N>;
+  readonly #trace: TracePublisher<M, S, N>;
+  readonly #store: StorePublisher;
+  /** Whether the page has not sent the last batch yet. */
+  #isPending = false;
+  #lastAt = 0;
+
+  constructor(options: FeedOptions<M, S, N>) {
+    const { protocol, epoch, incarnation, service } = options;
+    this.#options = options;
+    this.#trace = new TracePublisher(protocol, epoch, incarnation);
+    this.#store = new StorePublisher(service);
+  }
+
+  add(event: TraceEvent<M, N>): void {
+    this.#trace.add(event);
+    this.#store.add(event);
+  }
+
+  /** The page has sent the last batch of trace. */
+  taken(): void {
+    this.#isPending = false;
+  }
+
+  /** Posts whatever is due. Called many times a second. */
+  look(): void {
+    this.#tell(this.#trace.dueAfterMs);
+    // Screens must not see a write in the store before they see it in the log.
+    const store = this.#trace.isLevel && this.#store.take(this.#options.environment.now());
+    if (store) this.#options.post(store);
+  }
+
+  /** Another replica has shown its state. This one shows its own before it processes a message from after that. */
+  follow(): void {
+    this.#tell(this.#trace.followsAfterMs);
+  }
+
+  #tell(afterMs: number): void {
+    const { protocol, state, host, environment, post } = this.#options;
+    const now = environment.now();
+    if (this.#isPending || now - this.#lastAt < afterMs) return;
+    this.#isPending = true;
+    this.#lastAt = now;
+    const moment = { at: environment.wallClock(), ...host.endInterval() };
+    post({ type: 'trace', bytes: this.#trace.take(protocol.summarize(state), moment) });
+  }
+}

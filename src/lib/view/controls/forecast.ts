@@ -1,0 +1,95 @@
+/** What each lever will do to the room, and why a disabled one cannot be pulled. */
+import type { RoomSession } from '../../room/session.ts';
+import type { MachineState } from '../../tab/replica/replica-machine.ts';
+import type { Terms } from '#protocols/contract/terms.ts';
+import type { LeverView } from '../types.ts';
+
+export interface Prospect {
+  /** Voters of the epoch. `quorum` of them must be alive and connected for it to go on. */
+  readonly voters: number;
+  readonly quorum: number;
+  /** Voters that this screen has no reason to believe away, including its own. */
+  readonly alive: number;
+  readonly machine: MachineState | { readonly condition: 'running' | 'paused' | 'crashed' } | null;
+  readonly leads: boolean;
+  /** Whether the own links have faults. */
+  readonly faulty: boolean;
+  readonly frozen: boolean;
+  /** Why the own disk cannot be wiped, in words; `null` if it can. */
+  readonly diskKeptBecause: string | null;
+  readonly electionMsMax: number;
+  readonly words: Terms;
+}
+
+export function diskKeptBecause(session: RoomSession): string | null {
+  if (session.isFacilitator) return "The facilitator's key is on this disk too.";
+  if (session.charter?.bots.some(({ id }) => id === session.id)) {
+    return 'Remove this bot and add another instead.';
+  }
+  return null;
+}
+
+/** "4 left, 3 needed: the room goes on." */
+function outlook(left: number, quorum: number): string {
+  const end = left >= quorum ? 'the room goes on' : 'the room stops until enough are back';
+  return `${left} left, ${quorum} needed: ${end}.`;
+}
+
+export function leversOf(prospect: Prospect): readonly LeverView[] {
+  const { machine, alive, quorum, leads, faulty, words } = prospect;
+  const condition = machine?.condition ?? 'starting';
+  const up = condition === 'running';
+  const without = up ? alive - 1 : alive;
+  const election = ` ${words.withoutLeader(prospect.electionMsMax)}`;
+  const lost = outlook(without, quorum) + (leads && without >= quorum ? election : '');
+  const back = outlook(up ? alive : alive + 1, quorum);
+  const still = prospect.frozen ? 'The room is frozen.' : null;
+  const isDown = condition === 'crashed' || condition === 'halted';
+  const halted = machine?.condition === 'halted' ? machine : null;
+  return [
+    {
+      id: 'crash',
+      label: 'Crash',
+      forecast: `Stops the program at once; the disk stays. ${lost}`,
+      disabledBecause: isDown ? 'It is down already.' : null,
+    },
+    {
+      id: 'restart',
+      label: 'Restart from its disk',
+      forecast: `${halted ? `${halted.why} ` : ''}Comes back with ${words.onDisk}. ${back}`,
+      disabledBecause: halted?.forGood ? halted.why : isDown ? null : 'It is running.',
+    },
+    {
+      id: 'restartWiped',
+      label: 'Wipe the disk and come back',
+      forecast:
+        `Comes back as a newcomer with a new key: the old seat must not vote with an empty log. ` +
+        `You watch until the next epoch. ${lost}`,
+      disabledBecause: prospect.diskKeptBecause ?? (isDown ? null : 'Crash it first.'),
+    },
+    {
+      id: 'pause',
+      label: 'Pause',
+      forecast: `Stops its clock and inbox, like a closed laptop. ${lost}`,
+      disabledBecause: up ? still : 'It is not running.',
+    },
+    {
+      id: 'wake',
+      label: 'Wake',
+      forecast: `Learns how long it slept, then continues. ${back}`,
+      disabledBecause: condition === 'paused' ? null : 'It is not paused.',
+    },
+    {
+      id: 'cutAll',
+      label: 'Cut all my links',
+      forecast: `Nothing goes out or comes in; the replica keeps running. ${lost}`,
+      disabledBecause: null,
+    },
+    {
+      id: 'healMine',
+      label: 'Heal all my links',
+      forecast: 'Ends every cut, delay and loss that you set.',
+      disabledBecause: faulty ? null : 'None of your links has a fault.',
+    },
+  ];
+}

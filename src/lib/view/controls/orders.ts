@@ -1,0 +1,119 @@
+/** The facilitator's buttons. Errors are shown as sentences. */
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { MemberId } from '#protocols/contract/ids.ts';
+import type { PaceChoice } from '#protocols/contract/timing.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
+import type { Visit } from '../../room/entry/room-entry.ts';
+import type { RoomSession } from '../../room/session.ts';
+import { isSharing, type RosterSeat } from '../../room/epoch/genesis.ts';
+import type { Drawn } from '../../room/epoch/split.ts';
+import { giveSeat, type SeatGift } from './bots.ts';
+import { firstSeats } from '../pictures.ts';
+import type { EpochPlan } from '../types.ts';
+
+/** What the person at a screen may ask of the room. Each resolves when the order is written; what fails is said. */
+export interface Orders {
+  chooseProtocol(protocol: ProtocolName): Promise<void>;
+  /** One of the protocol's switches, by its name. */
+  turnSwitch(name: string, on: boolean): Promise<void>;
+  chooseProfile(profile: PaceChoice): Promise<void>;
+  /** Starts the first epoch with everybody who wants a seat, up to the protocol's maximum. */
+  start(): Promise<void>;
+  newEpoch(plan: EpochPlan): Promise<void>;
+  /** Sends everybody drawn to the room of its group. */
+  split(groups: readonly (readonly Drawn[])[]): Promise<void>;
+  /** Calls the groups back to this room. */
+  callBack(): Promise<void>;
+  freeze(frozen: boolean): Promise<void>;
+  /** Everybody takes the steps of their own replica, until the next `freeze`. */
+  playByHand(): Promise<void>;
+  healAll(): Promise<void>;
+  lock(locked: boolean): Promise<void>;
+  /** Whether people may have their own replicas lie. */
+  allowLies(allowed: boolean): Promise<void>;
+  /** Whether the room is recorded. */
+  record(recorded: boolean): Promise<void>;
+  remove(member: MemberId): Promise<void>;
+  /** So many more bots live in this tab. */
+  addBots(more: number): Promise<void>;
+  /** A person gets the seat of a bot, which leaves. */
+  giveSeat(gift: SeatGift): Promise<void>;
+  handTo(member: MemberId): Promise<void>;
+  /** The facilitator is gone: of the big room that this group belongs to, if `home`. */
+  takeOver(home: boolean): Promise<void>;
+  /** For somebody who was the facilitator before. */
+  takeBack(): Promise<void>;
+}
+
+/** @param say shows a sentence to the person; an empty one clears it. */
+export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
+  const { facilitator, session } = visit;
+
+  let botsAdded: Promise<unknown> = Promise.resolve();
+
+  const newEpoch = async ({ seats, ...plan }: EpochPlan): Promise<void> => {
+    say('');
+    if (isSharing(plan.protocol, plan.switches)) await session.gossip.shareKeys.gather(seats);
+    const roster = seats.map((id) => rosterSeat(session, id)).filter((seat) => seat !== null);
+    const outcome = await facilitator.startEpoch({ ...plan, seats: roster });
+    if (!outcome.ok) say(outcome.error);
+  };
+
+  return {
+    newEpoch,
+    chooseProtocol: (protocol) => facilitator.setProtocol(protocol),
+    turnSwitch: (name, on) => facilitator.turnSwitch(name, on),
+    chooseProfile: (profile) => facilitator.setProfile(profile),
+    split: (groups) => facilitator.split(groups),
+    callBack: () => facilitator.callBack(),
+    freeze: (frozen) => facilitator.freeze(frozen),
+    playByHand: () => facilitator.playByHand(),
+    healAll: () => facilitator.healAll(),
+    lock: (locked) => facilitator.lock(locked),
+    allowLies: (allowed) => facilitator.allowLies(allowed),
+    record: (recorded) => facilitator.record(recorded),
+    handTo: (member) => facilitator.handTo(member),
+    takeBack: () => facilitator.takeBack(),
+    takeOver: async (home) => (home ? visit.home : visit)?.facilitator.takeOver(),
+    async start() {
+      await botsAdded;
+      await newEpoch({
+        protocol: session.charter?.protocol ?? 'raft',
+        profile: session.charter?.profile ?? 'wifi',
+        seats: firstSeats(session).map(({ id }) => id),
+        state: 'empty',
+        bug: null,
+        switches: session.charter?.switches ?? [],
+      });
+    },
+    async remove(member) {
+      if (!(await visit.bots.remove(member))) await facilitator.remove(member);
+    },
+    async addBots(more) {
+      const added = visit.bots.add(more);
+      botsAdded = Promise.allSettled([botsAdded, added]);
+      say((await added) ?? '');
+    },
+    async giveSeat({ person, bot, by }) {
+      const { run } = session;
+      if (!run) return;
+      const change = { person: person.id, bot: bot.id };
+      const leader = visit.bots.sessions.find(({ id }) => id === by);
+      if (leader) return leader.run?.machine?.operate(giveSeat(run.membership, change));
+      const { protocol, profile, bug, switches } = run.genesis;
+      const seats = run.membership.voters.map((id) => (id === bot.id ? person.id : id));
+      await newEpoch({ protocol, profile, seats, state: 'carried', bug, switches });
+    },
+  };
+}
+
+function rosterSeat(session: RoomSession, id: MemberId): RosterSeat | null {
+  const { run, options, gossip, relays, id: own } = session;
+  const member = gossip.members.get(id);
+  const shareKey = member?.shareKey ? { shareKey: member.shareKey } : {};
+  const seated = run?.genesis.roster.find((seat) => seat.id === id);
+  if (seated) return { ...seated, ...shareKey };
+  const publicKey = id === own ? options.seat.signer.publicKey : relays.keyOf(id);
+  if (!publicKey) return null;
+  return { id, name: member?.name ?? '?', publicKey: bytesToHex(publicKey), ...shareKey };
+}

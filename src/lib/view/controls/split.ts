@@ -1,0 +1,83 @@
+/** What a screen shows of a room that is or can be split into groups, and of a group's room. */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import type { RoomSession } from '../../room/session.ts';
+import type { Drawn, GroupPlace } from '../../room/epoch/split.ts';
+import { list } from '#protocols/contract/words.ts';
+import type { SignalingView } from '../types.ts';
+
+/** What the room of a group shows about itself. */
+export interface GroupView {
+  /** From 1. */
+  readonly number: number;
+  readonly groups: number;
+  /** Code of the big room. */
+  readonly home: string;
+}
+
+export interface GroupLine {
+  readonly number: number;
+  readonly code: string;
+  /** The first runs its room. `here`: still linked with the big room. */
+  readonly members: readonly { readonly name: string; readonly here: boolean }[];
+}
+
+export interface SplitView {
+  /** Members with a seat: they can be drawn into a group. */
+  readonly drawable: readonly Drawn[];
+  /** Names of the others who are here. */
+  readonly undrawn: readonly string[];
+  /** Why the room cannot be split now, in words; `null` if it can. */
+  readonly disabledBecause: string | null;
+  /** `null`: the room is whole. */
+  readonly groups: readonly GroupLine[] | null;
+  /** Names of those who are here and in no group: they came after the draw, or have no seat. */
+  readonly left: readonly string[];
+}
+
+/** Two groups of two. */
+const drawnMin = 4;
+
+export function splitOf(session: RoomSession, signaling: SignalingView): SplitView {
+  const { facilitator, gossip, charter, mesh, relays } = session;
+  const stay = new Set([facilitator, ...(charter?.bots.map(({ id }) => id) ?? [])]);
+  const others = gossip.members.present().filter(({ id }) => !stay.has(id));
+  const drawable = others.filter(({ wantsSeat }) => wantsSeat);
+  const groups = charter?.split?.groups ?? null;
+  const drawn = new Set<MemberId>(groups?.flatMap(({ members }) => members.map(({ id }) => id)));
+  const up = new Set(mesh.links().flatMap(({ peer, state }) => (state === 'up' ? [peer] : [])));
+  // In a room too large for all links, members whose relayed messages arrive here hear of the draw, too.
+  const isReached = (id: MemberId): boolean =>
+    up.has(id) || (charter?.relayed === true && relays.keyOf(id) !== null);
+  const names = (members: typeof others): string[] => members.map(({ name }) => name);
+  return {
+    drawable: drawable.map(({ id, name }) => ({ id, name })),
+    undrawn: names(others.filter(({ wantsSeat }) => !wantsSeat)),
+    disabledBecause: whyNotSplit(signaling, drawable, isReached),
+    groups:
+      groups?.map(({ code, members }, i) => ({
+        number: i + 1,
+        code,
+        members: members.map(({ id, name }) => ({ name, here: up.has(id) })),
+      })) ?? null,
+    left: names(others.filter(({ id }) => !drawn.has(id))),
+  };
+}
+
+function whyNotSplit(
+  signaling: SignalingView,
+  drawable: readonly { readonly id: MemberId; readonly name: string }[],
+  isReached: (id: MemberId) => boolean,
+): string | null {
+  if (signaling.state !== 'connected') {
+    return 'The signaling server does not answer, so the members of a group could not find each other. Wait until it is back.';
+  }
+  if (drawable.length < drawnMin) {
+    return `At least ${drawnMin} people besides you must have a seat: two groups of two.`;
+  }
+  const unlinked = drawable.filter(({ id }) => !isReached(id)).map(({ name }) => name);
+  return unlinked.length > 0 ? `Waiting for a link to ${list(unlinked)}.` : null;
+}
+
+export function groupView(place: GroupPlace | null): GroupView | null {
+  return place && { number: place.number, groups: place.groups, home: place.home };
+}

@@ -1,0 +1,186 @@
+/** Which replicas keep to the protocol, for the screen. What is declared and what is proved stay separate. */
+import type { Evidence } from '#protocols/kit/evidence.ts';
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { wordsOf } from '../tab/message-words.ts';
+import type { LieShown, ToldMessage } from '../tab/worker-messages.ts';
+import type { Fork, Side } from '../room/accountability/evidence-archive.ts';
+import type { Genesis } from '../room/epoch/genesis.ts';
+import type { Declaration } from '../room/messages.ts';
+import type { RoomSession } from '../room/session.ts';
+import type {
+  BudgetView,
+  ForensicsView,
+  ConvictionView,
+  ForkView,
+  LedgerView,
+  StatementView,
+  ToldView,
+  LiarView,
+} from './forensics-types.ts';
+import { list } from '#protocols/contract/words.ts';
+import { nameOf } from './pictures.ts';
+
+/** An epoch as one member sees it: in a room, in a saved run or in a simulated cluster. */
+export interface Cast {
+  readonly genesis: Pick<Genesis, 'protocol' | 'roster'>;
+  /** `null`: the screen belongs to no member. */
+  readonly self: MemberId | null;
+  readonly name: (id: MemberId) => string;
+}
+
+/** What is declared and what is proved in an epoch. */
+export interface ForensicsFacts extends Cast {
+  /** The present voters. */
+  readonly voters: readonly MemberId[];
+  readonly declarationOf: (id: MemberId) => Declaration;
+  readonly convictions: readonly Evidence[];
+  readonly fork: Fork | null;
+  /** The lies that the own replica told, oldest first; `null` for an observer. */
+  readonly lies: readonly (LieShown & { readonly number: number })[] | null;
+  readonly isRunning: boolean;
+  readonly mayLie: boolean;
+}
+
+/** `null` before the first epoch. */
+export function forensicsIn(session: RoomSession): ForensicsView | null {
+  const { run, forensics, charter, machine } = session;
+  if (!run) return null;
+  return forensicsOf({
+    genesis: run.genesis,
+    self: session.id,
+    name: (id) => nameOf(session, id),
+    voters: run.membership.voters,
+    declarationOf: (id) => forensics.declarationOf(id),
+    convictions: forensics.cases?.convictions ?? [],
+    fork: forensics.cases?.fork ?? null,
+    lies: run.seated ? forensics.lies : null,
+    isRunning: machine?.condition === 'running',
+    mayLie: charter?.lies ?? true,
+  });
+}
+
+export function forensicsOf(facts: ForensicsFacts): ForensicsView {
+  return {
+    budget: budgetOf(facts),
+    convictions: facts.convictions.map((evidence) => convictionOf(evidence, facts)),
+    fork: facts.fork && forkOf(facts.fork, facts),
+    liar: liarOf(facts),
+    exports: protocolNamed(facts.genesis.protocol).accountability !== null,
+  };
+}
+
+/** How many liars the protocol tolerates: one fewer than the equal answers that a client needs. */
+function tolerated({ genesis, voters }: ForensicsFacts): number {
+  return protocolNamed(genesis.protocol).repliesNeeded(voters.length, []) - 1;
+}
+
+/** `lies (PB1, PB5)` or `lost its disk`; empty for an honest replica. */
+export function declaredWords({ behaviours, lostDisk }: Declaration): string {
+  const words = lostDisk ? ['lost its disk'] : [];
+  const kinds = behaviours.map(({ what }) => what);
+  if (kinds.includes('G9')) words.push('runs twice with one key');
+  if (kinds.length > 0) words.push(`lies (${[...new Set(kinds)].join(', ')})`);
+  return words.length === 0 ? '' : list(words);
+}
+
+function budgetOf(facts: ForensicsFacts): BudgetView {
+  const { genesis, voters, name, declarationOf } = facts;
+  const f = tolerated(facts);
+  const { title, quorum } = protocolNamed(genesis.protocol);
+  const declared = voters.flatMap((id) => {
+    const declaration = declarationOf(id);
+    const what = declaredWords(f > 0 ? declaration : { ...declaration, lostDisk: false });
+    return what === '' ? [] : [{ id, name: name(id), what }];
+  });
+  const warning =
+    declared.length > f ? `More than ${title} tolerates: errors are now expected.` : '';
+  const crashes = voters.length - quorum(voters.length);
+  return { f, crashes, declared, text: declaredText(declared.length, { f, title }), warning };
+}
+
+/** `1 of f = 1 declared`. */
+export function declaredText(
+  count: number,
+  { f, title }: { readonly f: number; readonly title: string },
+): string {
+  if (count > f) return `${count} declared, f = ${f}`;
+  return f === 0 ? `none declared, and ${title} tolerates none` : `${count} of f = ${f} declared`;
+}
+
+export function convictionOf(evidence: Evidence, { genesis, self, name }: Cast): ConvictionView {
+  const { kind, accused, claim, parts } = evidence;
+  const kinds = protocolNamed(genesis.protocol).accountability?.kinds ?? [];
+  const seat = genesis.roster.find(({ id }) => id === accused);
+  return {
+    id: `${accused} ${kind}`,
+    accused,
+    name: name(accused),
+    mine: accused === self,
+    kind,
+    title: kinds.find(({ id }) => id === kind)?.title ?? kind,
+    claim,
+    statements: parts.map(({ body, signature, share }): StatementView => ({
+      kind: body.kind,
+      text: wordsOf(share === undefined ? body : { ...body, share }),
+      signature,
+    })),
+    publicKey: seat?.publicKey ?? '',
+  };
+}
+
+export function forkOf({ what, sides, verdict }: Fork, { name }: Cast): ForkView {
+  const accused = [...new Set(verdict.evidence.map((evidence) => evidence.accused))];
+  const [first, second] = sides;
+  return {
+    what,
+    ledgers: [ledgerOf(first, name), ledgerOf(second, name)],
+    liars: verdict.verdict === 'liars' ? accused.map(name) : [],
+    because: verdict.because,
+  };
+}
+
+function ledgerOf({ replica, votes }: Side, name: Cast['name']): LedgerView {
+  return {
+    holder: name(replica),
+    signed: votes.some(({ signer }) => signer === replica),
+    decided: votes[0] ? wordsOf(votes[0].body) : '',
+    signers: votes.map(({ signer: id }) => ({ id, name: name(id) })),
+  };
+}
+
+function liarOf(facts: ForensicsFacts): LiarView | null {
+  const { genesis, self, name, declarationOf } = facts;
+  if (self === null || facts.lies === null) return null;
+  const voters = genesis.roster.map(({ id }) => id);
+  const lies = (id: MemberId): boolean => declarationOf(id).behaviours.length > 0;
+  const others = voters.map((id, place) => ({ id, place })).filter(({ id }) => id !== self);
+  const told = (sends: readonly ToldMessage[]): readonly ToldView[] =>
+    sends.map(({ with: members, name: kind, text }) => ({
+      with: list(members.map(name)),
+      message: text === '' ? kind : `${kind}: ${text}`,
+    }));
+  return {
+    disabledBecause: whyNotLie(facts),
+    lying: declarationOf(self).behaviours,
+    lies: facts.lies
+      .map(({ number, what, ...lie }) => {
+        const said = { instead: told(lie.instead), sent: told(lie.sent) };
+        return { number, what, ...said, heard: told(lie.heard), taken: told(lie.taken) };
+      })
+      .reverse(),
+    others: others.map(({ id, place }) => ({
+      place,
+      name: name(id),
+      lies: lies(id),
+    })),
+    n: voters.length,
+    f: tolerated(facts),
+    otherLiars: others.filter(({ id }) => lies(id)).length,
+  };
+}
+
+function whyNotLie({ mayLie, isRunning }: ForensicsFacts): string | null {
+  if (!mayLie) return 'The facilitator does not allow lies.';
+  return isRunning ? null : 'Your replica is not running.';
+}

@@ -1,0 +1,45 @@
+/** Sentences on what a verdict about clients' histories is based on. */
+import { ownerOf, type MemberId } from '#protocols/contract/ids.ts';
+import type { Finding } from '../../room/epoch/inquiry.ts';
+
+const listed = (ids: readonly MemberId[], name: (id: MemberId) => string) =>
+  [...new Set(ids.map(name))].join(', ');
+
+/** Why a violation might not be one; empty if no data is missing. */
+export function doubtsOf(
+  { lost, silent, uneven }: Pick<Finding, 'lost' | 'silent' | 'uneven'>,
+  name: (id: MemberId) => string,
+): string[] {
+  const doubts: string[] = [];
+  if (silent.length > 0) doubts.push(`No answer came from ${listed(silent, name)}.`);
+  if (lost.length > 0) {
+    doubts.push(
+      `${listed(lost.map(ownerOf), name)} sent commands from a tab that was closed or reloaded. Its record of them is lost.`,
+    );
+  }
+  if (uneven.length > 0) {
+    doubts.push(`The clock of ${listed(uneven, name)} was changed, or the device slept.`);
+  }
+  return doubts;
+}
+
+/** What was checked. */
+export function scopeOf(
+  { clients, operations, keys, full, errorMs }: Omit<Finding, 'verdict'>,
+  local: boolean,
+): string[] {
+  const reads = local
+    ? 'Reads by “local” were judged as if they promised the newest value.'
+    : 'Reads by “local” promise nothing and were left out.';
+  const counted = (n: number, noun: string) => `${n} ${noun}${n === 1 ? '' : 's'}`;
+  const what = `${counted(operations, 'operation')} on ${counted(keys, 'key')}`;
+  const scope = [`Judged: ${what} by ${counted(clients, 'client')} in this epoch. ${reads}`];
+  if (errorMs > 0) {
+    scope.push(
+      `The tabs’ clocks were compared just now, to within ${Math.ceil(errorMs)} ms. Before that they are assumed to run evenly, to 0.02 %. Every operation was given that much extra time: this can hide a violation, but never create one.`,
+    );
+  }
+  if (full)
+    scope.push('Somebody sent more commands than are recorded: later ones were not judged.');
+  return scope;
+}

@@ -1,0 +1,106 @@
+/** Helpers for lies: making a replica lie, and reading what screens say about liars. */
+import { readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import type { Locator, Page } from '@playwright/test';
+import { expect } from './expect.ts';
+import type { ForensicsView } from '../../src/lib/view/forensics-types.ts';
+import { patienceMs, press, type Tab } from './room.ts';
+import { view } from './screen.ts';
+
+export interface Primary extends Tab {
+  readonly view: number;
+}
+
+/** Waits until the replicas of `tabs` are in one view. Resolves to its primary, which may be any of `all`. */
+export async function waitForPrimary(
+  tabs: readonly Tab[],
+  all: readonly Tab[] = tabs,
+): Promise<Primary> {
+  let found: Primary | null = null;
+  const look = async (): Promise<string> => {
+    const own = await Promise.all(
+      tabs.map(async ({ page }) => (await view(page)).seats.find(({ mine }) => mine)?.summary),
+    );
+    const seats = (await view((tabs[0] as Tab).page)).seats;
+    const [first] = own;
+    const name = seats.find(({ id }) => id === first?.leader)?.name;
+    const tab = all.find((one) => one.name === name);
+    const agreed = own.every((it) => it?.term === first?.term && it?.leader === first?.leader);
+    found = first && tab && agreed ? { ...tab, view: first.term } : null;
+    return found ? 'one primary' : JSON.stringify(own.map((it) => [it?.term, it?.leader]));
+  };
+  await expect.poll(look, { timeout: patienceMs, intervals: [100] }).toBe('one primary');
+  return found as unknown as Primary;
+}
+
+/** Makes the replica of `page` lie, in addition to its present lies. */
+export async function lie(
+  page: Page,
+  what: string,
+  { to = [], along = [] }: { to?: readonly string[]; along?: readonly string[] } = {},
+): Promise<void> {
+  const open = page.getByRole('button', { name: 'Make my replica lie…' });
+  if (await open.isVisible()) await press(open);
+  const menu = page.getByLabel('The lie', { exact: true });
+  await expect(menu).toBeVisible({ timeout: patienceMs });
+  await menu.selectOption({ label: await labelOf(menu, what) });
+  for (const [group, names] of [
+    [/^Lie to \(/, to],
+    [/^Lie together/, along],
+  ] as const) {
+    const boxes = page.getByRole('group', { name: group });
+    for (const box of await boxes.getByRole('checkbox').all()) await box.uncheck();
+    for (const name of names) await boxes.getByLabel(name).check();
+  }
+  await press(page.getByRole('button', { name: 'Start lying' }));
+  await expect(page.getByRole('region', { name: 'Your lies' })).toContainText(`${what}:`);
+}
+
+async function labelOf(menu: Locator, what: string): Promise<string> {
+  const labels = await menu.getByRole('option').allInnerTexts();
+  return labels.find((label) => label.startsWith(`${what}:`)) ?? what;
+}
+
+export async function forensicsOf(page: Page): Promise<ForensicsView> {
+  const { forensics } = await view(page);
+  if (!forensics) throw new Error('no epoch runs');
+  return forensics;
+}
+
+/** What `page` shows as declared: `Ben lies (G2)`. */
+export async function declared(page: Page): Promise<string[]> {
+  return (await forensicsOf(page)).budget.declared.map(({ name, what }) => `${name} ${what}`);
+}
+
+/** Everybody whom the screen of `page` shows as convicted, each once, in alphabetical order. */
+export async function convicted(page: Page): Promise<string[]> {
+  const names = (await forensicsOf(page)).convictions.map(({ name }) => name);
+  return [...new Set(names)].sort();
+}
+
+export async function expectConvicted(
+  tabs: readonly Tab[],
+  names: readonly string[],
+): Promise<void> {
+  for (const { page } of tabs) {
+    await expect.poll(() => convicted(page), { timeout: patienceMs }).toEqual([...names].sort());
+  }
+}
+
+export interface Verified {
+  readonly status: number | null;
+  readonly report: string;
+  readonly lines: number;
+}
+
+/** Saves the transcript from the screen of `page` and has `npm run verify` check it. */
+export async function verifyTranscript(page: Page): Promise<Verified> {
+  const saved = page.waitForEvent('download');
+  await press(page.getByRole('button', { name: 'Save what was signed' }));
+  const path = await (await saved).path();
+  const lines = readFileSync(path, 'utf8').trimEnd().split('\n').length;
+  const { status, stdout } = spawnSync('npm', ['run', '--silent', 'verify', '--', path], {
+    encoding: 'utf8',
+  });
+  return { status, report: stdout, lines };
+}

@@ -15,8 +15,10 @@
   const { title, onClose, children, wide = false, full = false }: Props = $props();
 
   const modal: Attachment<HTMLDialogElement> = (dialog) => {
+    const opener = document.activeElement as HTMLElement | null;
     dialog.showModal();
-    return () => dialog.close();
+    // The browser gives the focus back only when a dialog closes, not when it is removed.
+    return () => opener?.focus({ preventScroll: true });
   };
 </script>
 

@@ -1,0 +1,201 @@
+/** The words of the field that screens use, each with one plain sentence and the lesson that shows it. */
+
+/** The lessons to which words lead, by id. The lessons themselves are loaded only when somebody opens one. */
+export const lessonTitles = {
+  'who-counts': 'Who counts?',
+  'one-list': 'One list, many copies',
+  'no-answer-yet': 'No answer yet',
+  'keep-them-from-deciding': 'Keep them from deciding',
+  'both-sides': 'Both sides stay open',
+  'who-takes-over': 'Who takes over?',
+  'three-of-five': 'On three of five: safe?',
+  'two-are-left': 'Two are left',
+  'empty-disk': 'Back with an empty disk',
+  'find-the-liar': 'Find the liar',
+  'only-one-saw-it': 'Only one saw it happen',
+  'two-ledgers': 'Two ledgers',
+  'is-it-final': 'Is it final yet?',
+  'fresh-reads': 'How fresh is your read?',
+  'i-am-healthy': '“I am healthy”',
+  'find-it-in-the-paper': 'Find it in the paper',
+} as const;
+
+export interface Word {
+  readonly name: string;
+  /** Further forms of the word, besides its plural with an s. */
+  readonly also: readonly string[];
+  readonly text: string;
+  readonly lesson: keyof typeof lessonTitles;
+}
+
+function word(forms: string, lesson: Word['lesson'], text: string): Word {
+  const [name = '', ...also] = forms.split(', ');
+  return { name, also, lesson, text };
+}
+
+export const glossary: readonly Word[] = [
+  word(
+    'replica',
+    'one-list',
+    'A replica is one of the computers that keep a copy of the same data.',
+  ),
+  word(
+    'log',
+    'one-list',
+    'A log is a numbered list of commands, which every replica executes in the same order.',
+  ),
+  word('entry, entries', 'one-list', 'An entry is one line of a log.'),
+  word(
+    'client',
+    'no-answer-yet',
+    'A client sends a command to the replicas and waits for the answer.',
+  ),
+  word(
+    'cas',
+    'one-list',
+    'The command cas (compare and swap) writes a new value only if the key still has the old value.',
+  ),
+  word(
+    'committed, commit',
+    'three-of-five',
+    'A committed command is final: it keeps its place in the log, whoever leads later.',
+  ),
+  word(
+    'majority, majorities',
+    'two-are-left',
+    'A majority is more than half of all seats, so any two majorities share a replica.',
+  ),
+  word(
+    'quorum',
+    'two-are-left',
+    'A quorum is a group that is large enough to decide: any two quorums share an honest replica.',
+  ),
+  word('seat', 'who-counts', 'A seat is a place on the list of replicas that may vote.'),
+  word('learner', 'who-counts', 'A learner gets a copy of the log, but has no vote yet.'),
+  word(
+    'epoch',
+    'empty-disk',
+    'An epoch is one run of one protocol; the next epoch may have other seats and another protocol.',
+  ),
+  word(
+    'leader',
+    'who-takes-over',
+    'The leader is the replica that proposes the order of the commands.',
+  ),
+  word('follower', 'who-takes-over', 'A follower copies the log of the leader.'),
+  word(
+    'candidate',
+    'who-takes-over',
+    'A candidate is a replica that asks the others to make it their leader.',
+  ),
+  word(
+    'term',
+    'who-takes-over',
+    'A term is a numbered period that begins with an election and has at most one leader.',
+  ),
+  word(
+    'heartbeat',
+    'i-am-healthy',
+    'A heartbeat is a small message by which a leader says that it still runs.',
+  ),
+  word(
+    'timeout',
+    'keep-them-from-deciding',
+    'A timeout is the time that a replica waits before it suspects a failure.',
+  ),
+  word(
+    'no-op',
+    'three-of-five',
+    'A no-op is an entry without a command: a new leader uses it to finish the work of earlier leaders.',
+  ),
+  word(
+    'partition',
+    'both-sides',
+    'A partition splits the network into sides that cannot hear each other.',
+  ),
+  word(
+    'lease',
+    'fresh-reads',
+    'A lease is a short time in which the followers promise to elect no other leader.',
+  ),
+  word(
+    'linearizable',
+    'fresh-reads',
+    'Answers are linearizable if one single computer could have given them all at those times.',
+  ),
+  word(
+    'view',
+    'only-one-saw-it',
+    'A view is a numbered period with one leader; a fixed rule says who leads the next view.',
+  ),
+  word(
+    'primary',
+    'only-one-saw-it',
+    'The primary is the leader of a view: it proposes the order of the commands.',
+  ),
+  word(
+    'backup',
+    'only-one-saw-it',
+    'A backup checks the proposals of the primary and votes on them.',
+  ),
+  word(
+    'slot',
+    'only-one-saw-it',
+    'A slot is a numbered place in the log; the replicas vote on the commands that fill it.',
+  ),
+  word(
+    'prepared',
+    'only-one-saw-it',
+    'A proposal is prepared at a replica when that replica knows that a quorum accepts it in this view.',
+  ),
+  word(
+    'signature, signed',
+    'find-the-liar',
+    'A signature proves who wrote a message: only the owner of the key can make it.',
+  ),
+  word(
+    'digest',
+    'find-the-liar',
+    'A digest is a short number that is computed from data: other data gives another digest.',
+  ),
+  word(
+    'fork',
+    'two-ledgers',
+    'In a fork, honest replicas have committed different commands at the same place.',
+  ),
+  word('block', 'is-it-final', 'A block holds some commands and names the block before it.'),
+  word(
+    'certificate, certified',
+    'is-it-final',
+    'A certificate holds the signed votes of a quorum for the same proposal.',
+  ),
+  word(
+    'lock, locked',
+    'is-it-final',
+    'A replica with a lock on a block votes for no competing block, unless it sees a newer certificate.',
+  ),
+];
+
+const byForm = new Map(
+  glossary.flatMap((one) => [one.name, `${one.name}s`, ...one.also].map((form) => [form, one])),
+);
+/** Also matches quotations, so that words inside them are left alone: people wrote those. */
+const forms = new RegExp(
+  `(“[^”]*”|(?<![\\p{L}-])(?:${[...byForm.keys()].join('|')})(?![\\p{L}-]))`,
+  'iu',
+);
+
+export interface Piece {
+  readonly text: string;
+  readonly word: Word | null;
+}
+
+/** Splits `text` at the first use of each word of the glossary. */
+export function piecesOf(text: string): Piece[] {
+  const texts = text.split(forms).filter((piece) => piece !== '');
+  const words = texts.map((piece) => byForm.get(piece.toLowerCase()) ?? null);
+  return words.map((word, i) => ({
+    text: texts[i] ?? '',
+    word: words.indexOf(word) === i ? word : null,
+  }));
+}

@@ -123,5 +123,5 @@ function refuse(
   }
 }
 
-const leaderNow = (state: HotStuff['state']): ReplicaId =>
+export const leaderNow = (state: HotStuff['state']): ReplicaId =>
   leaderOf(state.view, beginningOf(state), state.setting);

@@ -217,7 +217,24 @@ export function onPrepare(pbft: Pbft, prepare: Signed<Prepare>): void {
   const held = slot.prepares.get(prepare.signer);
   if (!rules.replacesVote(prepare, held)) return noteSecond(pbft, prepare, held);
   slot.prepares.set(prepare.signer, prepare);
+  showProposal(pbft, slot, prepare);
   advance(pbft, slot);
+}
+
+/**
+ * Not in the paper: a backup that prepares another digest is sent the proposal that this backup accepted. If the primary
+ * signed both, that backup then has the evidence (E1). A view change would show only a proposal that prepared.
+ */
+function showProposal(
+  { state, effects }: Pbft,
+  slot: Slot,
+  { body, signer }: Signed<Prepare>,
+): void {
+  const { prePrepare: statement } = slot;
+  if (statement?.body.view !== body.view || statement.body.digest === body.digest) return;
+  const batch = batchOf(slot, statement.body.digest);
+  if (!batch || statement.signer === state.self) return;
+  effects.push({ type: 'send', to: [signer], message: { type: 'PRE-PREPARE', statement, batch } });
 }
 
 /** P9. */

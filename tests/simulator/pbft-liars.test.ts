@@ -183,15 +183,6 @@ describe('f + 1 to 2f liars that control the network', () => {
       expect(Object.keys(forensics?.evidence ?? {})).toContain('E7');
     },
   );
-
-  // Both sides prepared in the same view, and one committed. Only one honest replica knows of the other side.
-  test('[B.4.1] seed 1004232: two conflicting prepares in one view', () => {
-    const seed = 1_004_232;
-    const told = { seed, nodes: 4, liars: 2, mode: 'safety', eventsMax: 300 } as const;
-    const { violation, forensics } = runSeed({ harness }, told);
-    expect(violation).toBeNull();
-    expect(forensics?.fork).toMatchObject({ verdict: 'liars', isAcross: true });
-  });
 });
 
 describe('in seeds', () => {

@@ -14,7 +14,7 @@ import { roster } from '../protocols/fixtures/ids.ts';
 const voters = roster(4);
 const [self = voters[0], ...others] = voters;
 const proposal = { type: 'PRE-PREPARE', statement: prePrepare(0, 1, batch(1)), batch: batch(1) };
-const state = { view: 0 } as unknown as AnyReplica['state'];
+const state = { view: 0, requests: new Map() } as unknown as AnyReplica['state'];
 const honest: AnyReplica = {
   state,
   step: () => [{ type: 'send', to: others, message: proposal }],

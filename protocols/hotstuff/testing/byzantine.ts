@@ -11,11 +11,13 @@ import {
 import { genericBehaviours } from '../../byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '../../byzantine/mutator.ts';
 import { twin } from '../../byzantine/twin.ts';
+import { otherBatch, waitingForTwo } from '../../byzantine/two-commands.ts';
 import { sayWithShare } from '../../kit/aggregate.ts';
 import type { BehaviourKind, LiarContext, Lie } from '../../checking/behaviour.ts';
 import { limits } from '../../contract/limits.ts';
 import { say } from '../../kit/signed.ts';
 import { isAggregated, sayCountable, digestOf, genesisCertificate } from '../certificates.ts';
+import { leaderNow } from '../clients.ts';
 import type { HotStuffNote } from '../events.ts';
 import {
   type Block,
@@ -108,12 +110,13 @@ function batchBelow({ justify }: Block, { state }: Liar): Batch {
   return node?.block?.batch ?? [];
 }
 
-/** Another possible batch for the block; the same if there is none. */
-function otherBatch(block: Block, liar: Liar): Batch {
-  if (block.batch.length > 1) return [...block.batch].reverse();
-  if (block.batch.length === 1) return [];
-  const { oldest: waiting } = liar.state.requests;
-  return waiting ? [waiting] : batchBelow(block, liar);
+/** The block with another batch; with the same if there is no other. */
+function otherBlock(block: Block, liar: Liar): Block {
+  const batch = otherBatch(block.batch, liar.state.requests.without([]));
+  return {
+    ...block,
+    batch: batch.length + block.batch.length > 0 ? batch : batchBelow(block, liar),
+  };
 }
 
 /** HB1: another block to some; its accomplices hear of both. */
@@ -127,11 +130,13 @@ const equivocate: Kind = {
   convictedBy: ['E1'],
   begin(behaviour, liar) {
     const [victims, accomplices] = [halfOf(behaviour, liar), accomplicesOf(behaviour, liar)];
+    const { self, state, timing } = liar;
+    const isIdle = (): boolean => leaderNow(state) === self && state.requests.size === 0;
+    const waiting = waitingForTwo<HotStuffMessage, HotStuffNote>(timing, isIdle);
     return (event, step) =>
-      step(event).flatMap((effect) => {
+      waiting(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
-        const { block } = effect.message;
-        const other = proposing(effect.message, { ...block, batch: otherBatch(block, liar) }, liar);
+        const other = proposing(effect.message, otherBlock(effect.message.block, liar), liar);
         const [first, second] = audiences(effect.to, victims, accomplices);
         const others = send<HotStuffMessage, HotStuffNote>(second, other);
         return [...send<HotStuffMessage, HotStuffNote>(first, effect.message), ...others];

@@ -12,6 +12,7 @@ import {
 import { victimsOf } from '../../byzantine/edits.ts';
 import { genericBehaviours } from '../../byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '../../byzantine/mutator.ts';
+import { otherBatch, waitingForTwo } from '../../byzantine/two-commands.ts';
 import type { Behaviour, BehaviourKind, LiarContext } from '../../checking/behaviour.ts';
 import type { ReplicaId } from '../../contract/ids.ts';
 import { limits } from '../../contract/limits.ts';
@@ -21,7 +22,7 @@ import type { PbftNote } from '../events.ts';
 import { digestOf, nullDigest } from '../messages.ts';
 import type { NewView, PbftMessage, PbftStatement, PrePrepare, ViewChange } from '../messages.ts';
 import type { Batch } from '../../kit/signed-batch.ts';
-import type { PbftEffect, PbftState } from '../state.ts';
+import { leads, type PbftEffect, type PbftState } from '../state.ts';
 import { primaryOf, type Setting } from '../setting.ts';
 
 const mutator: Mutator<PbftMessage> = {
@@ -115,11 +116,14 @@ const equivocate: Kind = {
   convictedBy: ['E1'],
   begin(behaviour, liar) {
     const [victims, accomplices] = [halfOf(behaviour, liar), accomplicesOf(behaviour, liar)];
+    const { state, timing } = liar;
+    const isIdle = (): boolean => leads(state) && state.requests.size === 0;
+    const waiting = waitingForTwo<PbftMessage, PbftNote>(timing, isIdle);
     return (event, step) =>
-      step(event).flatMap((effect) => {
+      waiting(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
         const { batch } = effect.message;
-        const other = proposing(effect.message, batch.length > 1 ? [...batch].reverse() : []);
+        const other = proposing(effect.message, otherBatch(batch, state.requests.values()));
         const [first, second] = audiences(effect.to, victims, accomplices);
         return [{ ...effect, to: first }, ...send<PbftMessage, PbftNote>(second, other)];
       });

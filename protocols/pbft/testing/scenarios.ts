@@ -45,6 +45,7 @@ export const scenarios: readonly Scenario[] = [
     script: scriptOf('a primary tells two halves different proposals', [
       ...stepsAt(0, lies(0, 'PB1', null)),
       paint(10, 'teal'),
+      paint(11, 'plum'),
     ]),
     versions: [
       {
@@ -54,7 +55,7 @@ export const scenarios: readonly Scenario[] = [
           {
             at: 25,
             title: 'Two proposals',
-            text: 'The primary S1 lies. It proposes “teal” to S3, and an empty batch to S2 and S4. With the vote of S1, three agree on the empty batch. S3 is alone with “teal”.',
+            text: 'The primary S1 lies. It waited for two commands. For slot 1, it proposes “teal” to S3, and “plum” to S2 and S4; for slot 2, the other way round. With the vote of S1, three agree on “plum” first. S3 is alone.',
           },
           {
             at: 300,
@@ -64,7 +65,7 @@ export const scenarios: readonly Scenario[] = [
           {
             at: 600,
             title: 'A new view',
-            text: 'They asked for view 1, with S2 as the primary. It proposed the empty batch again, because somebody might have executed it, and “teal” in the next slot. All four have the same.',
+            text: 'They asked for view 1, with S2 as the primary. It proposed “plum” again, because somebody might have executed it, and “teal” in the next slot. All four have the same.',
           },
         ],
       },

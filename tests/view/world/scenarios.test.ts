@@ -51,9 +51,12 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['- | leads 2: - | - | -'],
   ],
   'two-proposals': [
-    ['leads 0: teal | - | teal | -', /3 replicas agree on slot 1/],
-    ['leads 0: teal | - | teal | -'],
-    ['teal! | leads 1: teal! | teal! | teal!', /S2 proposes “put colour=teal” for slot 2/],
+    ['leads 0: teal plum | plum teal | teal plum | plum teal', /3 replicas agree on slot 1/],
+    ['leads 0: teal plum | plum teal | teal plum | plum teal'],
+    [
+      'plum! teal! | leads 1: plum! teal! | plum! teal! | plum! teal!',
+      /S2 proposes “put colour=teal” for slot 2/,
+    ],
   ],
   'view-change': [
     ['leads 0: teal! | teal | teal | teal'],

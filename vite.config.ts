@@ -34,5 +34,5 @@ export default defineConfig({
     ],
   },
   // The protocol cores and the signaling schema lie outside src.
-  server: { fs: { allow: ['protocols', 'signaling', 'src'] } },
+  server: { fs: { allow: ['lessons', 'protocols', 'signaling', 'src'] } },
 });

@@ -105,6 +105,7 @@ function youngest(path) {
 const sources = [
   'src',
   'static',
+  'lessons',
   'protocols',
   'signaling/messages.ts',
   'package-lock.json',

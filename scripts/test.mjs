@@ -192,7 +192,13 @@ async function e2e(run) {
 }
 
 /** These tests use virtual clocks. */
-const timeless = ['tests/protocols', 'tests/simulator', 'tests/replay', 'tests/view'];
+const timeless = [
+  'tests/lessons',
+  'tests/protocols',
+  'tests/simulator',
+  'tests/replay',
+  'tests/view',
+];
 const timely = readdirSync(join(root, 'tests'))
   .map((name) => `tests/${name}`)
   .filter((path) => !timeless.includes(path));

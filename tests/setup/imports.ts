@@ -29,6 +29,8 @@ const areas = {
   'src/lib/tab/': 'tab',
   'src/lib/mesh/transport.ts': 'transport',
   'src/lib/mesh/': 'mesh',
+  'lessons/': 'lessons',
+  'src/lib/lesson/': 'lesson engine',
   'src/lib/room/': 'room',
   'src/lib/verify/': 'verify',
   'src/lib/replay/': 'replay',
@@ -41,7 +43,7 @@ const areas = {
 const pure = ['ids', 'core'];
 const links = ['clock', 'transport', 'mesh'];
 const live = [...pure, ...links, 'host', 'tab', 'registry', 'signaling schema'];
-const seen = [...live, 'simulator', 'room', 'replay'];
+const seen = [...live, 'simulator', 'room', 'replay', 'lesson engine', 'lessons'];
 
 /**
  * The areas that each area may import besides itself. Each protocol's folder and each protocol's view is its own area.
@@ -63,7 +65,9 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   tab: [...pure, 'host', 'clock', 'transport', 'registry', 'byzantine'],
   mesh: [...pure, 'clock', 'transport'],
   // Without our own server, one of the tabs hosts signaling by the same rules.
-  room: [...live, 'signaling rules'],
+  room: [...live, 'signaling rules', 'lesson engine'],
+  'lesson engine': [...pure, 'registry'],
+  lessons: [...pure, 'lesson engine'],
   // Checks a room's export outside the room.
   verify: [...live, 'room'],
   replay: [...live, 'room'],
@@ -98,6 +102,7 @@ const sharedFolders = [
   'measured',
   'links',
   'controls',
+  'lesson',
 ];
 
 export function areaOf(path: string): string {
@@ -126,6 +131,7 @@ function resolve(from: string, specifier: string): string | null {
   const aliases = {
     '#more-protocols': 'protocols/more.ts',
     '#protocols/': 'protocols/',
+    '#lessons/': 'lessons/',
     '#signaling/': 'signaling/',
     '#lib/': 'src/lib/',
   };

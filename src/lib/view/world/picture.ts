@@ -1,7 +1,7 @@
 /** Frames of a simulated cluster as a stage draws them: as they are, or as far as one replica can know them. */
 import type { Ticks } from '#protocols/contract/replica.ts';
 import { timingOf } from '#protocols/contract/timing.ts';
-import { protocolNamed, type AnyProtocol } from '#protocols/registry.ts';
+import { protocolNamed } from '#protocols/registry.ts';
 import { shownMessage } from '../../host/shown-message.ts';
 import type { Genesis } from '../../room/epoch/genesis.ts';
 import { Membership } from '../../room/membership.ts';
@@ -11,6 +11,7 @@ import { flightsMax, isLightShown, visibleMs, type FlightView } from '../flights
 import type { Picture } from '../time/run.ts';
 import type { SeatView } from '../types.ts';
 import type { Frame, ReplicaFrame } from './frame.ts';
+import type { Timeline } from './timeline.ts';
 
 export interface WorldCast extends Cast {
   readonly genesis: Genesis;
@@ -99,23 +100,26 @@ export const messagesIn = ({ packet }: Transit): readonly unknown[] =>
 const waits = { startedAt: -8e9, durationMs: 1e10 } as const;
 
 /**
- * The packets of the last of `frames`, and those of the others that were too fast to be seen. At full speed,
+ * The packets at `position`, and recent ones that were too fast to be seen at this `rate`. At full speed,
  * heartbeats are shown only from time to time, as in a room.
- *
- * @param ticksMin the shortest time for which a packet is shown
  */
-export function flightsOf(
-  frames: readonly Frame[],
-  protocol: AnyProtocol,
-  ticksMin: Ticks,
+export function flightsAt(
+  timeline: Timeline,
+  position: Ticks,
+  rate: number,
 ): readonly FlightView[] {
+  const ticksMin = visibleMs * rate;
+  const frames = timeline.frames.slice(
+    timeline.indexAt(position - ticksMin),
+    timeline.indexAt(position) + 1,
+  );
   const { transit, replicas, isFrozen } = frames.at(-1) as Frame;
   const recent = isFrozen
     ? []
     : frames.flatMap((frame) => frame.transit.filter((one) => one.ticks < ticksMin));
   const packets = new Map([...recent, ...transit].map((one) => [one.id, one]));
   return [...packets.values()].slice(-flightsMax).flatMap((one) => {
-    const message = shownMessage(protocol, messagesIn(one)[0]);
+    const message = shownMessage(timeline.harness.protocol, messagesIn(one)[0]);
     const isWaiting = isFrozen || one.isHeld;
     const isBlurred = !isWaiting && one.ticks < ticksMin && ticksMin >= visibleMs;
     if (isBlurred && !message.heavy && !isLightShown(one.sentAt)) return [];

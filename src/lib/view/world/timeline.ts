@@ -9,6 +9,7 @@ import type { Ticks } from '#protocols/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { sumOf } from '../../host/tally.ts';
+import type { TraceEvent } from '../../host/trace.ts';
 import { tookIn, type RecordedStep } from '../../replay/recorded-step.ts';
 import type { Genesis } from '../../room/epoch/genesis.ts';
 import type { Transit } from '../../simulator/network.ts';
@@ -37,6 +38,8 @@ export class Timeline {
   readonly frames: Frame[];
   /** Everything up to this tick has happened. */
   now: Ticks = 0;
+  /** Called with every step of a replica from now on. */
+  onEvent?: (event: TraceEvent<unknown, unknown>) => void;
   readonly #script: Script;
   readonly #playback: Playback;
   readonly #replicas: ReadonlyMap<ReplicaId, ReplicaFrames>;
@@ -66,6 +69,7 @@ export class Timeline {
       trace: (event) => {
         this.#replicas.get(event.replica)?.add(event);
         this.story.addEvent(event);
+        this.onEvent?.(event);
       },
       lied: (self, what, lie) => this.#replicas.get(self)?.lied(shownLie(protocol, what, lie)),
       arrived: (one) => {

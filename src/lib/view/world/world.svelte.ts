@@ -6,12 +6,11 @@ import type { Scenario, Stop, Version } from '#protocols/checking/scenario.ts';
 import { stepsAt, type Action, type Script } from '#protocols/checking/schedule.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
 import { pauses } from '../../room/recording/text.ts';
-import { visibleMs } from '../flights.ts';
 import { LookBack } from '../time/look-back.svelte.ts';
 import type { PastPicture } from '../time/run.ts';
 import { partingOf, type Branch } from './branches.ts';
 import type { Frame } from './frame.ts';
-import { flightsOf, machinesKnown, machinesOf, pictureOf, type WorldCast } from './picture.ts';
+import { flightsAt, machinesKnown, machinesOf, pictureOf, type WorldCast } from './picture.ts';
 import { simulatedTime } from './simulated-time.ts';
 import { Timeline } from './timeline.ts';
 import { protocolOf } from './words.ts';
@@ -71,12 +70,7 @@ export class World {
   );
   readonly picture: PastPicture = $derived.by(() => {
     const { timeline, lookBack, frame, cast, isSubjective } = this;
-    const ticksMin = visibleMs * lookBack.clock.rate;
-    const recent = timeline.frames.slice(
-      timeline.indexAt(lookBack.position - ticksMin),
-      this.event + 1,
-    );
-    const flights = flightsOf(recent, timeline.harness.protocol, ticksMin);
+    const flights = flightsAt(timeline, lookBack.position, lookBack.clock.rate);
     return {
       ...pictureOf(frame, cast, this.machines),
       flights: isSubjective ? flights.filter(({ from }) => from === cast.self) : flights,

@@ -1,0 +1,67 @@
+import { list } from '#protocols/contract/words.ts';
+import { allHave, atRest, card, put, together, type Lesson } from '#lib/lesson/lesson.ts';
+
+export const findTheLiar: Lesson = {
+  id: 'find-the-liar',
+  title: 'Find the liar',
+  chapter: 7,
+  minutes: 10,
+  notes: {
+    belief: 'The majority sees through lies.',
+    talk: 'Without signatures, how could you tell the liar from somebody who falsely accuses it?',
+  },
+  steps: [
+    {
+      title: 'Cards',
+      cluster: { protocol: 'pbft', seats: 4, seatsMax: 7 },
+      ask: {
+        given:
+          'One replica is the primary: it puts the commands in order. It will tell some replicas that pizza comes first, and the others that soup does.',
+        text: 'Will the honest replicas end with different lunches?',
+        answers: [
+          'Yes. Each believes what it was told.',
+          'No. All get the same.',
+          'They stop for ever.',
+        ],
+        right: 1,
+        why: 'Replicas compare what they were told before they execute it. Two different stories cannot both get a quorum.',
+      },
+      say: 'Everybody with a seat gets a secret card. The screens hide who the primary is.',
+      acts: [
+        card(
+          'L',
+          'You are the liar. You tell one half pizza, and the other half soup. If anybody asks, say that you were told pizza.',
+          { lie: 'PB1' },
+        ),
+        together(card('A', 'You are honest. You write lunch = pizza.', put('lunch', 'pizza'))),
+        together(card('B', 'You are honest. You write lunch = soup.', put('lunch', 'soup'))),
+        card('all', 'You are honest.'),
+      ],
+      clue: (entry) => `The first proposal that your replica had: ${entry}.`,
+      waits: 'both lunches',
+      until: (seen) => atRest(seen) && allHave(seen.all.slice(1), seen.A.store['lunch']),
+      settles: true,
+      result: ({ A }) => `All honest replicas have ${A.store['lunch']}.`,
+    },
+    {
+      title: 'Accuse',
+      ask: {
+        given:
+          'Ask the others what their replicas were told. The liar will not tell you the truth.',
+        text: 'Who is the liar?',
+        suspects: 'all',
+        right: 'L',
+        why: 'What people say proves nothing. But only {L} can make the signature of {L}.',
+      },
+      say: 'The evidence is opened.',
+      look: 'evidence',
+      waits: 'evidence',
+      until: ({ convicted }) => convicted.length > 0,
+      settles: true,
+      result: ({ convicted }) =>
+        `It was ${list(convicted.map(({ name }) => name))}, who signed two different proposals for one slot.`,
+    },
+  ],
+  verdict:
+    'A liar can contradict itself and cause a delay. It cannot sign for others, and its own signatures convict it.',
+};

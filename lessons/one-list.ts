@@ -1,0 +1,65 @@
+import { act, allHave, atRest, order, put, together, type Lesson } from '#lib/lesson/lesson.ts';
+
+export const oneList: Lesson = {
+  id: 'one-list',
+  title: 'One list, many copies',
+  chapter: 1,
+  minutes: 5,
+  notes: {
+    belief: 'Replicas copy the result.',
+    talk: 'Why must a command never depend on the time or on chance?',
+  },
+  steps: [
+    {
+      title: 'Write',
+      cluster: { protocol: 'raft', seats: 5, seatsMax: 9 },
+      ask: {
+        given:
+          'Each computer keeps a copy of one list of commands: the log. {A}, {B} and {C} will write three different lunches at the same moment.',
+        text: 'Which lunch will the computers have?',
+        answers: [
+          'That of whoever pressed first.',
+          'The last one in the log.',
+          'Each keeps its own.',
+        ],
+        right: 1,
+        why: 'No computer knows who pressed first. The leader chooses one order, and all follow it.',
+      },
+      say: '{A}, {B} and {C} each write a lunch. The three commands start together.',
+      acts: [order('A', 'pizza'), order('B', 'soup'), order('C', 'rice')].map(together),
+      look: 'logs',
+      waits: 'all copies',
+      until: (seen) => atRest(seen) && allHave(seen.all, seen.L.store['lunch']),
+      settles: true,
+      result: ({ L, all }) =>
+        `All ${all.length} computers have ${L.store['lunch']}: it stands last in each log.`,
+    },
+    {
+      title: 'Sleep',
+      say: '{D} goes to sleep, like a closed laptop.',
+      acts: [act('D', 'Pause', { pull: 'pause' })],
+      waits: '{D} to sleep',
+      until: ({ D }) => D.condition === 'paused',
+    },
+    {
+      title: 'Go on',
+      say: 'The others go on without {D}.',
+      acts: [act('L', 'Write salad, then curry', put('lunch', 'salad'), put('lunch', 'curry'))],
+      look: 'logs',
+      waits: 'two commits',
+      until: ({ L }) => allHave([L], 'curry'),
+    },
+    {
+      title: 'Wake',
+      say: '{D} has missed two commands, and wakes up. Watch that log.',
+      acts: [act('D', 'Wake up', { pull: 'wake' })],
+      look: 'logs',
+      waits: '{D} to catch up',
+      until: ({ D }) => allHave([D], 'curry'),
+      result: ({ D }) =>
+        `{D} got both commands, not only the result, and has now committed ${D.committed} entries.`,
+    },
+  ],
+  verdict:
+    'Computers that execute the same commands in the same order have the same state. Consensus is about that order.',
+};

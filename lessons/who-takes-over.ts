@@ -1,0 +1,61 @@
+import { act, crash, isUp, restart, unexpected, type Lesson } from '#lib/lesson/lesson.ts';
+
+export const whoTakesOver: Lesson = {
+  id: 'who-takes-over',
+  title: 'Who takes over?',
+  chapter: 5,
+  minutes: 5,
+  notes: {
+    belief: 'There is a second in command, and the old leader gets its place back.',
+    talk: 'Why does each timer have a random length? Why can a term never have two leaders?',
+  },
+  steps: [
+    {
+      title: 'Crash',
+      cluster: { protocol: 'raft', seats: 5, seatsMax: 9, pace: 'lecture' },
+      ask: {
+        given:
+          'Several computers must agree on one list. One of them is the leader, and tells the others what to write. That is {L}, and that computer will crash.',
+        text: 'Who takes over?',
+        answers: [
+          'A deputy that {L} has chosen.',
+          'Whoever first wins a majority of votes.',
+          'Nobody, until {L} is back.',
+        ],
+        right: 1,
+        why: 'There is no deputy. When a computer’s timer runs out, it asks the others for their votes.',
+      },
+      say: '{L} crashes. The arc around each other computer is its timer. Whose runs out first?',
+      acts: [act('L', 'Crash', crash)],
+      waits: 'a new leader',
+      until: ({ L, leader }) => !isUp(L) && leader !== undefined,
+      settles: true,
+      result: ({ leader, seconds, names, all }) => {
+        const votes = leader?.notes.findLast(({ note }) => note === 'becameLeader')?.['votes'];
+        return `After ${seconds} s, ${leader?.name} leads term ${leader?.term}. The votes of ${names(votes)} were enough: a majority of ${all.length}.`;
+      },
+    },
+    {
+      title: 'Come back',
+      ask: {
+        given:
+          'Each election begins a new term, with a higher number. {L} knows only the old term, and will start again.',
+        text: 'What will {L} do?',
+        answers: ['Lead again.', 'Follow the new leader.', 'Cause a new election.'],
+        right: 1,
+        why: 'Every message names its term, and the higher term always wins.',
+      },
+      say: '{L} starts again. The number in each circle is its term.',
+      acts: [act('L', 'Restart', restart)],
+      waits: '{L} to hear from the others',
+      until: ({ L, leader }) => isUp(L) && L.follows !== null && L.term === leader?.term,
+      settles: true,
+      result: ({ L, leader }) =>
+        L.leads
+          ? unexpected('{L} leads.')
+          : `{L} has heard of term ${L.term}, and follows ${leader?.name}.`,
+    },
+  ],
+  verdict:
+    'Each computer votes once in a term, and a leader needs a majority. So a term has at most one leader.',
+};

@@ -1,0 +1,48 @@
+/** Who plays what in a room. */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import type { Lesson } from './lesson.ts';
+import type { Run } from './messages.ts';
+import { actionsOf, hasCards, rolesOf, type Person } from './run.ts';
+
+export interface Draw {
+  /** Those who are first get roles. */
+  readonly people: readonly Person[];
+  /** Enough for the roles that are left. */
+  readonly bots: readonly Person[];
+  readonly facilitator: MemberId;
+  /** Who gets the first secret card; `null`: it is drawn like the others. */
+  readonly holder: MemberId | null;
+  /** From 0 to 1. */
+  readonly random: () => number;
+}
+
+/** `people` in an order that gives everybody a turn: for the lesson after `played` others. */
+export function inTurn(people: readonly Person[], played: number): readonly Person[] {
+  const first = (played * (people.length > 5 ? 5 : 1)) % people.length;
+  return [...people.slice(first), ...people.slice(0, first)];
+}
+
+/** People get the roles that act first. */
+export function castOf(
+  lesson: Lesson,
+  { people, bots, facilitator, holder, random }: Draw,
+): Run['cast'] {
+  const roles = rolesOf(lesson, people.length);
+  const acting = lesson.steps.flatMap(({ acts = [] }) =>
+    acts.flatMap(({ who }) => (who === 'all' ? [] : who)),
+  );
+  const wanted = [...new Set([...acting, ...roles])];
+  let players = [...people, ...bots].slice(0, roles.length);
+  if (hasCards(lesson)) {
+    const drawn = players.map((one) => ({ one, lot: random() })).sort((a, b) => a.lot - b.lot);
+    players = [
+      ...new Set([...people.filter(({ id }) => id === holder), ...drawn.map(({ one }) => one)]),
+    ];
+  }
+  // The facilitator's key signs the orders of the room, so its disk must stay. No lesson wipes that of L.
+  const own = players.find(({ id }) => id === facilitator);
+  if (own && actionsOf(lesson).some((one) => 'pull' in one && one.pull === 'restartWiped')) {
+    players = players.filter((one) => one !== own).toSpliced(wanted.indexOf('L'), 0, own);
+  }
+  return roles.map((role) => ({ ...(players[wanted.indexOf(role)] as Person), role }));
+}

@@ -1,0 +1,292 @@
+/**
+ * One member's part in a lesson: its vote, its act, and the report about its own replica. A press of a person and a bot
+ * that steps in take the same way.
+ */
+import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
+import type { Behaviour } from '#protocols/checking/behaviour.ts';
+import type { Result } from '#protocols/contract/client.ts';
+import type { MemberId } from '#protocols/contract/ids.ts';
+import type { Operation } from '#protocols/contract/replica.ts';
+import type { ReplicaSummary } from '#protocols/contract/summary.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { Act, Action, Lesson, LessonCommand, Lever, Who } from './lesson.ts';
+import { listMax, type Note, type ReplicaReport, type Report, type Run } from './messages.ts';
+import {
+  actOf,
+  clusterOf,
+  clusterStep,
+  isAsking,
+  isElected,
+  playersOf,
+  sealOf,
+  stepOf,
+} from './run.ts';
+
+const sound = { delayMs: 0, jitterMs: 0, loss: 0, duplicate: 0, reorder: 0 };
+
+export interface MachineState {
+  readonly epoch: number;
+  readonly condition: ReplicaReport['condition'];
+  readonly summary: ReplicaSummary;
+  readonly store: readonly (readonly [string, string])[];
+  /** Its messages, by kind. */
+  readonly sent: Readonly<Record<string, number>>;
+  /** Whether its person has set a fault on a link, or a lie. */
+  readonly hasFaults: boolean;
+  readonly isLying: boolean;
+}
+
+/** The controls of one replica and its client, in a tab or in a simulated cluster. */
+export interface Machine {
+  /** `null` until the replica has started. */
+  state(): MachineState | null;
+  pull(lever: Lever): void;
+  setFault(fault: typeof sound & { peer: MemberId; cut: 'both' | 'in' | 'out' | null }): void;
+  send(command: LessonCommand, answered: (result: Result, ms: number) => void): void;
+  behave(behaviours: readonly Behaviour[]): void;
+  operate(operation: Operation): void;
+  play?(after: number, until: number): void;
+}
+
+/** A bot waits this long with its act, so that people can read what it is going to do. In ms. */
+const readingMs = 3_000;
+/** Between two requests to a leading replica, in ms. */
+const againMs = 3_000;
+const conditionAfter = {
+  crash: 'crashed',
+  restartWiped: 'wiped',
+  pause: 'paused',
+  restart: 'running',
+  wake: 'running',
+} as const;
+
+export class Participant {
+  readonly id: MemberId;
+  /** Its answer to the question of this step. */
+  vote: Report['opened'] = null;
+  actedBy: Report['actedBy'] = null;
+  /** The first command that its replica had in its log. */
+  firstEntry = '';
+  readonly #machine: Machine;
+  readonly #lesson: Lesson;
+  #run: Run;
+  #answers: ReplicaReport['answers'][number][] = [];
+  #notes: Note[] = [];
+  #lies: Behaviour[] = [];
+  /** Its messages before this step; `null` until people may act. */
+  #sentBefore: number | null = null;
+  #isPerformed = false;
+  #waitedMs = 0;
+  #restMs = 0;
+
+  constructor(id: MemberId, machine: Machine, lesson: Lesson, run: Run) {
+    this.id = id;
+    this.#machine = machine;
+    this.#lesson = lesson;
+    this.#run = run;
+    // After a reload: the act of a step that is over must not be done again.
+    this.#isPerformed = run.phase === 'result' || run.phase === 'verdict';
+  }
+
+  get act(): Act | undefined {
+    return actOf(this.#lesson, this.#run, this.id);
+  }
+
+  get report(): Report {
+    const { vote, actedBy } = this;
+    const { turn, phase } = this.#run;
+    const seal = vote && sealOf(this.id, turn, vote);
+    return { turn, replica: this.#replica(), actedBy, seal, opened: phase === 'ask' ? null : vote };
+  }
+
+  /** Whether its person has used other controls, so that the replica is not as the lesson needs it. */
+  get isAstray(): boolean {
+    const state = this.#state;
+    if (!state || this.#run.phase === 'verdict' || clusterOf(this.#lesson, this.#run).scenario)
+      return false;
+    const { condition, links, lies } = this.#wanted();
+    const isSettled = state.condition !== 'starting' && condition !== 'wiped';
+    const areAsWanted = state.hasFaults === links.length > 0 && state.isLying === lies.length > 0;
+    return isSettled && (state.condition !== condition || !areAsWanted);
+  }
+
+  /** A press can be taken back while others have yet to act, unless it has sent a command. */
+  get mayUndo(): boolean {
+    const isSent = this.#isPerformed && this.act?.does.some((one) => 'send' in one);
+    return this.actedBy === 'person' && this.#run.phase === 'act' && !isSent;
+  }
+
+  /** Takes the newest state of the run, `ms` after the last call. */
+  follow(run: Run, ms: number): void {
+    const before = this.#run;
+    this.#run = run;
+    if (run.epoch !== before.epoch) [this.#answers, this.#lies, this.firstEntry] = [[], [], ''];
+    if (run.turn !== before.turn) {
+      [this.vote, this.actedBy, this.#sentBefore] = [null, null, null];
+      [this.#isPerformed, this.#waitedMs, this.#notes] = [false, 0, []];
+    }
+    const state = this.#state;
+    if (!state) return;
+    this.firstEntry ||= state.summary.log.find(({ kind }) => kind === 'command')?.text ?? '';
+    this.#lead(state, ms);
+    if (run.phase !== 'act' && run.phase !== 'watch') return;
+    if (this.#sentBefore === null) {
+      [this.#sentBefore, this.#notes] = [this.#sent(state), []];
+      if (this.isAstray) this.#restore();
+    }
+    this.#waitedMs += ms;
+    const isBot = run.cast.some(({ id, isBot }) => id === this.id && isBot);
+    if (run.isLate || run.phase === 'watch' || (isBot && this.#waitedMs >= readingMs))
+      this.press('bot');
+  }
+
+  /** Its replica has reported an event. */
+  note(note: Note): void {
+    this.#notes = [...this.#notes.slice(1 - listMax), note];
+  }
+
+  /** Gives or changes its answer, while the question is open. */
+  answer(answer: number): void {
+    if (this.#run.phase === 'ask') this.vote = { answer, salt: bytesToHex(randomBytes(16)) };
+  }
+
+  press(by: 'person' | 'bot'): void {
+    const { act } = this;
+    const { phase } = this.#run;
+    if (!act || !this.#state || (phase !== 'act' && phase !== 'watch')) return;
+    this.actedBy ??= by;
+    if (this.#isPerformed || (act.isTogether && phase === 'act')) return;
+    this.#isPerformed = true;
+    this.#perform(act.does);
+  }
+
+  /** Takes back what its person did with other controls, or else the press of this step. */
+  undo(): void {
+    if (!this.isAstray && this.mayUndo) [this.actedBy, this.#isPerformed] = [null, false];
+    this.#restore();
+  }
+
+  get #state(): MachineState | null {
+    const state = this.#machine.state();
+    const { epoch, cast } = this.#run;
+    return state?.epoch === epoch && cast.some(({ id }) => id === this.id) ? state : null;
+  }
+
+  #ids(who: Who): MemberId[] {
+    return playersOf(this.#lesson, this.#run, who).map(({ id }) => id);
+  }
+
+  /** What only a leader can do: make L the first leader, or change the voters. */
+  #lead({ summary }: MachineState, ms: number): void {
+    const run = this.#run;
+    const { cluster, acts = [] } = stepOf(this.#lesson, run);
+    this.#restMs -= ms;
+    if (summary.role !== 'leader' || this.#restMs > 0) return;
+    const [to = this.id] = this.#ids('L');
+    const change = acts.flatMap(({ does }) => does).find((one) => 'voters' in one);
+    if (
+      cluster &&
+      isElected(cluster) &&
+      to !== this.id &&
+      (isAsking(run) || run.phase === 'setup')
+    ) {
+      this.#machine.operate({ type: 'transferLeadership', to });
+    } else if (change && run.phase === 'watch') {
+      this.#machine.operate({
+        type: 'changeMembership',
+        voters: this.#ids(change.voters),
+        learners: [],
+      });
+    } else return;
+    this.#restMs = againMs;
+  }
+
+  #perform([action, ...rest]: readonly Action[]): void {
+    if (!action) return;
+    const machine = this.#machine;
+    if ('send' in action) {
+      const answers = this.#answers;
+      const place = answers.push(null) - 1;
+      return machine.send(action.send, ({ ok, value }, ms) => {
+        answers[place] = { ok, value: value && short(value), ms: Math.round(ms) };
+        if (answers === this.#answers) this.#perform(rest);
+      });
+    }
+    if ('pull' in action) machine.pull(action.pull);
+    if ('play' in action) machine.play?.(...action.play);
+    if ('links' in action) {
+      const { links, cut = null, delayMs = 0 } = action;
+      for (const peer of this.#ids(links))
+        if (peer !== this.id) machine.setFault({ ...sound, peer, cut, delayMs });
+    }
+    if ('lie' in action) {
+      const places = (who: Who) => this.#ids(who).map((id) => this.#ids('all').indexOf(id));
+      const to = action.to ? places(action.to) : null;
+      this.#lies = [
+        ...this.#lies,
+        { what: action.lie, to, with: places(action.with ?? []), when: null },
+      ];
+      machine.behave(this.#lies);
+    }
+    this.#perform(rest);
+  }
+
+  /** The faults that its acts in this cluster have left. */
+  #wanted() {
+    const [lesson, run] = [this.#lesson, this.#run];
+    const steps = lesson.steps.slice(
+      clusterStep(lesson, run.step),
+      run.step + Number(this.#isPerformed),
+    );
+    const done = steps.flatMap((step) => actOf(lesson, run, this.id, step)?.does ?? []);
+    const healed = done.findLastIndex((one) => 'pull' in one && one.pull === 'healMine');
+    const conditions = done.flatMap((one) =>
+      'pull' in one && one.pull !== 'healMine' ? conditionAfter[one.pull] : [],
+    );
+    return {
+      condition: conditions.at(-1) ?? 'running',
+      links: done.slice(healed + 1).filter((one) => 'links' in one),
+      lies: done.filter((one) => 'lie' in one),
+    };
+  }
+
+  #restore(): void {
+    const machine = this.#machine;
+    const { condition, links, lies } = this.#wanted();
+    const now = this.#state?.condition;
+    if (now !== condition) {
+      if (now !== 'running') machine.pull(now === 'paused' ? 'wake' : 'restart');
+      if (condition !== 'running') machine.pull(condition === 'paused' ? 'pause' : 'crash');
+    }
+    machine.pull('healMine');
+    if (this.#state?.isLying) machine.behave([]);
+    this.#lies = [];
+    this.#perform([...links, ...lies]);
+  }
+
+  #sent({ sent }: MachineState): number {
+    const kinds = protocolNamed(clusterOf(this.#lesson, this.#run).protocol).counts?.kinds ?? [];
+    return kinds.reduce((sum, { id }) => sum + (sent[id] ?? 0), 0);
+  }
+
+  #replica(): ReplicaReport | null {
+    const state = this.#state;
+    if (!state) return null;
+    const { role, leader, term, commitIndex, log, configuration } = state.summary;
+    // A command that waits for the others to press counts as unanswered.
+    const isDue = !this.#isPerformed && this.act?.does.some((one) => 'send' in one);
+    return {
+      ...{ condition: state.condition, leads: role === 'leader', follows: leader, term },
+      ...{ committed: commitIndex, voters: configuration.voters, log: log.map(({ text }) => text) },
+      store: Object.fromEntries(
+        state.store.slice(0, listMax).map(([key, value]) => [key, short(value)]),
+      ),
+      answers: isDue ? [...this.#answers, null] : [...this.#answers],
+      notes: this.#notes,
+      messages: Math.max(0, this.#sent(state) - (this.#sentBefore ?? Infinity)),
+    };
+  }
+}
+
+/** People can write long values with the other controls. */
+const short = (text: string): string => text.slice(0, 40);

@@ -1,0 +1,162 @@
+/** What one screen shows of a lesson. It contains nothing that this screen must not show yet. */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { list } from '#protocols/contract/words.ts';
+import type { Lesson, Step } from '../../lesson/lesson.ts';
+import type { LessonRecord, Poll, Progress, Run } from '../../lesson/messages.ts';
+import type { Participant } from '../../lesson/participant.ts';
+import {
+  actOf,
+  choicesOf,
+  filled,
+  isAsking,
+  isSecret,
+  playersOf,
+  pollsOf,
+  recordOf,
+  secretStep,
+  stepOf,
+} from '../../lesson/run.ts';
+
+export interface LessonView
+  extends Pick<Run, 'turn' | 'step' | 'phase' | 'epoch'>, Pick<Lesson, 'id' | 'title' | 'chapter'> {
+  readonly steps: readonly string[];
+  /** Whether the screen must show nothing of the cluster. */
+  readonly isHidden: boolean;
+  readonly look: Step['look'];
+  /** What happens now, or what has happened. */
+  readonly caption: string;
+  /** What the lesson waits for, and what bots have done. */
+  readonly status: string;
+  readonly progress: Progress;
+  readonly question: {
+    readonly given: string;
+    readonly text: string;
+    readonly answers: readonly string[];
+  } | null;
+  /** The question that the result has just answered. */
+  readonly poll: Poll | null;
+  /** `null` before the verdict. */
+  readonly record: LessonRecord | null;
+  /** `null` for somebody who only watches. */
+  readonly own: OwnPart | null;
+}
+
+/** Never shown on a wall. */
+export interface OwnPart {
+  /** The answer to `question` or `poll`. */
+  readonly chosen: number | null;
+  /** The label of the one thing to do; empty if there is none. */
+  readonly button: string;
+  /** The secret card, and what the own replica has learned. */
+  readonly secrets: readonly string[];
+  /** What can be undone. */
+  readonly undo: 'press' | 'other controls' | null;
+}
+
+export interface LessonActions {
+  answer(answer: number): void;
+  press(): void;
+  undo(): void;
+}
+
+export function lessonView(
+  lesson: Lesson,
+  run: Run,
+  progress: Progress,
+  own: OwnPart | null,
+): LessonView {
+  const { id, title, chapter } = lesson;
+  const { turn, step, phase, epoch } = run;
+  const { ask, say, look } = stepOf(lesson, run);
+  const record = phase === 'verdict' ? recordOf(lesson, run) : null;
+  const result = phase === 'result' ? run.results.at(-1)?.text : undefined;
+  const question = ask &&
+    isAsking(run) && {
+      ...{ given: filled(run, ask.given), text: filled(run, ask.text) },
+      answers: choicesOf(lesson, run, ask).answers,
+    };
+  return {
+    ...{ id, title, chapter, turn, step, phase, epoch, look, progress, record, own },
+    steps: lesson.steps.map((one) => one.title),
+    isHidden: isAsking(run) || secretStep(lesson, run) !== undefined,
+    caption: record?.verdict ?? result ?? filled(run, say),
+    status: statusOf(lesson, run, progress),
+    question: question || null,
+    poll: pollOf(lesson, run),
+  };
+}
+
+/** Of a person in a room. */
+export function ownPart(lesson: Lesson, run: Run, participant: Participant): OwnPart {
+  const { id, act, actedBy, firstEntry } = participant;
+  const secret = secretStep(lesson, run);
+  // The cards are dealt after the question of their step.
+  const isDealt = secret && !(secret === stepOf(lesson, run) && isAsking(run));
+  const secrets = isDealt
+    ? [actOf(lesson, run, id, secret)?.card, firstEntry && secret.clue?.(firstEntry)]
+    : [];
+  return {
+    chosen: chosenBy(lesson, run, participant),
+    button: act && run.phase === 'act' && !actedBy ? filled(run, act.label) : '',
+    secrets: secrets.flatMap((text) => text || []),
+    undo: participant.isAstray ? 'other controls' : participant.mayUndo ? 'press' : null,
+  };
+}
+
+/** Alone, one person plays all roles: these are the ones that the next press is for. */
+export function nextToAct(
+  lesson: Lesson,
+  run: Run,
+  all: readonly Participant[],
+): readonly Participant[] {
+  const step = stepOf(lesson, run);
+  const waiting = all.filter(({ act, actedBy }) => run.phase === 'act' && act && !actedBy);
+  const first = step.acts?.find((one) => waiting.some(({ act }) => act === one));
+  return waiting.filter(({ act }) => act === first || isSecret(step));
+}
+
+export function partAlone(lesson: Lesson, run: Run, all: readonly Participant[]): OwnPart {
+  const act = nextToAct(lesson, run, all)[0]?.act;
+  const who =
+    !act || act.who === 'all'
+      ? 'All'
+      : list(playersOf(lesson, run, act.who).map(({ name }) => name));
+  const isGuessing = secretStep(lesson, run) && !isSecret(stepOf(lesson, run));
+  return {
+    chosen: all[0] ? chosenBy(lesson, run, all[0]) : null,
+    button: !act ? '' : act.card ? 'Deal the cards' : `${who}: ${filled(run, act.label)}`,
+    secrets: isGuessing ? ['Alone, you can only guess. In a room, people hold the cards.'] : [],
+    undo: all.some(({ mayUndo }) => mayUndo) ? 'press' : null,
+  };
+}
+
+const pollOf = (lesson: Lesson, run: Run): Poll | null =>
+  (run.phase === 'result' && stepOf(lesson, run).settles && pollsOf(lesson, run).at(-1)) || null;
+
+function chosenBy(
+  lesson: Lesson,
+  run: Run,
+  { id, vote }: { id: MemberId; vote: Participant['vote'] },
+): number | null {
+  const step = pollOf(lesson, run)?.step;
+  return (
+    (isAsking(run) ? vote : run.votes.find((one) => one.id === id && one.step === step))?.answer ??
+    null
+  );
+}
+
+function statusOf(lesson: Lesson, run: Run, { waiting, helped, gone, isSlow }: Progress): string {
+  if (run.phase === 'verdict') return '';
+  if (gone.length > 0)
+    return `We do not hear from ${list(gone)}. “Back” gives the role to somebody else.`;
+  if (run.step < run.replayTo) return 'Bots play the earlier steps again.';
+  return [
+    run.phase === 'setup' && 'The computers are starting.',
+    helped.length > 0 && `A bot did it for ${list(helped)}.`,
+    run.phase === 'act' && waiting.length > 0 && `Waiting for ${list(waiting)}.`,
+    run.phase === 'watch' && `Waiting for ${filled(run, stepOf(lesson, run).waits)}.`,
+    isSlow && 'This takes longer than usual. “Back” tries again, and “Skip” goes on.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}

@@ -1,0 +1,242 @@
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { bothSides } from '#lessons/both-sides.ts';
+import { emptyDisk } from '#lessons/empty-disk.ts';
+import { findTheLiar } from '#lessons/find-the-liar.ts';
+import { twoAreLeft } from '#lessons/two-are-left.ts';
+import { whoTakesOver } from '#lessons/who-takes-over.ts';
+import { castOf, inTurn } from '#lib/lesson/cast.ts';
+import { Conductor, firstRun, patience } from '#lib/lesson/conductor.ts';
+import type { Report } from '#lib/lesson/messages.ts';
+import type { Participant } from '#lib/lesson/participant.ts';
+import { recordOf, sealOf } from '#lib/lesson/run.ts';
+import { roomMessageSchema } from '#lib/room/messages.ts';
+import { replicaNumbered } from '#lib/simulator/machine.ts';
+import { SimulatedLesson } from '#lib/view/lesson/simulated.ts';
+import { lessonView, ownPart } from '#lib/view/lesson/view.ts';
+import { runIn, workshopPage } from '#lib/view/lesson/workshop-file.ts';
+import { pass, play, playTo } from './play.ts';
+
+const persons = (length: number, isBot = false) =>
+  Array.from({ length }, (_, i) => ({
+    id: replicaNumbered(isBot ? 100 + i : i),
+    name: `${isBot ? 'Bot' : 'P'}${i}`,
+    isBot,
+  }));
+const draw = {
+  bots: persons(9, true),
+  facilitator: replicaNumbered(0),
+  holder: null,
+  random: Math.random,
+};
+const conditions = ({ timeline }: SimulatedLesson) =>
+  timeline.last.replicas.map(({ condition }) => condition);
+
+describe('votes', () => {
+  function poll() {
+    const voters = persons(5);
+    const cast = castOf(twoAreLeft, { ...draw, people: voters });
+    const around = {
+      voters,
+      present: voters.map(({ id }) => id),
+      convicted: [],
+      wiped: [],
+      isForked: false,
+      now: 0,
+    };
+    const conductor = new Conductor(twoAreLeft, firstRun(twoAreLeft, cast, 0), () => around);
+    const { turn } = conductor.run;
+    const vote = (i: number, answer: number, sealedBy = i) => {
+      const opened = { answer, salt: 'salt' };
+      const report: Report = {
+        turn,
+        replica: null,
+        actedBy: null,
+        seal: sealOf(replicaNumbered(sealedBy), turn, opened),
+        opened,
+      };
+      conductor.take(replicaNumbered(i), report);
+    };
+    return { conductor, vote };
+  }
+
+  test('a report has only a salted digest until the vote is closed', async () => {
+    const played = await SimulatedLesson.open(twoAreLeft, 1);
+    const voter = played.participants[0] as Participant;
+    voter.answer(2);
+    const { seal, opened } = voter.report;
+    voter.answer(2);
+    expect(opened).toBeNull();
+    expect(voter.report.seal).not.toBe(seal);
+    played.next();
+    voter.answer(1);
+    expect(voter.report.opened?.answer).toBe(2);
+  });
+
+  test('a changed vote counts before the close; a later change, a late vote and a copied seal do not', () => {
+    const { conductor, vote } = poll();
+    for (const [i, answer] of [
+      [0, 0],
+      [0, 1],
+      [1, 0],
+    ] as const)
+      vote(i, answer);
+    vote(2, 1, 0);
+    conductor.next();
+    vote(1, 1);
+    vote(3, 1);
+    conductor.tick(patience.open);
+    expect(conductor.run.votes).toMatchObject([{ name: 'P0', answer: 1 }]);
+  });
+
+  test.each([
+    [3, patience.vote],
+    [4, patience.lastVotes],
+    [5, patience.change],
+  ])('with %i of 5 answers, the vote closes after %i ms', (count, ms) => {
+    const { conductor, vote } = poll();
+    for (let i = 0; i < count; i++) vote(i, 0);
+    conductor.tick(0);
+    conductor.tick(ms - 1);
+    expect(conductor.run.phase).toBe('ask');
+    conductor.tick(1);
+    expect(conductor.run.phase).toBe('open');
+  });
+
+  test('a right answer gets a point, but not if the step was skipped', async () => {
+    for (const isSkipped of [false, true]) {
+      const played = await SimulatedLesson.open(twoAreLeft, 1);
+      played.participants[0]?.answer(1);
+      playTo(played, ({ phase }) => phase === (isSkipped ? 'watch' : 'result'));
+      played.next();
+      expect(recordOf(twoAreLeft, played.run).points).toEqual([['You', isSkipped ? 0 : 1]]);
+    }
+  });
+});
+
+describe('acts', () => {
+  async function acting() {
+    const played = await SimulatedLesson.open(twoAreLeft, 1);
+    playTo(played, ({ phase }) => phase === 'act');
+    return {
+      played,
+      ben: played.participants[1] as Participant,
+      eva: played.participants[2] as Participant,
+    };
+  }
+
+  test('bots act for those who do not, and the screen names them', async () => {
+    const { played, eva } = await acting();
+    eva.press('person');
+    pass(played, patience.act - 1_000);
+    expect(conditions(played)).toEqual(['running', 'running', 'crashed', 'running']);
+    pass(played, 2_000);
+    expect(conditions(played)).toEqual(['running', 'running', 'crashed', 'crashed']);
+    expect(lessonView(twoAreLeft, played.run, played.conductor.progress, null).status).toContain(
+      'A bot did it for Ana and Ida.',
+    );
+  });
+
+  test('a press can be undone, and so can a crash that the lesson did not ask for', async () => {
+    const { played, ben, eva } = await acting();
+    eva.press('person');
+    played.timeline.act(played.timeline.now + 1, [{ type: 'crash', machine: 1, write: 'lost' }]);
+    expect([ben, eva].map((one) => ownPart(twoAreLeft, played.run, one).undo)).toEqual([
+      'other controls',
+      'press',
+    ]);
+    ben.undo();
+    eva.undo();
+    expect(conditions(played)).not.toContain('crashed');
+    expect(ownPart(twoAreLeft, played.run, eva)).toMatchObject({ button: 'Crash', undo: null });
+  });
+
+  test.each([0, 1, 2, 3])(
+    'after “Back” in step %i, people act again, and the verdict is the same',
+    async (at) => {
+      const played = await SimulatedLesson.open(bothSides, 1);
+      playTo(played, ({ step, phase }) => step === at && phase === 'watch');
+      played.back();
+      pass(played, 15_000);
+      expect(played.run).toMatchObject({
+        step: at,
+        phase: at === 0 ? 'ask' : 'act',
+        isLate: false,
+        epoch: 2,
+      });
+      playTo(played, ({ phase }) => phase === 'verdict');
+      expect(recordOf(bothSides, played.run)).toMatchObject({
+        verdict: bothSides.verdict,
+        results: { length: 3 },
+      });
+    },
+  );
+});
+
+test('before the evidence, only the liar’s own screen tells who lies; and all messages fit their schema', async () => {
+  const played = await SimulatedLesson.open(findTheLiar, 1);
+  const knowing = new Set<number>();
+  playTo(played, (run) => {
+    if (run.step === 1 && run.phase === 'act') return true;
+    const { progress } = played.conductor;
+    v.assert(roomMessageSchema, {
+      type: 'lesson',
+      version: 1,
+      progress,
+      workshop: { run, agenda: null, isScored: false, past: [] },
+    });
+    for (const [i, one] of played.participants.entries()) {
+      v.assert(roomMessageSchema, { type: 'lessonReport', version: 1, report: one.report });
+      const view = lessonView(findTheLiar, run, progress, ownPart(findTheLiar, run, one));
+      const text = JSON.stringify(view);
+      expect(view.isHidden).toBe(true);
+      // Every name appears equally often.
+      expect(new Set(run.cast.map(({ name }) => text.split(name).length)).size).toBe(1);
+      if (text.includes('You are the liar')) knowing.add(i);
+    }
+    return false;
+  });
+  expect([...knowing]).toEqual([0]);
+});
+
+describe('roles', () => {
+  const names = (...of: Parameters<typeof castOf>) => castOf(...of).map(({ name }) => name);
+
+  test('people get the roles that act, and bots the rest', () => {
+    expect(names(twoAreLeft, { ...draw, people: persons(2) })).toEqual([
+      'Bot0',
+      'Bot1',
+      'P0',
+      'P1',
+    ]);
+  });
+
+  test('in eight lessons, each of forty people gets a seat', () => {
+    const casts = Array.from({ length: 8 }, (_, i) =>
+      names(whoTakesOver, { ...draw, people: inTurn(persons(40), i) }),
+    );
+    expect(new Set(casts.flat()).size).toBe(40);
+  });
+
+  test('the facilitator can give the card to anybody', () => {
+    const cast = names(findTheLiar, { ...draw, people: persons(20), holder: replicaNumbered(15) });
+    expect([cast[0], new Set(cast).size]).toEqual(['P15', 7]);
+  });
+
+  test.each([0, 1, 2, 3])('the facilitator never has to wipe its disk (%i)', (played) => {
+    expect(names(emptyDisk, { ...draw, people: inTurn(persons(4), played) })[0]).toBe('P0');
+  });
+});
+
+test('the file of a workshop contains the run, and no markup of a guest', async () => {
+  const record = {
+    ...(await play(twoAreLeft, 1)),
+    verdict: '<script id="run" type="application/gzip"><img>',
+  };
+  const run = Uint8Array.from({ length: 70_000 }, (_, i) => i + 31);
+  const page = workshopPage([record], 'https://example.org/', run);
+  expect(page).not.toContain('<img>');
+  expect(page).toContain(`https://example.org/#/moment/${record.results[0]?.at}`);
+  expect(runIn(new TextEncoder().encode(page))).toEqual(run);
+  expect(runIn(run)).toBe(run);
+});

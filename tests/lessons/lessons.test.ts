@@ -1,0 +1,66 @@
+/** Bots play every lesson to its verdict, so that none can stop working unnoticed. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { agendas, chapters, lessons } from '#lessons/index.ts';
+import type { Action, Lesson } from '#lib/lesson/lesson.ts';
+import { actionsOf } from '#lib/lesson/run.ts';
+import { play } from './play.ts';
+
+const isFault = (action: Action): boolean => !('send' in action);
+
+/** Nobody crashes, cuts or lies. In the three lessons that have no fault, nobody writes. */
+function withoutFault(lesson: Lesson): Lesson {
+  const hasFault = actionsOf(lesson).some(isFault);
+  const steps = lesson.steps.map((step) => ({
+    ...step,
+    acts:
+      step.acts?.map((act) => ({
+        ...act,
+        does: act.does.filter((one) => hasFault && !isFault(one)),
+      })) ?? [],
+  }));
+  return { ...lesson, steps: steps as unknown as Lesson['steps'] };
+}
+
+describe.each(lessons)('$title', { timeout: 60_000 }, (lesson) => {
+  test.each([0, 4_000])('reaches its verdict if each press takes %i ms', async (hesitationMs) => {
+    const record = await play(lesson, 1 + hesitationMs, hesitationMs);
+    expect(record.verdict).toBe(lesson.verdict);
+    expect(record.polls.map(({ right }) => right !== null)).toEqual(
+      lesson.steps.flatMap(({ ask }) => (ask ? true : [])),
+    );
+    expect(record.polls).not.toEqual([]);
+    expect(JSON.stringify(record)).not.toMatch(/undefined|NaN|\{[A-Z]\}/);
+  });
+
+  test('has another verdict without its fault', async () => {
+    const { verdict } = await play(withoutFault(lesson), 1);
+    expect(verdict).toMatch(/^This run did not go as the lesson expects/);
+  });
+});
+
+test('each lesson is one file, and stands in the README under its chapter', () => {
+  const files = readdirSync('lessons').filter(
+    (name) => name !== 'index.ts' && name !== 'README.md',
+  );
+  expect(lessons.map(({ id }) => `${id}.ts`).sort()).toEqual(files.sort());
+  const rows = readFileSync('README.md', 'utf8').split('\n');
+  for (const { id, title, chapter } of lessons) {
+    expect(rows.find((row) => row.includes(`[${title}](lessons/${id}.ts)`))).toContain(
+      chapters[chapter],
+    );
+  }
+});
+
+test('only the chapter on randomized consensus has no lesson', () => {
+  expect(chapters.filter((_, i) => !lessons.some(({ chapter }) => chapter === i))).toEqual([
+    'Randomized consensus',
+  ]);
+});
+
+test.each([...agendas])(
+  'the agenda of %i minutes leaves time to join and to talk',
+  (total, planned) => {
+    expect(planned.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(total - 12);
+  },
+);

@@ -1,0 +1,42 @@
+/** Plays lessons in a simulated cluster. */
+import type { Lesson } from '#lib/lesson/lesson.ts';
+import type { LessonRecord, Run } from '#lib/lesson/messages.ts';
+import { recordOf } from '#lib/lesson/run.ts';
+import { SimulatedLesson } from '#lib/view/lesson/simulated.ts';
+
+export function pass(played: SimulatedLesson, ms: number): void {
+  for (let left = ms; left > 0; left -= 100) played.tick();
+}
+
+/**
+ * Goes on until `isThere` holds. Bots do all acts. A step that is slow is skipped.
+ *
+ * @param hesitationMs how long each question, each single act and each result takes, as with people
+ */
+export function playTo(
+  played: SimulatedLesson,
+  isThere: (run: Run) => boolean,
+  hesitationMs = 0,
+): void {
+  while (!isThere(played.run)) {
+    const { phase, isLate, turn } = played.run;
+    if (phase === 'verdict') throw new Error('the lesson is over');
+    if (phase === 'act' && !isLate) {
+      for (const one of played.participants.filter(({ act }) => act).reverse()) {
+        pass(played, hesitationMs);
+        if (played.run.turn === turn) one.press('bot');
+      }
+    } else if (phase === 'ask' || phase === 'result' || played.conductor.progress.isSlow) {
+      pass(played, hesitationMs);
+      played.next();
+      continue;
+    }
+    played.tick();
+  }
+}
+
+export async function play(lesson: Lesson, seed: number, hesitationMs = 0): Promise<LessonRecord> {
+  const played = await SimulatedLesson.open(lesson, seed);
+  playTo(played, ({ phase }) => phase === 'verdict', hesitationMs);
+  return recordOf(lesson, played.run);
+}

@@ -1,10 +1,12 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import type { LobbyActions, RoomActions } from '$lib/components/actions.ts';
   import Lobby from '#lib/components/lobby/Lobby.svelte';
   import ScreenNote from '#lib/components/room/ScreenNote.svelte';
   import { setRoomProtocol } from '$lib/components/protocol.ts';
-  import Projector from '#lib/components/stage/Projector.svelte';
+  import LessonPicker from '#lib/components/lesson/LessonPicker.svelte';
+  import RoomSlide from '#lib/components/stage/RoomSlide.svelte';
+  import { tabNotes } from '#lib/tab/storage/site-data.ts';
   import { setLookBack } from '#lib/components/time/context.ts';
   import Room from '#lib/components/room/Room.svelte';
   import { roomHash } from '#lib/view/page/addresses.ts';
@@ -17,13 +19,13 @@
   import { recordedSteps } from '$lib/view/space-time/recorded-steps.ts';
   import type { RoomScreen } from '$lib/view/room-screen.svelte.ts';
 
-  /** The screen of one member: the lobby, the running room or the projector. */
+  /** The screen of one member: the lobby, the running room, a lesson or the wall. */
   interface Props {
     readonly screen: RoomScreen;
     readonly onLeave: () => void;
     /** `null` if this page cannot wipe the disk. */
     readonly onWipe: (() => void) | null;
-    /** Opened by a link to watch: starts as a projector. */
+    /** Opened by a link to watch: starts as a wall. */
     readonly watching?: boolean;
     readonly children?: Snippet;
   }
@@ -33,14 +35,43 @@
   const view = $derived(screen.view);
   setRoomProtocol(() => view?.header.protocol ?? 'raft');
   setLookBack(() => screen.lookBack);
-  /** A watcher, or a facilitator without a seat, sees the projector until they ask for the controls. */
-  let controls = $state(false);
-  const seatless = $derived(view?.members.some(({ mine, wantsSeat }) => mine && !wantsSeat));
-  const projecting = $derived(
-    seatless && (watching || view?.header.facilitator) && !view?.header.seated && !controls,
-  );
+  const { lessons } = $derived(screen);
+  $effect(() => void (lessons.onWipe = onWipe));
 
-  const seated = $derived(view?.header.phase === 'running' && view.header.seated);
+  const seatless = $derived(
+    view?.members.some(({ mine, wantsSeat }) => mine && !wantsSeat) && !view.header.seated,
+  );
+  const wallNote = $derived(`synod/wall/${screen.session.id}`);
+  /** A facilitator with a seat has asked for the wall. Lessons still show that person's own part. */
+  let isWallChosen = $derived(tabNotes.get(wallNote) !== null);
+  const isScreen = $derived(
+    Boolean(seatless && (watching || view?.header.facilitator || lessons.isOn)),
+  );
+  const isWall = $derived(isScreen || (isWallChosen && !lessons.isOn));
+  /** The controls would give away an answer or a secret card. */
+  const isHidden = $derived(
+    lessons.isOn &&
+      (!lessons.workshop ||
+        (lessons.view !== null &&
+          (lessons.view.isHidden || lessons.view.epoch !== view?.header.epoch))),
+  );
+  const turn = $derived(lessons.view?.turn);
+  /** Whether somebody has asked for the controls. Each step of a lesson brings everybody back to it, and to the present. */
+  let controls = $state(false);
+  $effect(() => {
+    if (turn === undefined) return;
+    controls = false;
+    untrack(() => (app.screens.choose(0), screen.lookBack.live()));
+  });
+
+  function showControls(shown: boolean) {
+    controls = shown;
+    isWallChosen = !shown && !lessons.isOn;
+    if (isWallChosen) tabNotes.set(wallNote, '');
+    else tabNotes.drop(wallNote);
+  }
+
+  const seated = $derived(lessons.isOn || (view?.header.phase === 'running' && view.header.seated));
   $effect(() => {
     app.life.holdScreen(seated);
     return () => app.life.holdScreen(false);
@@ -49,7 +80,7 @@
   const orders: Orders = $derived({
     ...screen.orders,
     takeOver: (home) => {
-      controls = true;
+      controls = !lessons.isOn;
       return screen.orders.takeOver(home);
     },
   });
@@ -82,18 +113,30 @@
 </script>
 
 {#if view}
-  {#if view.header.phase === 'running' && projecting}
-    <Projector
-      header={view.header}
-      seats={view.seats}
-      budget={view.forensics?.budget ?? null}
-      flights={view.flights}
-      events={view.events}
-      onControls={() => (controls = true)}
+  {#if isHidden || (!controls && (lessons.isOn || (isWall && view.header.phase === 'running')))}
+    <RoomSlide
+      {screen}
+      {view}
+      {isWall}
+      actions={room}
+      onControls={isHidden ? null : () => showControls(true)}
     />
   {:else if view.header.phase === 'running'}
     <Room {view} actions={room}>
       {#if app.life.askForScreen}<ScreenNote onRead={() => app.life.screenNoteRead()} />{/if}
+      {#if lessons.isOn || lessons.conducting || isScreen}
+        <nav aria-label="Other screens">
+          {#if lessons.isOn}
+            <button class="primary" type="button" onclick={() => showControls(false)}>
+              Back to the lesson
+            </button>
+            <p>{lessons.view?.caption}</p>
+          {:else}
+            {#if lessons.conducting}<LessonPicker {lessons} members={view.members} />{/if}
+            <button type="button" onclick={() => showControls(false)}>Wall screen</button>
+          {/if}
+        </nav>
+      {/if}
       {@render children?.()}
     </Room>
   {:else}
@@ -104,6 +147,20 @@
       startDisabledBecause={view.startDisabledBecause}
       split={view.split}
       bots={view.bots}
-    />
+    >
+      <LessonPicker {lessons} members={view.members} />
+    </Lobby>
   {/if}
 {/if}
+
+<style>
+  nav {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1) var(--s2);
+    align-items: center;
+    padding: var(--s1) var(--s3);
+    background: var(--surface);
+    border-bottom: 1px solid var(--line);
+  }
+</style>

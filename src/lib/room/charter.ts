@@ -43,7 +43,7 @@ export const botsMax = 15;
 const signatureSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{128}$/));
 
 export const charterSchema = v.strictObject({
-  version: v.literal(4),
+  version: v.literal(5),
   room: codeSchema,
   /** Settings of the next epoch, shown in the lobby. */
   profile: paceSchema,
@@ -62,6 +62,8 @@ export const charterSchema = v.strictObject({
   lies: v.boolean(),
   /** Whether the tabs record what their replicas do. */
   recorded: v.boolean(),
+  /** Whether the screens show lessons. A latecomer must know this at once, because a lesson may hide the cluster. */
+  lessons: v.boolean(),
   removed: v.pipe(v.array(replicaIdSchema), v.maxLength(256)),
   /** The member to whom the facilitator hands the room; `null`: nobody. */
   handedTo: v.nullable(replicaIdSchema),
@@ -87,7 +89,7 @@ export type SignedCharter = v.InferOutput<typeof signedCharterSchema>;
 /** The charter of a room that has just been opened. */
 export function firstCharter(room: string): Charter {
   return {
-    version: 4,
+    version: 5,
     room,
     profile: 'wifi',
     protocol: 'raft',
@@ -99,6 +101,7 @@ export function firstCharter(room: string): Charter {
     locked: false,
     lies: true,
     recorded: true,
+    lessons: false,
     removed: [],
     handedTo: null,
     bots: [],

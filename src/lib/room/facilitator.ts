@@ -111,6 +111,10 @@ export class Facilitator {
     return this.#order(() => ({ recorded }));
   }
 
+  showLessons(lessons: boolean): Promise<void> {
+    return this.#order(() => ({ lessons }));
+  }
+
   freeze(frozen: boolean): Promise<void> {
     return this.#order(() => ({ frozen: frozen ? Date.now() : null, byHand: false }));
   }

@@ -8,6 +8,8 @@ import { serviceSnapshotSchema } from '#protocols/contract/service.ts';
 import { signalingLimits, supporterSchema } from '#signaling/messages.ts';
 import { nameSchema } from '#signaling/names.ts';
 import { clusterSchema } from '../host/wire.ts';
+import { lessonMessageSchemas, type LessonMessage } from '../lesson/messages.ts';
+import type { Subject } from './relays/relayed-message.ts';
 import { botsMax, signedCharterSchema } from './charter.ts';
 import { deviceSchema } from './entry/device.ts';
 import { shareKeySchema } from './accountability/share-keys.ts';
@@ -139,8 +141,9 @@ export const roomMessageSchema = v.variant('type', [
   recordingSchema,
   deviceSchema,
   lookBackSchema,
+  ...lessonMessageSchemas,
 ]);
-export type RoomMessage = v.InferOutput<typeof roomMessageSchema>;
+export type RoomMessage = v.InferOutput<typeof roomMessageSchema> | LessonMessage;
 export type HistoryMessage = Extract<RoomMessage, { type: 'historyWanted' | 'history' }>;
 /** Messages about replicas that do not follow the protocol. */
 export type ForensicsMessage = Extract<
@@ -157,6 +160,18 @@ export type ForensicsMessage = Extract<
       | 'fork';
   }
 >;
+
+/** What counts by its author. Everything else is valid whoever sends it, and everybody who learns it forwards it. */
+export const subjectOf: Partial<Record<RoomMessage['type'], Subject>> = {
+  member: 'member',
+  device: 'device',
+  faults: 'faults',
+  declared: 'declared',
+  ended: 'ended',
+  lookBack: 'other',
+  lesson: 'other',
+  stepped: 'other',
+};
 
 /** A store of one MiB as JSON, with its client table. */
 export const roomMessageBytesMax = 8 * limits.stateBytesMax;

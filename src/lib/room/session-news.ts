@@ -2,6 +2,7 @@
 import type { Evidence } from '#protocols/kit/evidence.ts';
 import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { TraceBatch } from '../host/trace-wire.ts';
+import type { LessonMessage } from '../lesson/messages.ts';
 import type { LinkStatus } from '../mesh/transport.ts';
 import type { Settled } from '../tab/client/client-machine.ts';
 import type { Fork } from './accountability/evidence-archive.ts';
@@ -28,6 +29,8 @@ export type SessionNews =
   | Settled
   | { readonly type: 'epoch'; readonly run: EpochRun }
   | LookBackOrder
+  | Extract<LessonMessage, { type: 'lesson' }>
+  | (Extract<LessonMessage, { type: 'lessonReport' }> & { readonly from: MemberId })
   | { readonly type: 'link'; readonly status: LinkStatus }
   /** What a member declares about the honesty of its replica. */
   | {

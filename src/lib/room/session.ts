@@ -66,7 +66,7 @@ export class RoomSession {
       declared: (from, cluster, faults) => {
         if (cluster === this.run?.setting.cluster) this.#tell({ type: 'faults', from, faults });
       },
-      lookBack: (order) => this.#tell(order),
+      forScreens: (news) => this.#tell(news),
       steppedByHand: () => this.freeze.prolong(),
       histories: (from, said) => void this.inquiry?.take(from, said),
       forensics: (from, message) => this.forensics.receive(from, message),

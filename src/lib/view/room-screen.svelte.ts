@@ -4,9 +4,7 @@
  */
 import { flushSync } from 'svelte';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { protocolNamed } from '#protocols/registry.ts';
 import type { Operation } from '#protocols/contract/replica.ts';
-import { timingOf } from '#protocols/contract/timing.ts';
 import type { Visit } from '../room/entry/room-entry.ts';
 import type { EpochRun } from '../room/epoch/epoch-run.ts';
 import type { RoomSession } from '../room/session.ts';
@@ -20,11 +18,12 @@ import { forensicsIn } from './forensics.ts';
 import { EventBook } from './story/event-book.ts';
 import { facilitationOf } from './controls/facilitation.ts';
 import { handOf } from './controls/hand.ts';
+import { RoomLessons } from './lesson/room-lessons.svelte.ts';
 import { Measured } from './measured/measured.ts';
 import { type Orders, ordersOf } from './controls/orders.ts';
 import { leadershipIn } from './controls/leadership.ts';
 import { headerOf, lobbyMembersOf, nameOf, seatsOf, vitalsOf, whyNotStart } from './pictures.ts';
-import { diskKeptBecause, leversOf } from './controls/forecast.ts';
+import { leversIn } from './controls/forecast.ts';
 import { Redraw } from './redraw.ts';
 import { SeatFolds } from './seat-fold.ts';
 import { splitOf } from './controls/split.ts';
@@ -32,15 +31,7 @@ import { storeOf } from './store.ts';
 import { History } from './time/history.ts';
 import { LookBack } from './time/look-back.svelte.ts';
 import { EventWriter } from './story/event-writer.ts';
-import type {
-  ClientCommand,
-  LeverId,
-  LeverView,
-  LinkFaultView,
-  RoomView,
-  RoomHeader,
-  SignalingView,
-} from './types.ts';
+import type { ClientCommand, LeverId, LinkFaultView, RoomView, SignalingView } from './types.ts';
 
 /** An idle screen is drawn this often, in ms, to spare batteries. */
 const idleMs = 2_000;
@@ -56,6 +47,7 @@ export class RoomScreen {
   readonly session: RoomSession;
   /** The facilitator's buttons. */
   readonly orders: Orders;
+  readonly lessons: RoomLessons;
   readonly #visit: Visit;
   readonly #inviteUrl: string;
   readonly #book = new EventBook();
@@ -84,6 +76,7 @@ export class RoomScreen {
       () => this.#picture(),
       idleMs,
     );
+    this.lessons = new RoomLessons(visit, this);
     if (this.session.run) this.#begin(this.session.run);
     this.#redraw.soon();
   }
@@ -92,6 +85,7 @@ export class RoomScreen {
     for (const stop of this.#stop) stop();
     this.#redraw.close();
     this.lookBack.close();
+    this.lessons.close();
   }
 
   show(shown: boolean): void {
@@ -152,16 +146,18 @@ export class RoomScreen {
     this.#redraw.now();
   }
 
-  send(command: ClientCommand): void {
+  /** Returns the id that its answer will have. */
+  send(command: ClientCommand): number | undefined {
     const { run } = this.session;
     this.#problem = '';
     const id =
       command.op === 'get' && command.read !== 'log'
         ? run?.query(command.key, command.read)
         : run?.submit(withoutWay(command));
-    if (id === undefined) return this.setProblem('There is no epoch yet: nothing can be written.');
-    this.#commands.sent(id, command);
+    if (id === undefined) this.#problem = 'There is no epoch yet: nothing can be written.';
+    else this.#commands.sent(id, command);
     this.#redraw.soon();
+    return id;
   }
 
   #take(news: SessionNews): void {
@@ -204,8 +200,9 @@ export class RoomScreen {
       case 'link':
         this.#eventWriter.link(news.status);
         break;
-      case 'changed':
-        break;
+      case 'lesson':
+      case 'lessonReport':
+        return;
     }
     this.#redraw.soon();
   }
@@ -254,7 +251,7 @@ export class RoomScreen {
       commands: this.#commands.lines,
       store: storeOf(session, this.#cluster?.store ?? null),
       hand: handOf(session),
-      levers: this.#levers(header),
+      levers: leversIn(session, folds.of(session.id), header),
       leadership: leadershipIn(session, seats),
       asked: this.#cluster?.asked.text ?? '',
       faults: folds.of(session.id).faults,
@@ -269,23 +266,6 @@ export class RoomScreen {
     };
     this.#history.take(view, now, folds.sent);
     return view;
-  }
-
-  #levers({ voters, quorum, alive, unheard }: RoomHeader): readonly LeverView[] {
-    const { run, machine, freeze, id } = this.session;
-    if (!run?.seated) return [];
-    return leversOf({
-      voters,
-      quorum,
-      alive: alive + unheard,
-      machine,
-      leads: this.#folds.of(id).summary?.role === 'leader',
-      faulty: this.#folds.of(id).faults.length > 0,
-      frozen: freeze.frozen,
-      diskKeptBecause: diskKeptBecause(this.session),
-      electionMsMax: timingOf(run.genesis.profile).electionTicksMax,
-      words: protocolNamed(run.setting.protocol).terms,
-    });
   }
 
   get #folds(): SeatFolds {

@@ -33,6 +33,11 @@
       if (played) onShow(await played.show((done) => (share = done)));
     });
 
+  export async function watch(file: File) {
+    await play(file);
+    if (played) await show();
+  }
+
   async function during(what: 'Playing' | 'Drawing', doIt: () => Promise<void>) {
     [work, share, problem] = [what, 0, ''];
     try {
@@ -57,7 +62,7 @@
     Play a saved run again: choose its file, or drop it on this page
     <input
       type="file"
-      accept=".gz"
+      accept=".gz,.html"
       disabled={work !== null}
       onchange={({ currentTarget: field }) => {
         void play(field.files?.[0]);

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import type { ReplicaId } from '#protocols/contract/ids.ts';
   import type { SavedRoom } from '../../view/played/saved-room.ts';
   import { wallClockOf } from '../../view/time/clock.ts';
@@ -20,11 +21,18 @@
   import SeatSheet from './SeatSheet.svelte';
 
   /** A saved run on the stage of a room, with the controls of a video player. */
-  const { saved, onClose }: { saved: SavedRoom; onClose: () => void } = $props();
+  interface Props {
+    readonly saved: SavedRoom;
+    /** The moment to show first, in ms since 1970. */
+    readonly at?: number;
+    readonly onClose: () => void;
+  }
+  const { saved, at = 0, onClose }: Props = $props();
   const { run, findStep } = $derived(saved);
 
   const lookBack = new LookBack({ run: () => run, tell: null });
   setLookBack(() => lookBack);
+  onMount(() => lookBack.show(at - wallClockOf(run, 0)));
   const picture = $derived(lookBack.picture as PastPicture);
   setRoomProtocol(() => picture.header.protocol);
   const steps = $derived(run.steps.get(picture.header.epoch));

@@ -6,7 +6,7 @@
   /** The time bar, and everything that depends on its position. In the past, a dark frame surrounds them. */
   interface Props {
     readonly header: TimeHeader | null;
-    readonly status?: Snippet;
+    readonly status?: Snippet | undefined;
     readonly children: Snippet;
   }
   const { header, status, children }: Props = $props();

@@ -14,8 +14,8 @@ import { CharterKeeper, type KeeperOptions } from '../charter-keeper.ts';
 import type { DeviceReport } from '../entry/device.ts';
 import { keepWish } from '../entry/room-record.ts';
 import { Members } from '../members.ts';
-import type { Subject } from './relayed-message.ts';
-import { roomMessageBytesMax, roomMessageSchema } from '../messages.ts';
+import type { SessionNews } from '../session-news.ts';
+import { roomMessageBytesMax, roomMessageSchema, subjectOf } from '../messages.ts';
 import type { ForensicsMessage, DeclaredFaults, HistoryMessage, RoomMessage } from '../messages.ts';
 import type { Messenger } from './messenger.ts';
 import type { FromReplica } from '../../tab/worker-messages.ts';
@@ -34,17 +34,6 @@ const linksWaitMs = 4_000;
 /** Tabs learn the route to a member from the messages that it wrote, so each member writes one this often, in ms. */
 const remindMs = 5_000;
 
-/** What counts by its author. Everything else is valid whoever sends it, and everybody who learns it forwards it. */
-const subjectOf: Partial<Record<RoomMessage['type'], Subject>> = {
-  member: 'member',
-  device: 'device',
-  faults: 'faults',
-  declared: 'declared',
-  ended: 'ended',
-  lookBack: 'other',
-  stepped: 'other',
-};
-
 export interface GossipOptions {
   readonly seat: Seat;
   readonly messenger: Messenger;
@@ -60,8 +49,8 @@ export interface GossipOptions {
   readonly declared: (from: MemberId, cluster: string, faults: DeclaredFaults) => void;
   /** `from` asks for this tab's history, or gives its own. */
   readonly histories: (from: MemberId, said: HistoryMessage) => void;
-  /** The facilitator shows a moment of the past. */
-  readonly lookBack: (order: Extract<RoomMessage, { type: 'lookBack' }>) => void;
+  /** Messages that only screens need. */
+  readonly forScreens: (news: SessionNews) => void;
   readonly steppedByHand: () => void;
   /** Returns what is wrong with it, `null` if nothing is. */
   readonly forensics: (from: MemberId, message: ForensicsMessage) => Eventually<string | null>;
@@ -251,8 +240,12 @@ export class Gossip {
         this.#options.declared(from, message.cluster, message.faults);
         return null;
       case 'lookBack':
+      case 'lesson':
         if (from !== this.keeper.facilitator) return 'an order that is not the facilitator’s';
-        this.#options.lookBack(message);
+        this.#options.forScreens(message);
+        return null;
+      case 'lessonReport':
+        this.#options.forScreens({ ...message, from });
         return null;
       case 'stepped':
         this.#options.steppedByHand();

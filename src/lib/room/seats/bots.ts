@@ -201,13 +201,15 @@ export class Bots {
       const known = new Set(news.before?.bots.map(({ id }) => id));
       this.#meet(news.charter.bots.map(({ id }) => id).filter((id) => !known.has(id)));
     }
-    if (news.type !== 'epoch') return;
+    // The next step of a lesson may need a bot that has no seat now.
+    if (news.type !== 'epoch' || this.#person?.session.charter?.lessons) return;
     const { voters } = news.run.setting;
     for (const id of this.#ids()) if (!voters.includes(id)) void this.remove(id);
   }
 
   /** Removes a bot whose seat was given away, but only once that change is committed: its vote may be needed for it. */
   #watch(bot: Bot, news: SessionNews): void {
+    if (news.type === 'epoch') bot.seated = false;
     if (news.type !== 'steps' || news.from !== bot.seat.id) return;
     const { configuration, commitIndex, lastIndex } = news.batch.summary;
     const { voters, votersOld, learners } = configuration;

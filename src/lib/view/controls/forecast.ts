@@ -1,8 +1,11 @@
 /** What each lever will do to the room, and why a disabled one cannot be pulled. */
+import { timingOf } from '#protocols/contract/timing.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import type { SeatFold } from '../seat-fold.ts';
 import type { RoomSession } from '../../room/session.ts';
 import type { MachineState } from '../../tab/replica/replica-machine.ts';
 import type { Terms } from '#protocols/contract/terms.ts';
-import type { LeverView } from '../types.ts';
+import type { LeverView, RoomHeader } from '../types.ts';
 
 export interface Prospect {
   /** Voters of the epoch. `quorum` of them must be alive and connected for it to go on. */
@@ -92,4 +95,26 @@ export function leversOf(prospect: Prospect): readonly LeverView[] {
       disabledBecause: faulty ? null : 'None of your links has a fault.',
     },
   ];
+}
+
+/** The levers of this tab's replica, whose picture is `own`. */
+export function leversIn(
+  session: RoomSession,
+  own: SeatFold,
+  { voters, quorum, alive, unheard }: RoomHeader,
+): readonly LeverView[] {
+  const { run, machine, freeze } = session;
+  if (!run?.seated) return [];
+  return leversOf({
+    voters,
+    quorum,
+    alive: alive + unheard,
+    machine,
+    leads: own.summary?.role === 'leader',
+    faulty: own.faults.length > 0,
+    frozen: freeze.frozen,
+    diskKeptBecause: diskKeptBecause(session),
+    electionMsMax: timingOf(run.genesis.profile).electionTicksMax,
+    words: protocolNamed(run.setting.protocol).terms,
+  });
 }

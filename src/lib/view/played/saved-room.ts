@@ -1,6 +1,7 @@
 /** Plays a saved run again in a page. Loaded only for that. */
 import { codeVersion } from '../../room/recording/lines.ts';
 import { pauses } from '../../room/recording/text.ts';
+import { runIn } from '../lesson/workshop-file.ts';
 import type { FindStep } from '../space-time/recorded-steps.ts';
 import type { Opening } from '../world/world.svelte.ts';
 import { carriedOn } from './carry-on.ts';
@@ -28,8 +29,8 @@ export interface PlayedFile {
 }
 
 /** Throws an error that says why `file` is no saved run. */
-export async function playFile(file: File, told: Told): Promise<PlayedFile> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
+export async function playFile(file: Blob, told: Told): Promise<PlayedFile> {
+  const bytes = runIn(new Uint8Array(await file.arrayBuffer()));
   const outcome = await replay(bytes, inSteps(told));
   if (!outcome.ok) throw new Error(outcome.error);
   return {

@@ -1,0 +1,170 @@
+<script lang="ts">
+  import type { LessonActions, LessonView, OwnPart } from '../../view/lesson/view.ts';
+  import Explained from '../parts/Explained.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import type { TimeHeader } from '../time/TimeBar.svelte';
+  import Predictions from './Predictions.svelte';
+
+  /** The lower part of a lesson, where the thumb is: the answers, or one sentence and one button. */
+  interface Props {
+    readonly view: LessonView;
+    readonly own: OwnPart | null;
+    readonly actions: LessonActions;
+    /** `null` alone. */
+    readonly header: TimeHeader | null;
+  }
+  const { view, own, actions, header }: Props = $props();
+  const { question, poll, phase, turn, progress } = $derived(view);
+  const button = $derived(own?.button ?? '');
+  const isOver = $derived(phase === 'result' || phase === 'verdict');
+  let box: HTMLElement;
+
+  // A button that was pressed disappears. The keyboard goes on from here.
+  $effect(() => {
+    void [phase, turn, button];
+    if (document.activeElement === document.body) box.focus({ preventScroll: true });
+  });
+  $effect(() => {
+    if (header && button !== '' && navigator.userActivation?.hasBeenActive) navigator.vibrate?.(60);
+  });
+</script>
+
+<div class="caption" class:asking={question} bind:this={box} tabindex="-1">
+  <div role="status">
+    {#if question}
+      <p class="unseen">{question.given} {question.text}</p>
+    {:else}
+      {#if view.record}<p class="soft note">Verdict</p>{/if}
+      <p class="say"><Explained text={view.caption} /></p>
+      {#if poll?.why}<p><Explained text={poll.why} /></p>{/if}
+    {/if}
+    <p class="soft note">
+      {button === '' ? view.status : ''}
+      {#if isOver && own && header && !header.facilitator}{header.facilitatorName} will start the next
+        step.{/if}
+    </p>
+  </div>
+  {#if question}
+    <div class="answers" class:many={question.answers.length > 3} role="group" aria-label="Answers">
+      {#each question.answers as text, i (i)}
+        {#if own}
+          <button
+            type="button"
+            class:primary={own.chosen === i}
+            aria-pressed={own.chosen === i}
+            onclick={() => actions.answer(i)}
+          >
+            {text}{#if own.chosen === i}<Icon name="lock" />{/if}
+          </button>
+        {:else}<p>{text}</p>{/if}
+      {/each}
+    </div>
+    <p class="soft note">
+      {#if !header}Guess first. Then you will see it happen.
+      {:else if !own}Answer on your own device.
+      {:else if own.chosen === null}Just guess. Nobody can read your answer before the vote closes.
+      {:else}Your answer is sealed. You can change it until the vote closes.{/if}
+    </p>
+  {:else if poll}
+    <Predictions {poll} chosen={own?.chosen ?? null} isAlone={!header} />
+  {:else if button !== '' || own?.undo}
+    <div class="do">
+      {#if button !== ''}
+        {#if header}<strong>It is your turn.</strong>{/if}
+        <button class="primary" type="button" onclick={() => actions.press()}>{button}</button>
+        <p class="soft note number">
+          {header ? 'Your device itself is safe.' : ''} In {progress.secondsLeft} s, a bot does it for
+          you.
+        </p>
+      {/if}
+      {#if own?.undo}
+        <button type="button" onclick={() => actions.undo()}>
+          {own.undo === 'press' ? 'Undo' : 'Undo what I did outside the lesson'}
+        </button>
+      {/if}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .caption {
+    display: flex;
+    gap: 0.6em 2em;
+    align-items: center;
+    min-height: 6.5em;
+    outline: none;
+  }
+
+  [role='status'] {
+    display: grid;
+    flex: 1;
+    gap: 0.3em;
+    line-height: 1.3;
+  }
+
+  .say {
+    font-size: 1.3em;
+    font-weight: 650;
+    line-height: 1.2;
+  }
+
+  .note {
+    font-size: 0.82em;
+  }
+
+  .do {
+    display: grid;
+    flex: 0 0 34%;
+    gap: var(--s1);
+  }
+
+  .asking {
+    flex-direction: column;
+    gap: 0.3em;
+    align-items: stretch;
+    text-align: center;
+  }
+
+  .answers {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(7em, 1fr));
+    gap: 0.5em;
+  }
+
+  .answers > * {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    min-height: 3.3em;
+    padding: 0.3em 0.9em;
+    font-weight: 650;
+    line-height: 1.2;
+    text-align: left;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius);
+  }
+
+  .do .primary {
+    min-height: 3.3em;
+  }
+
+  @media (max-width: 760px) {
+    .caption {
+      flex-direction: column;
+      align-items: stretch;
+      min-height: 11em;
+    }
+
+    .say {
+      font-size: 1.1em;
+    }
+
+    .do {
+      flex: none;
+    }
+
+    .answers:not(.many) {
+      grid-template-columns: 1fr;
+    }
+  }
+</style>

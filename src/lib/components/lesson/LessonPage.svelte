@@ -1,0 +1,37 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { goto } from '$app/navigation';
+  import { agendas, lessons } from '#lessons/index.ts';
+  import { LessonAlone } from '../../view/lesson/alone.svelte.ts';
+  import type { SimulatedLesson } from '../../view/lesson/simulated.ts';
+  import { setRoomProtocol } from '../protocol.ts';
+  import { setLookBack } from '../time/context.ts';
+  import LessonSlide from './LessonSlide.svelte';
+  import StepButtons from './StepButtons.svelte';
+
+  /** A lesson alone. The lessons of the long workshop lead to each other, and then to the rest. */
+  const { played }: { played: SimulatedLesson } = $props();
+  const alone = new LessonAlone(untrack(() => played));
+  setLookBack(() => alone.lookBack);
+  setRoomProtocol(() => alone.picture.header.protocol);
+  $effect(() => () => alone.lookBack.close());
+
+  const { view } = $derived(alone);
+  const path = [...new Set([...(agendas.get(90) ?? []), ...lessons])];
+  const next = $derived(path[path.indexOf(played.lesson) + 1]);
+  const onNext = () => (view.record ? goto(next ? `#/lessons/${next.id}` : '#/') : alone.next());
+</script>
+
+<LessonSlide {view} actions={alone} room={null} picture={alone.picture}>
+  {#snippet foot()}
+    <a class="button quiet" href="#/">All lessons</a>
+    {#if view.record}<a class="button quiet" href={alone.link}>Explore this run</a>{/if}
+    <StepButtons
+      {view}
+      isAlone
+      after={next ? `Next: ${next.title}` : 'Finish'}
+      onBack={() => alone.back()}
+      {onNext}
+    />
+  {/snippet}
+</LessonSlide>

@@ -1,0 +1,81 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Workshop } from '../../lesson/messages.ts';
+  import { saveWorkshop } from '../../view/controls/export.ts';
+  import type { RoomScreen } from '../../view/room-screen.svelte.ts';
+  import Explained from '../parts/Explained.svelte';
+  import Slide from '../stage/Slide.svelte';
+  import Scores from './Scores.svelte';
+
+  /** The end of a workshop: all verdicts, and the file to take home. */
+  interface Props extends Record<'notes' | 'foot', Snippet> {
+    readonly screen: RoomScreen;
+    readonly workshop: Workshop;
+    readonly isWall: boolean;
+  }
+  const { screen, workshop, isWall, notes, foot }: Props = $props();
+  const { conducting } = $derived(screen.lessons);
+  let saving = $state('');
+
+  async function save() {
+    saving = 'Collecting the recordings…';
+    const told = (answered: number, asked: number) =>
+      (saving = `Collecting the recordings: ${answered} of ${asked}`);
+    await saveWorkshop(screen.session, workshop.past, told).finally(() => (saving = ''));
+  }
+</script>
+
+<Slide {isWall} {notes} {foot}>
+  {#snippet head()}<h1>What we have seen</h1>{/snippet}
+  <div class="verdicts">
+    {#each workshop.past as { title, verdict }, i (i)}
+      <div>
+        <h2>{title}</h2>
+        <Explained text={verdict} />
+      </div>
+    {:else}<p>No lesson has reached its end.</p>{/each}
+    <Scores {workshop} />
+  </div>
+  {#snippet caption()}
+    <div class="row">
+      {#if workshop.past.length > 0}
+        <p role="status">
+          {saving ||
+            'What surprised you? One file has the predictions, the results and the recording.'}
+        </p>
+        <button class="primary" type="button" disabled={saving !== ''} onclick={save}>
+          Save the workshop
+        </button>
+      {/if}
+      {#if conducting}<button type="button" onclick={() => conducting.leave()}>
+          Play freely
+        </button>{/if}
+    </div>
+  {/snippet}
+</Slide>
+
+<style>
+  .verdicts {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 24em), 1fr));
+    gap: 0.8em 2em;
+    align-content: center;
+    padding: 0.5em var(--edge);
+    font-size: 0.9em;
+  }
+
+  h2 {
+    font-size: 1em;
+  }
+
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.5em;
+    align-items: center;
+  }
+
+  .row p {
+    flex: 1 1 20em;
+  }
+</style>

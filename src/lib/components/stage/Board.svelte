@@ -1,0 +1,73 @@
+<script lang="ts">
+  import type { Step } from '../../lesson/lesson.ts';
+  import type { Picture } from '../../view/time/run.ts';
+  import Caught from '../panels/Caught.svelte';
+  import { roomProtocol, setRoomProtocol } from '../protocol.ts';
+  import LogTable from './LogTable.svelte';
+  import Ring from './Ring.svelte';
+
+  /** The ring, and beside it what decides. A phone shows only one of them. */
+  interface Props {
+    readonly picture: Pick<Picture, 'header' | 'seats' | 'flights' | 'convictions'>;
+    readonly look?: Step['look'];
+    readonly large: boolean;
+  }
+  const { picture, look, large }: Props = $props();
+  const { header, seats, flights, convictions } = $derived(picture);
+  setRoomProtocol(() => header.protocol);
+  const room = roomProtocol();
+  const CloseUp = $derived(look === 'logs' ? null : room.screen.closeUp);
+  let width = $state(0);
+  const zoom = $derived(Math.max(1, width / (large ? Math.max(1_050, 150 * seats.length) : 1_250)));
+</script>
+
+<div class="board" class:beside={look} bind:clientWidth={width}>
+  <section class="ring" aria-label="Cluster">
+    <Ring {seats} {flights} quorum={header.quorum} large={large && width > 760} />
+  </section>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (a region that scrolls must be reachable by keyboard) -->
+  <section class="decides" aria-label="What decides" tabindex="0" style:zoom>
+    {#if look === 'evidence' && convictions.length > 0}
+      <Caught {convictions} />
+    {:else if CloseUp}
+      <CloseUp {seats} switches={header.switches} />
+    {:else}
+      <LogTable {seats} rowsMax={8} />
+    {/if}
+  </section>
+</div>
+
+<style>
+  .board {
+    display: grid;
+    flex: 1;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1.25fr);
+    gap: var(--s4);
+    min-height: 270px;
+    contain: size;
+    background: var(--surface);
+    border-radius: var(--radius-l);
+  }
+
+  .decides {
+    display: flex;
+    flex-direction: column;
+    padding: var(--s2);
+    overflow: auto;
+  }
+
+  @media (max-width: 760px) {
+    .board {
+      grid-template-columns: minmax(0, 1fr);
+    }
+
+    .beside {
+      min-height: 200px;
+    }
+
+    .beside .ring,
+    .board:not(.beside) .decides {
+      display: none;
+    }
+  }
+</style>

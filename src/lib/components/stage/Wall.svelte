@@ -1,0 +1,62 @@
+<script lang="ts">
+  import type { ComponentProps, Snippet } from 'svelte';
+  import type { RoomView } from '../../view/types.ts';
+  import { lyingOf } from '../budget.ts';
+  import FaultBudget from '../panels/FaultBudget.svelte';
+  import Explained from '../parts/Explained.svelte';
+  import { roomProtocol } from '../protocol.ts';
+  import { getLookBack } from '../time/context.ts';
+  import TimeFrame from '../time/TimeFrame.svelte';
+  import { outlook, vitalsSentence } from '../words.ts';
+  import Board from './Board.svelte';
+  import Slide from './Slide.svelte';
+
+  /** The wall between lessons. Its caption is the last important event. */
+  interface Props extends Record<'corner' | 'notes' | 'foot', Snippet> {
+    readonly view: RoomView;
+    readonly picture: ComponentProps<typeof Board>['picture'];
+  }
+  const { view, picture, corner, notes, foot }: Props = $props();
+  const { header, seats, events } = $derived(view);
+  const budget = $derived(view.forensics?.budget ?? null);
+  const lookBack = getLookBack();
+  const room = roomProtocol();
+  const hope = $derived(outlook(header, room.screen.terms, lyingOf(budget, seats)));
+  const until = $derived(lookBack().picture ? lookBack().position : Infinity);
+  const event = $derived(
+    events.findLast(({ tone, moment }) => tone !== 'plain' && moment <= until),
+  );
+</script>
+
+<Slide isWall {notes} {foot}>
+  {#snippet head()}
+    <h1>{header.protocolTitle}</h1>
+    <p class="soft number">{vitalsSentence(header)}</p>
+    {@render corner()}
+  {/snippet}
+  <TimeFrame {header}><Board {picture} large /></TimeFrame>
+  {#snippet caption()}
+    <p class="event" role="status"><Explained text={event?.text ?? ''} /></p>
+    <p>
+      <span class="tone-{hope.tone}">{hope.text}</span>
+      {#if budget?.declared.length}<FaultBudget
+          {budget}
+          {seats}
+          title={header.protocolTitle}
+        />{/if}
+    </p>
+  {/snippet}
+</Slide>
+
+<style>
+  .event {
+    min-height: 2.4em;
+    font-size: 1.5em;
+    font-weight: 650;
+    line-height: 1.2;
+  }
+
+  .soft {
+    margin-left: 0.5em;
+  }
+</style>

@@ -1,0 +1,226 @@
+/** The facilitator's side of lessons in a room: it gives out the roles, starts the epochs, and runs the conductor. */
+import { agendas, lessonNamed } from '#lessons/index.ts';
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { castOf, inTurn } from '../../lesson/cast.ts';
+import {
+  Conductor,
+  firstRun,
+  noProgress,
+  runBefore,
+  type Surroundings,
+} from '../../lesson/conductor.ts';
+import type { Lesson } from '../../lesson/lesson.ts';
+import {
+  listMax,
+  type Progress,
+  type Report,
+  type Run,
+  type Workshop,
+} from '../../lesson/messages.ts';
+import {
+  actionsOf,
+  clusterOf,
+  hasCards,
+  playersOf,
+  recordOf,
+  rolesOf,
+  type Person,
+} from '../../lesson/run.ts';
+import type { Visit } from '../../room/entry/room-entry.ts';
+import type { RoomScreen } from '../room-screen.svelte.ts';
+
+/** A member that has not reported for this long counts as gone, in ms. */
+const silentMs = 10_000;
+
+export interface LessonPlan extends Pick<Workshop, 'agenda' | 'isScored'> {
+  /** Who gets the first secret card; `null`: it is drawn. */
+  readonly holder: MemberId | null;
+}
+
+/** The lesson after the running one in its agenda. */
+export function upcoming({ agenda, run }: Workshop): Lesson | undefined {
+  const planned = agendas.get(agenda ?? 0) ?? [];
+  return planned[planned.findIndex(({ id }) => id === run?.lesson) + 1];
+}
+
+export class Conducting {
+  /** Replaced at every change. */
+  workshop: Workshop;
+  readonly #visit: Visit;
+  readonly #screen: RoomScreen;
+  #conductor: Conductor | null = null;
+  /** For how many ms each member has not reported. */
+  readonly #silent = new Map<MemberId, number>();
+  /** Orders that take time are carried out one after the other. */
+  #work: Promise<void> = Promise.resolve();
+  #working = 0;
+
+  /** @param workshop as this tab last knew it: before a reload, or from the previous facilitator */
+  constructor(visit: Visit, screen: RoomScreen, workshop: Workshop) {
+    this.#visit = visit;
+    this.#screen = screen;
+    this.workshop = workshop;
+    this.#conduct(workshop.run);
+  }
+
+  get progress(): Progress {
+    return this.#conductor?.progress ?? noProgress;
+  }
+
+  start(lesson: Lesson, { holder, ...plan }: LessonPlan): Promise<void> {
+    return this.#inTurn(async () => {
+      const { session, facilitator } = this.#visit;
+      const guestsFirst = this.#people.toSorted(
+        (a, b) => Number(a.id === session.id) - Number(b.id === session.id),
+      );
+      const cast = await this.#cast(lesson, inTurn(guestsFirst, this.workshop.past.length), holder);
+      this.workshop = { ...this.workshop, ...plan };
+      this.#conduct(firstRun(lesson, cast, Date.now()));
+      if (!session.charter?.lessons) await facilitator.showLessons(true);
+    });
+  }
+
+  /** Ends the phase. After a verdict, the next lesson of the agenda begins, or the summary. */
+  next(): void {
+    const { run, agenda, isScored } = this.workshop;
+    const lesson = upcoming(this.workshop);
+    if (run?.phase !== 'verdict') this.#conductor?.next();
+    else if (!lesson) this.finish();
+    else if (this.#working === 0) void this.start(lesson, { agenda, isScored, holder: null });
+  }
+
+  /** People keep their roles, unless somebody is gone or the roles are secret. */
+  back(): void {
+    void this.#inTurn(async () => {
+      if (!this.#conductor) return;
+      const { lesson, run } = this.#conductor;
+      const { present } = this.#surroundings();
+      const isKept = run.cast.every(({ id }) => present.includes(id)) && !hasCards(lesson);
+      this.#conduct(
+        runBefore(lesson, run, isKept ? run.cast : await this.#cast(lesson, this.#people, null)),
+      );
+    });
+  }
+
+  /** Shows the summary on all screens. */
+  finish(): void {
+    this.#conduct(null);
+  }
+
+  /** Gives everybody a seat in a new epoch, and all controls. */
+  leave(): void {
+    void this.#inTurn(async () => {
+      await this.#screen.orders.healAll();
+      await this.#screen.orders.start();
+      await this.#visit.facilitator.showLessons(false);
+    });
+  }
+
+  take(from: MemberId, report: Report): void {
+    this.#silent.set(from, 0);
+    this.#conductor?.take(from, report);
+  }
+
+  tick(ms: number): void {
+    const { session, facilitator } = this.#visit;
+    const conductor = this.#conductor;
+    if (!conductor) return this.#silent.clear();
+    for (const { id } of session.gossip.members.present())
+      this.#silent.set(id, (this.#silent.get(id) ?? 0) + ms);
+    conductor.tick(session.freeze.frozen ? 0 : ms);
+    const { run, lesson } = conductor;
+    if (run !== this.workshop.run) {
+      const past = [
+        ...this.workshop.past,
+        ...(run.phase === 'verdict' ? [recordOf(lesson, run)] : []),
+      ];
+      this.workshop = { ...this.workshop, run, past: past.slice(-listMax) };
+    }
+    if (this.#working > 0) return;
+    if (run.epoch === 0) void this.#inTurn(() => this.#startCluster(conductor));
+    else if (run.epoch < (session.run?.genesis.epoch ?? 0)) {
+      // The facilitator has started an epoch of their own.
+      this.finish();
+      void facilitator.showLessons(false);
+    }
+  }
+
+  #conduct(run: Run | null): void {
+    const lesson = lessonNamed(run?.lesson);
+    this.#conductor = lesson && run ? new Conductor(lesson, run, () => this.#surroundings()) : null;
+    this.workshop = { ...this.workshop, run: lesson ? run : null };
+  }
+
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    this.#working++;
+    return (this.#work = this.#work
+      .then(work)
+      .catch((error: Error) => this.#screen.setProblem(error.message))
+      .finally(() => this.#working--));
+  }
+
+  get #present() {
+    return this.#visit.session.gossip.members
+      .present()
+      .filter(({ id }) => (this.#silent.get(id) ?? 0) < silentMs);
+  }
+
+  /** Without bots and screens, and without those whose key has not arrived yet. */
+  get #people(): readonly Person[] {
+    const { charter, relays, id: own } = this.#visit.session;
+    return this.#present
+      .filter(({ id, wantsSeat }) => wantsSeat && !charter?.bots.some((bot) => bot.id === id))
+      .filter(({ id }) => id === own || relays.keyOf(id))
+      .map(({ id, name }) => ({ id, name, isBot: false }));
+  }
+
+  async #cast(
+    lesson: Lesson,
+    people: readonly Person[],
+    holder: MemberId | null,
+  ): Promise<Run['cast']> {
+    const { bots: own, session } = this.#visit;
+    const missing = (): number =>
+      rolesOf(lesson, people.length).length - people.length - own.visits.length;
+    const problem = missing() > 0 ? await own.add(missing()) : '';
+    if (missing() > 0)
+      throw new Error(`This lesson needs ${missing()} more people or bots. ${problem}`);
+    const bots = own.visits.map(({ session: { id, options } }) => ({
+      id,
+      name: options.seat.name,
+      isBot: true,
+    }));
+    return castOf(lesson, { people, bots, holder, facilitator: session.id, random: Math.random });
+  }
+
+  async #startCluster(conductor: Conductor): Promise<void> {
+    const { lesson, run } = conductor;
+    const { orders, session } = this.#screen;
+    const cluster = clusterOf(lesson, run);
+    const { protocol, pace: profile = 'wifi', bug = null, switches = [] } = cluster;
+    const seats = playersOf(lesson, run, 'all').map(({ id }) => id);
+    // A new bot proves its key a moment later.
+    if (seats.some((id) => id !== session.id && !session.relays.keyOf(id))) return;
+    if (!session.charter?.lies && actionsOf(lesson).some((one) => 'lie' in one))
+      await orders.allowLies(true);
+    await orders.healAll();
+    await orders.newEpoch({ protocol, profile, seats, state: 'empty', bug, switches });
+    if (clusterOf(lesson, conductor.run) === cluster)
+      conductor.started(session.run?.genesis.epoch ?? 0);
+  }
+
+  #surroundings(): Surroundings {
+    const { forensics } = this.#visit.session;
+    const cast = this.workshop.run?.cast.map(({ id }) => id) ?? [];
+    return {
+      voters: this.#people,
+      present: this.#present.map(({ id }) => id),
+      convicted: cast.filter((id) =>
+        forensics.cases?.convictions.some(({ accused }) => accused === id),
+      ),
+      wiped: cast.filter((id) => forensics.declarationOf(id).lostDisk),
+      isForked: Boolean(forensics.cases?.fork),
+      now: Date.now(),
+    };
+  }
+}

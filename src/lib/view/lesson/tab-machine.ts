@@ -1,0 +1,54 @@
+/** This tab's replica, as a lesson uses it: by the same controls as its person, and seen by its own trace. */
+import type { Result } from '#protocols/contract/client.ts';
+import type { TraceBatch } from '../../host/trace-wire.ts';
+import type { Note } from '../../lesson/messages.ts';
+import type { Machine, MachineState } from '../../lesson/participant.ts';
+import { declaredFaults } from '../../room/reports.ts';
+import type { RoomScreen } from '../room-screen.svelte.ts';
+
+interface Hooks {
+  readonly noted: (note: Note) => void;
+  readonly wipe: () => void;
+}
+
+/** It listens as long as the session lives. */
+export function tabMachine(screen: RoomScreen, { noted, wipe }: Hooks): Machine {
+  const { session } = screen;
+  const waiting = new Map<number | undefined, (result: Result, ms: number) => void>();
+  let batch: TraceBatch<unknown> | null = null;
+  let store: MachineState['store'] = [];
+
+  session.listen((news) => {
+    if (news.type === 'epoch') {
+      [batch, store] = [null, []];
+      waiting.clear();
+    } else if (news.type === 'settled') waiting.get(news.id)?.(news.result, news.latencyMs);
+    else if (news.type === 'store' && news.from === session.id) store = news.entries;
+    else if (news.type === 'steps' && news.from === session.id) {
+      batch = news.batch;
+      for (const { effects } of batch.events) {
+        for (const effect of effects) if (effect.type === 'note') noted(effect.note as Note);
+      }
+    }
+  });
+
+  return {
+    state() {
+      const { run, machine, mesh, forensics } = session;
+      if (!run || !machine || !batch) return null;
+      // Just after a restart, the summary is still that from before the crash.
+      const isOld =
+        machine.condition === 'running' && batch.incarnation !== run.machine?.incarnation;
+      return {
+        ...{ epoch: run.genesis.epoch, summary: batch.summary, sent: batch.sent, store },
+        condition: isOld ? 'starting' : machine.condition,
+        ...{ hasFaults: declaredFaults(run, mesh).length > 0, isLying: forensics.isLying },
+      };
+    },
+    pull: (lever) => (lever === 'restartWiped' ? wipe() : screen.pull(lever)),
+    setFault: (fault) => screen.setFault(fault),
+    send: (command, answered) => void waiting.set(screen.send(command), answered),
+    behave: (behaviours) => session.forensics.behave(behaviours),
+    operate: (operation) => screen.operate(operation),
+  };
+}

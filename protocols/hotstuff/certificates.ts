@@ -265,6 +265,8 @@ export interface Node {
   readonly committedHeight: number;
   /** Height of the last block up to here that has commands; 0 for none. */
   readonly commandHeight: number;
+  /** For screens: it came with its signed proposal, and was not fetched. */
+  heard?: true;
 }
 
 export const genesisNode: Node = {

@@ -30,6 +30,8 @@ import {
   certificateProblem,
 } from './certificates.ts';
 import { faultsTolerated } from '../contract/quorum.ts';
+import { treeOf } from './summary.ts';
+import { shortDigest as short } from '../kit/digest.ts';
 
 // The kinds of evidence, each with the reason why no honest replica can produce it. E numbers are those of
 // `../byzantine/README.md`. Silence, slowness, order and unsigned messages never convict. A vote and a timeout of one
@@ -57,8 +59,6 @@ function twoOfOneView<K extends HotStuffStatement['kind']>(
   if (first.view !== second.view || sayTheSame(first, second)) return null;
   return [first as Body<K>, second as Body<K>];
 }
-
-const short = (digest: string): string => digest.slice(0, 8);
 
 /** H1: a leader proposes once a view, and stores the proposal before it sends it. */
 const doubleProposal: Kind = {
@@ -197,7 +197,7 @@ const proposalByOther: Kind = {
  */
 const falseShare: Kind = {
   id: 'E17',
-  title: 'a signed vote with a false share',
+  title: 'a vote with a false share',
   convicts(parts, { switches, falseShares }) {
     const [part] = parts;
     if (parts.length !== 1 || part?.body.kind !== 'VOTE' || part.share === undefined) return null;
@@ -231,6 +231,15 @@ export function accountabilityOf(chain: Chain): Accountability<HotStuffStatement
     // Checking a share is slow, so no watch does it: the replica that combines shares finds the false ones.
     kinds: [...kinds, falseShare],
     statementsIn: (statement) => [statement],
+    subjectOf(body) {
+      if (body.kind === 'TIMEOUT') return null;
+      const act = body.kind === 'VOTE' ? 'vote' : 'proposal';
+      return { act, place: `view ${body.view}`, digest: short(body.block) };
+    },
+    proposalsIn: (summary) =>
+      (treeOf(summary)?.blocks ?? []).map(({ view, digest, text, heard = false }) => {
+        return { place: `view ${view}`, digest, text, isReceived: heard };
+      }),
     createWatch: (verification) => new StatementWatch(watchRulesOf(kinds), verification),
     decidedBy: (body) => (body.kind === 'VOTE' ? decidedBy(body) : null),
     decisionOf: (certificates, slot) => decisionOf(chain, certificates, slot),

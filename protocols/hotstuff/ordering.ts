@@ -128,6 +128,7 @@ function takeIn(hotStuff: HotStuff, message: ProposalMessage): void {
   }
   if (isCurrent) state.heard = { view: block.view, digest, statement, isTold: false };
   const node = addBlock(hotStuff, block, { parent, digest });
+  node.heard = true;
   if (isCurrent) voteFor(hotStuff, node, tc);
 }
 

@@ -64,6 +64,8 @@ const blockSchema = v.strictObject({
   certificate: v.nullable(v.strictObject({ phase, signers: placesSchema })),
   /** Committed, and so executed, by this replica. */
   committed: v.boolean(),
+  /** It came with its signed proposal, and was not fetched. */
+  heard: v.exactOptional(v.literal(true)),
 });
 
 export type BlockSummary = Frozen<v.InferOutput<typeof blockSchema>>;
@@ -264,7 +266,7 @@ function blocksOf(state: State): BlockSummary[] {
 }
 
 function blockOf(
-  { block, digest, view, height }: Node,
+  { block, digest, view, height, heard }: Node,
   committed: boolean,
   certificate: Certificate | undefined,
   state: State,
@@ -282,6 +284,7 @@ function blockOf(
       ? { phase: certificate.phase, signers: placesOf(signers, state) }
       : null,
     committed,
+    ...(heard && { heard }),
   };
 }
 

@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '../contract/client.ts';
 import type { MemberId } from '../contract/ids.ts';
 import type { ExecutedSlot } from '../contract/protocol.ts';
+import type { ReplicaSummary } from '../contract/summary.ts';
 import type { Signed, SigningDomain, Statement } from './signed.ts';
 
 /** The epoch whose statements are judged. */
@@ -76,12 +77,36 @@ export type Decided = Pick<ExecutedSlot, 'n' | 'digest'>;
 /** The votes of a quorum that decided something. */
 export type Certificate<S extends Statement = Statement> = readonly Signed<S>[];
 
+/** Names one proposal for screens. */
+export interface ProposalName {
+  /** `slot 3 in view 0`. */
+  readonly place: string;
+  /** The first digits of its digest. */
+  readonly digest: string;
+}
+
+/** The proposal that a statement makes or votes for. */
+export interface Subject extends ProposalName {
+  readonly act: 'proposal' | 'vote';
+}
+
+/** A proposal whose commands a replica holds. */
+export interface HeldProposal extends ProposalName {
+  /** Its commands in short; empty if it has none. */
+  readonly text: string;
+  /** Whether the replica got the signed proposal. Otherwise it only fetched the commands later. */
+  readonly isReceived: boolean;
+}
+
 /** How the statements of a protocol can convict their signers. */
 export interface Accountability<S extends Statement = Statement> {
   readonly statement: v.GenericSchema<unknown, Signed<S>>;
   readonly kinds: readonly EvidenceKind<S>[];
   /** All statements inside `statement`, itself last. */
   statementsIn(statement: Signed<S>): Iterable<Signed<S>>;
+  /** `null` if the statement is neither a proposal nor a vote for one. */
+  subjectOf(body: S): Subject | null;
+  proposalsIn(summary: ReplicaSummary): readonly HeldProposal[];
   createWatch(verification: VerificationContext): EvidenceWatch<S>;
   /** What a quorum of equal votes decides, as a text equal for all of them; `null` if it is no final vote. */
   decidedBy(body: S): string | null;

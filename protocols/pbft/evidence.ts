@@ -26,6 +26,8 @@ import {
 } from './messages.ts';
 import { reasonToRefuseNewView, reasonToRefuseViewChange } from './rules.ts';
 import { primaryOf, settingOf } from './setting.ts';
+import { detailOf } from './summary.ts';
+import { shortDigest as short } from '../kit/digest.ts';
 
 /** All statements inside one, itself last. A view change contains certificates, which others signed. */
 function* statementsIn(statement: Signed<PbftStatement>): Generator<Signed<PbftStatement>, void> {
@@ -148,8 +150,6 @@ function twoOf<K extends KindName>(
   type Body = Extract<PbftStatement, { kind: K }>;
   return [first.body as Body, second.body as Body];
 }
-
-const short = (digest: string): string => digest.slice(0, 8);
 
 const digestsOf = (first: Slotted, second: Slotted): string =>
   `${short(first.digest)} and ${short(second.digest)}`;
@@ -302,10 +302,22 @@ const watchRules: WatchRules<PbftStatement> = {
     kept === (seen === 'COMMIT' ? 'VIEW-CHANGE' : 'COMMIT'),
 };
 
+const placeOf = ({ n, view }: Pick<InSlot, 'n' | 'view'>): string => `slot ${n} in view ${view}`;
+
 export const pbftAccountability: Accountability<PbftStatement> = {
   statement: statementSchema,
   kinds,
   statementsIn,
+  subjectOf(body) {
+    if (!isOfSlot(body)) return null;
+    const act = body.kind === 'PRE-PREPARE' ? 'proposal' : 'vote';
+    return { act, place: placeOf(body), digest: short(body.digest) };
+  },
+  proposalsIn: (summary) =>
+    (detailOf(summary)?.slots ?? []).flatMap((slot) => {
+      const { digest, text, missing, prePrepared: isReceived } = slot;
+      return digest === '' || missing ? [] : { place: placeOf(slot), digest, text, isReceived };
+    }),
   createWatch: (verification) => new StatementWatch(watchRules, verification),
   decidedBy: (body) => (body.kind === 'COMMIT' ? `${body.view} ${body.n} ${body.digest}` : null),
   decisionOf: (certificates, { n }) =>

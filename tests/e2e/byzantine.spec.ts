@@ -79,6 +79,9 @@ test('[D2, B.4.1] two liars of four fork the two honest ones, and the evidence n
   await expect(evidence).toContainText('nobody yet');
   await page.keyboard.press('End');
   await expect(evidence).toContainText(/The evidence names (Ana and Ben|Ben and Ana)/);
+  await expect(evidence.getByRole('region', { name: 'Ledger of Cleo' })).toContainText(
+    'two = stories',
+  );
   await expect(events(page)).toContainText('Ana is convicted');
   // With false signatures, the same claims prove nothing.
   const forged = gunzipSync(readFileSync(file))
@@ -147,7 +150,8 @@ test('[PB1, E1] a primary sends two halves different proposals: the room survive
   expect(first).toMatchObject({ name: ana.name, kind: 'E1' });
   expect(first?.statements).toHaveLength(2);
   const caught = at(rest, 0).page.getByRole('list', { name: 'Convictions' });
-  await expect(caught).toContainText(ana.name);
+  await expect(caught).toContainText('told Cleo “despite = the lie”');
+  await expect(caught).toContainText('told Ben and Dan “no command”');
   await expect(caught.getByText(/^PRE-PREPARE: /)).toHaveCount(2);
   const told = ana.page.getByRole('list', { name: 'Lies told' });
   await expect(told).toContainText('should have sent PRE-PREPARE: view 0');

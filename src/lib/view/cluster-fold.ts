@@ -12,6 +12,7 @@ import { Flights } from './flights.ts';
 import { Chart, type IsTold, type StepsView } from './space-time/chart.ts';
 import { SeatFolds } from './seat-fold.ts';
 import type { EventWriter } from './story/event-writer.ts';
+import { Proposals } from './story/proposals.ts';
 
 type Setting = Pick<EpochSetting, 'protocol' | 'timing' | 'voters'>;
 
@@ -28,12 +29,14 @@ export class ClusterFold {
   /** A copy of the state: the own replica's, or without one the latest that arrived. */
   store: Extract<SeatNews, { type: 'store' }> | null = null;
   readonly asked: Asked;
+  readonly proposals: Proposals;
   readonly #chart: Chart;
   readonly #setting: Setting;
   readonly #eventWriter: EventWriter;
 
   constructor(setting: Setting, { eventWriter, asked, pointsMax }: Told) {
     this.asked = asked;
+    this.proposals = new Proposals(setting.protocol);
     this.#setting = setting;
     this.#eventWriter = eventWriter;
     const { events } = protocolNamed(setting.protocol);
@@ -83,6 +86,7 @@ export class ClusterFold {
     const { patience } = protocolNamed(protocol).terms;
     const fold = this.seats.of(from);
     if (!fold.takeSteps(batch, patience, heardAt)) return;
+    this.proposals.take(from, batch.summary);
     const lost = (to: MemberId): boolean =>
       fold.isCutTowards(to) || this.seats.of(to).isDeafTo(from);
     this.flights.take(from, batch, { now, flightMs: timing.flightTicks, lost });

@@ -1,6 +1,16 @@
 /** What screens show about lies: declarations, evidence, a fork, and the lies of the own replica. */
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import type { Subject } from '#protocols/kit/evidence.ts';
+import type { Genesis } from '../room/epoch/genesis.ts';
+
+/** An epoch as one member sees it: in a room, in a saved run or in a simulated cluster. */
+export interface Cast {
+  readonly genesis: Pick<Genesis, 'protocol' | 'roster'>;
+  /** `null`: the screen belongs to no member. */
+  readonly self: MemberId | null;
+  readonly name: (id: MemberId) => string;
+}
 
 /** How many replicas may lie, how many may be away, and which have declared a fault. */
 export interface BudgetView {
@@ -28,6 +38,11 @@ export interface StatementView {
   readonly text: string;
   /** 128 hex digits. */
   readonly signature: string;
+  readonly subject: Subject | null;
+  /** The commands of its subject: `lunch = soup`; `null` if no replica has reported them to this screen. */
+  readonly value: string | null;
+  /** For a proposal: the names of the replicas that have reported it. */
+  readonly to: readonly string[];
 }
 
 /** A member convicted by evidence. */
@@ -40,6 +55,8 @@ export interface ConvictionView {
   readonly kind: string;
   /** `two proposals for one slot`. */
   readonly title: string;
+  /** `Ben told Eva “x = 1”, and told Ana “x = 2”.` Empty unless two values for one place are known. */
+  readonly story: string;
   /** What the statements prove, after the name: `proposed two batches …`. */
   readonly claim: string;
   /** One or two, all signed by the accused. */
@@ -52,7 +69,8 @@ export interface LedgerView {
   readonly holder: string;
   /** Whether the holder signed one of the votes. Otherwise it only claims to hold them. */
   readonly signed: boolean;
-  readonly decided: string;
+  /** One of its equal votes. */
+  readonly decided: StatementView;
   readonly signers: readonly { readonly id: MemberId; readonly name: string }[];
 }
 

@@ -2,32 +2,15 @@
 import type { Evidence } from '#protocols/kit/evidence.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { wordsOf } from '../tab/message-words.ts';
 import type { LieShown, ToldMessage } from '../tab/worker-messages.ts';
-import type { Fork, Side } from '../room/accountability/evidence-archive.ts';
-import type { Genesis } from '../room/epoch/genesis.ts';
+import type { Fork } from '../room/accountability/evidence-archive.ts';
 import type { Declaration } from '../room/messages.ts';
 import type { RoomSession } from '../room/session.ts';
-import type {
-  BudgetView,
-  ForensicsView,
-  ConvictionView,
-  ForkView,
-  LedgerView,
-  StatementView,
-  ToldView,
-  LiarView,
-} from './forensics-types.ts';
+import type { BudgetView, ForensicsView, Cast, ToldView, LiarView } from './forensics-types.ts';
 import { list } from '#protocols/contract/words.ts';
 import { nameOf } from './pictures.ts';
-
-/** An epoch as one member sees it: in a room, in a saved run or in a simulated cluster. */
-export interface Cast {
-  readonly genesis: Pick<Genesis, 'protocol' | 'roster'>;
-  /** `null`: the screen belongs to no member. */
-  readonly self: MemberId | null;
-  readonly name: (id: MemberId) => string;
-}
+import type { Proposals, Reports } from './story/proposals.ts';
+import { convictionOf, forkOf } from './story/verdicts.ts';
 
 /** What is declared and what is proved in an epoch. */
 export interface ForensicsFacts extends Cast {
@@ -36,6 +19,7 @@ export interface ForensicsFacts extends Cast {
   readonly declarationOf: (id: MemberId) => Declaration;
   readonly convictions: readonly Evidence[];
   readonly fork: Fork | null;
+  readonly reports: Reports;
   /** The lies that the own replica told, oldest first; `null` for an observer. */
   readonly lies: readonly (LieShown & { readonly number: number })[] | null;
   readonly isRunning: boolean;
@@ -43,17 +27,19 @@ export interface ForensicsFacts extends Cast {
 }
 
 /** `null` before the first epoch. */
-export function forensicsIn(session: RoomSession): ForensicsView | null {
+export function forensicsIn(session: RoomSession, proposals?: Proposals): ForensicsView | null {
   const { run, forensics, charter, machine } = session;
   if (!run) return null;
+  const { convictions = [], fork = null } = forensics.cases ?? {};
   return forensicsOf({
     genesis: run.genesis,
     self: session.id,
     name: (id) => nameOf(session, id),
     voters: run.membership.voters,
     declarationOf: (id) => forensics.declarationOf(id),
-    convictions: forensics.cases?.convictions ?? [],
-    fork: forensics.cases?.fork ?? null,
+    convictions,
+    fork,
+    reports: proposals?.about(convictions, fork) ?? {},
     lies: run.seated ? forensics.lies : null,
     isRunning: machine?.condition === 'running',
     mayLie: charter?.lies ?? true,
@@ -63,8 +49,8 @@ export function forensicsIn(session: RoomSession): ForensicsView | null {
 export function forensicsOf(facts: ForensicsFacts): ForensicsView {
   return {
     budget: budgetOf(facts),
-    convictions: facts.convictions.map((evidence) => convictionOf(evidence, facts)),
-    fork: facts.fork && forkOf(facts.fork, facts),
+    convictions: facts.convictions.map((evidence) => convictionOf(evidence, facts, facts.reports)),
+    fork: facts.fork && forkOf(facts.fork, facts, facts.reports),
     liar: liarOf(facts),
     exports: protocolNamed(facts.genesis.protocol).accountability !== null,
   };
@@ -106,47 +92,6 @@ export function declaredText(
 ): string {
   if (count > f) return `${count} declared, f = ${f}`;
   return f === 0 ? `none declared, and ${title} tolerates none` : `${count} of f = ${f} declared`;
-}
-
-export function convictionOf(evidence: Evidence, { genesis, self, name }: Cast): ConvictionView {
-  const { kind, accused, claim, parts } = evidence;
-  const kinds = protocolNamed(genesis.protocol).accountability?.kinds ?? [];
-  const seat = genesis.roster.find(({ id }) => id === accused);
-  return {
-    id: `${accused} ${kind}`,
-    accused,
-    name: name(accused),
-    mine: accused === self,
-    kind,
-    title: kinds.find(({ id }) => id === kind)?.title ?? kind,
-    claim,
-    statements: parts.map(({ body, signature, share }): StatementView => ({
-      kind: body.kind,
-      text: wordsOf(share === undefined ? body : { ...body, share }),
-      signature,
-    })),
-    publicKey: seat?.publicKey ?? '',
-  };
-}
-
-export function forkOf({ what, sides, verdict }: Fork, { name }: Cast): ForkView {
-  const accused = [...new Set(verdict.evidence.map((evidence) => evidence.accused))];
-  const [first, second] = sides;
-  return {
-    what,
-    ledgers: [ledgerOf(first, name), ledgerOf(second, name)],
-    liars: verdict.verdict === 'liars' ? accused.map(name) : [],
-    because: verdict.because,
-  };
-}
-
-function ledgerOf({ replica, votes }: Side, name: Cast['name']): LedgerView {
-  return {
-    holder: name(replica),
-    signed: votes.some(({ signer }) => signer === replica),
-    decided: votes[0] ? wordsOf(votes[0].body) : '',
-    signers: votes.map(({ signer: id }) => ({ id, name: name(id) })),
-  };
 }
 
 function liarOf(facts: ForensicsFacts): LiarView | null {

@@ -261,7 +261,7 @@ export class RoomScreen {
       members: lobbyMembersOf(session),
       counts: this.#measured.counts(folds, seats.length, now),
       inquiry: this.#measured.inquiry,
-      forensics: forensicsIn(session),
+      forensics: forensicsIn(session, this.#cluster?.proposals),
       vitals: vitalsOf(session, folds, this.#storage),
       startDisabledBecause: whyNotStart(session),
       split: splitOf(session, this.#signaling),

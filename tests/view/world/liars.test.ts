@@ -2,6 +2,10 @@
 import { expect, test } from 'vitest';
 import { quietWorld, stepsAt } from '#protocols/checking/schedule.ts';
 import { played, put } from './played.ts';
+import { recentMax } from '#lib/view/story/proposals.ts';
+import { convictionOf } from '#lib/view/story/verdicts.ts';
+import { pictureOf } from '#lib/view/world/picture.ts';
+import type { Timeline } from '#lib/view/world/timeline.ts';
 
 const behaviour = { to: null, with: [], when: null };
 
@@ -39,3 +43,40 @@ test.each([
     expect(last.waiting).toEqual([]);
   },
 );
+
+const castOf = ({ genesis, story }: Timeline) => ({ genesis, name: story.name, self: null });
+const shown = (timeline: Timeline, at = Infinity) =>
+  pictureOf(timeline.frameAt(at), castOf(timeline));
+
+test.each([
+  ['pbft', 'S1 told S3 and S5 “x = pizza”, and told S2 and S4 “x = soup”.'],
+  // S4 fetches the other block later, but was never told it.
+  ['hotstuff', 'S2 told S1, S3 and S5 “x = pizza”, and told S4 “x = soup”.'],
+] as const)(
+  '%s: the verdict names values and receivers, also in a later branch',
+  async (protocol, story) => {
+    const timeline = await lunch(protocol, 5, 300);
+    expect(shown(timeline).convictions).toMatchObject([{ story }]);
+    const branch = await played(timeline.script, { of: timeline, until: 8_000 });
+    branch.act(9_001, [put(0, 'tea')]);
+    expect(shown(branch).convictions).toMatchObject([{ story }]);
+  },
+);
+
+test('[PB1] without a second command in time, one half is told no command', async () => {
+  expect(shown(await lunch('pbft', 4, 1_200)).convictions[0]?.story).toContain('“no command”');
+});
+
+test('a verdict claims nothing that was not reported, and keeps what was', async () => {
+  const timeline = await lunch('pbft', 4, 0);
+  const { convictions, reports, replicas } = timeline.last;
+  const unknown = { value: null, to: [] };
+  expect(convictions.map((one) => convictionOf(one, castOf(timeline), {}))).toMatchObject([
+    { story: '', statements: [unknown, unknown] },
+  ]);
+  const { proposals } = timeline.story.fold;
+  const slots = Array.from({ length: recentMax }, (_, n) => ({ n, view: 9, digest: 'ab' }));
+  for (const { id, summary } of replicas)
+    if (summary) proposals.take(id, { ...summary, detail: { slots } });
+  expect(proposals.about(convictions, null)).toEqual(reports);
+});

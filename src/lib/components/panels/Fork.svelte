@@ -2,6 +2,7 @@
   import type { ForkView } from '../../view/forensics-types.ts';
   import MomentLink from '../time/MomentLink.svelte';
   import { list } from '../words.ts';
+  import SignedValue from './SignedValue.svelte';
 
   /** Two ledgers that decide one slot differently, who signed each, and which replicas the evidence names. */
   interface Props {
@@ -19,8 +20,9 @@
   {#each fork.ledgers as ledger, i (i)}
     <section aria-label="Ledger of {ledger.holder}">
       <h3>{ledger.holder} {ledger.signed ? 'holds' : 'is said to hold'}</h3>
-      <p class="mono small">{ledger.decided}</p>
-      <ul class="small">
+      <SignedValue statement={ledger.decided} />
+      <p class="soft">Signed by</p>
+      <ul>
         {#each ledger.signers as signer (signer.id)}
           <li class:both={both.includes(signer.id)}>
             {signer.name}{both.includes(signer.id) ? ', signed both' : ''}
@@ -37,24 +39,35 @@
     The evidence cannot tell who lied: {fork.because}.
   {/if}
 </p>
+<details>
+  <summary>Digests</summary>
+  {#each fork.ledgers as { holder, decided }, i (i)}<p class="mono">
+      {holder}: {decided.text}
+    </p>{/each}
+</details>
 <MomentLink has={({ isForked }) => isForked} />
 
 <style>
   .ledgers {
     display: grid;
     grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: var(--s2);
+    gap: 0.6em;
+  }
+
+  .ledgers,
+  details {
+    font-size: 0.87em;
   }
 
   section {
-    padding: var(--s2);
+    padding: 0.6em;
     border: 1px solid var(--fail);
     border-radius: var(--radius);
     overflow-wrap: anywhere;
   }
 
   h3 {
-    font-size: var(--t-s);
+    font-size: 1em;
   }
 
   .both {
@@ -63,7 +76,7 @@
   }
 
   .verdict {
-    padding: var(--s2) var(--s3);
+    padding: 0.5em 0.8em;
     background: var(--fail-wash);
     border-radius: var(--radius);
   }

@@ -6,20 +6,22 @@ import { EvidenceArchive } from '../../room/accountability/evidence-archive.ts';
 import { settingOf, type Genesis } from '../../room/epoch/genesis.ts';
 import { roomMessageSchema } from '../../room/messages.ts';
 import type { SessionNews } from '../../room/session-news.ts';
-import type { ConvictionView, ForkView } from '../forensics-types.ts';
-import { convictionOf, forkOf, type Cast } from '../forensics.ts';
+import type { Cast, ForensicsView } from '../forensics-types.ts';
+import type { Proposals } from '../story/proposals.ts';
+import { convictionOf, forkOf } from '../story/verdicts.ts';
 
 type Proved = Extract<SessionNews, { type: 'convicted' | 'forked' }>;
 
 export class Proofs {
-  convictions: readonly ConvictionView[] = [];
-  fork: ForkView | null = null;
+  readonly #cast: Cast;
+  readonly #proposals: Proposals;
   /** `null` in a protocol without signatures. */
   readonly #archive: EvidenceArchive | null;
   readonly #news: Proved[] = [];
 
-  constructor(genesis: Genesis, name: Cast['name']) {
-    const cast = { genesis, name, self: null };
+  constructor(genesis: Genesis, name: Cast['name'], proposals: Proposals) {
+    this.#proposals = proposals;
+    this.#cast = { genesis, name, self: null };
     const rules = protocolNamed(genesis.protocol).accountability;
     this.#archive =
       rules &&
@@ -29,15 +31,19 @@ export class Proofs {
         rules,
         tellAll: () => undefined,
         testify: () => Promise.resolve(null),
-        convicted: (evidence) => {
-          this.convictions = [...this.convictions, convictionOf(evidence, cast)];
-          this.#news.push({ type: 'convicted', evidence });
-        },
-        forked: (fork) => {
-          this.fork = forkOf(fork, cast);
-          this.#news.push({ type: 'forked', fork });
-        },
+        convicted: (evidence) => this.#news.push({ type: 'convicted', evidence }),
+        forked: (fork) => this.#news.push({ type: 'forked', fork }),
       });
+  }
+
+  /** Everything that is proved so far. */
+  get shown(): Pick<ForensicsView, 'convictions' | 'fork'> {
+    const { convictions = [], fork = null } = this.#archive ?? {};
+    const reports = this.#proposals.about(convictions, fork);
+    return {
+      convictions: convictions.map((evidence) => convictionOf(evidence, this.#cast, reports)),
+      fork: fork && forkOf(fork, this.#cast, reports),
+    };
   }
 
   /** Resolves to the facts that `message` proves for the first time. */

@@ -114,7 +114,7 @@ export class Stage {
     this.#endEpoch();
     const steps = [...this.#steps].map(([epoch, fold]) => [epoch, fold.steps] as const);
     const [moments, events] = [this.#moments, this.#book.lines];
-    const forks = [...this.#proofs].map(([epoch, { fork }]) => [epoch, fork] as const);
+    const forks = [...this.#proofs].map(([epoch, { shown }]) => [epoch, shown.fork] as const);
     return { moments, events, isExact: true, steps: new Map(steps), forks: new Map(forks) };
   }
 
@@ -131,7 +131,7 @@ export class Stage {
     this.#steps.set(genesis.epoch, this.#fold);
     this.#flights = new PlayedFlights(setting.voters);
     this.#players = new Map();
-    this.#proofs.set(genesis.epoch, new Proofs(genesis, this.#name));
+    this.#proofs.set(genesis.epoch, new Proofs(genesis, this.#name, this.#fold.proposals));
     this.#writer.newEpoch(genesis);
   }
 
@@ -185,7 +185,7 @@ export class Stage {
     const batches = players.flatMap(({ player }) => this.#batch(player, steps));
     fold.take({ heard: [...batches, ...news], steps }, now);
     const endedAt = new Map(players.map(({ player, endedAt }) => [player.member, endedAt]));
-    const { convictions, fork } = this.#proofs.get(genesis.epoch) as Proofs;
+    const { convictions, fork } = (this.#proofs.get(genesis.epoch) as Proofs).shown;
     const proved = { convictions, isForked: fork !== null };
     const picture = pictureOf(genesis, { fold, now, endedAt, ...proved, nameOf: this.#name });
     this.#moments.push({ at: now, picture: this.#sharing.share(picture), sent: this.#sent });

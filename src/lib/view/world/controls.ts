@@ -33,7 +33,7 @@ export function controlsOf(frame: Frame, cast: WorldCast): ControlsView {
   });
   const forensics = forensicsOf({
     ...{ ...cast, voters, lies, convictions: frame.convictions, fork: frame.fork },
-    ...{ isRunning: condition === 'running', mayLie: true },
+    ...{ isRunning: condition === 'running', mayLie: true, reports: frame.reports },
     declarationOf: (id) => ({
       behaviours: [...(replica(id)?.lying ?? [])],
       lostDisk: replica(id)?.condition === 'wiped',

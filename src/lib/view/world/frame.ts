@@ -16,6 +16,7 @@ import type { Simulation } from '../../simulator/simulation.ts';
 import { StorePublisher } from '../../tab/replica/store-publisher.ts';
 import { liesShownMax, type LieShown } from '../../tab/worker-messages.ts';
 import type { StoreView } from '../store.ts';
+import type { Reports } from '../story/proposals.ts';
 import { Sharing } from '../time/share.ts';
 import type { CommandLine, LinkFaultView } from '../types.ts';
 
@@ -52,6 +53,8 @@ export interface Frame {
   readonly waiting: readonly number[];
   readonly convictions: readonly Evidence[];
   readonly fork: Fork | null;
+  /** On the proposals that the convictions and the fork name. */
+  readonly reports: Reports;
   /** A sentence on the last request to a leader; empty if there was none. */
   readonly asked: string;
 }

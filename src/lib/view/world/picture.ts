@@ -6,7 +6,8 @@ import { shownMessage } from '../../host/shown-message.ts';
 import type { Genesis } from '../../room/epoch/genesis.ts';
 import { Membership } from '../../room/membership.ts';
 import type { Transit } from '../../simulator/network.ts';
-import { convictionOf, type Cast } from '../forensics.ts';
+import type { Cast } from '../forensics-types.ts';
+import { convictionOf } from '../story/verdicts.ts';
 import { flightsMax, isLightShown, visibleMs, type FlightView } from '../flights.ts';
 import type { Picture } from '../time/run.ts';
 import type { SeatView } from '../types.ts';
@@ -55,7 +56,7 @@ export function pictureOf(
     flights: [],
     commands: frame.commands,
     store: { ...own.store, holder: cast.name(own.id) },
-    convictions: frame.convictions.map((evidence) => convictionOf(evidence, cast)),
+    convictions: frame.convictions.map((evidence) => convictionOf(evidence, cast, frame.reports)),
     isForked: frame.fork !== null,
   };
 }

@@ -81,6 +81,9 @@ export class Timeline {
     );
     this.genesis = genesisOf(script, simulation, harness);
     this.story = new Story(this.#playback, script, this.genesis);
+    this.frames.forEach(({ replicas, ...told }, i) =>
+      this.#reports(replicas, this.frames[i - 1], told),
+    );
     simulation.start();
     // A replica that the script crashes at once still shows its state.
     if (this.frames.length === 0) this.#capture();
@@ -201,6 +204,19 @@ export class Timeline {
     if (this.#change && (this.now === 0 || !this.#isSettling)) this.#capture();
   }
 
+  /** Reads the summaries that have changed since the frame `before`. */
+  #reports(
+    replicas: Frame['replicas'],
+    before: Frame | undefined,
+    { convictions, fork }: Pick<Frame, 'convictions' | 'fork'>,
+  ): Frame['reports'] {
+    const { proposals } = this.story.fold;
+    for (const [i, { id, summary }] of replicas.entries()) {
+      if (summary && summary !== before?.replicas[i]?.summary) proposals.take(id, summary);
+    }
+    return proposals.about(convictions, fork);
+  }
+
   #capture(): void {
     const { network, timing } = this.simulation;
     const [at, told, arrived, change] = [this.now, this.story.tell(), this.#arrived, this.#change];
@@ -215,7 +231,8 @@ export class Timeline {
     if (isKnown) return;
     if (at === 0) this.frames.length = this.#moments.length = 0;
     const isFrozen = network.frozenAt !== null;
-    const frame = { at, replicas, transit: network.transit, arrived, isFrozen, ...told };
+    const reports = this.#reports(replicas, before, told);
+    const frame = { at, replicas, transit: network.transit, arrived, isFrozen, reports, ...told };
     this.frames.push(frame);
     const line = this.story.book.lines.at(-1)?.id ?? 0;
     const isDue = at - (this.#moments.at(-1)?.at ?? -Infinity) >= 4 * timing.heartbeatTicks;

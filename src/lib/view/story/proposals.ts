@@ -1,0 +1,58 @@
+/**
+ * Signed statements name only digests. The commands behind a digest, and the replicas that got its proposal, are known
+ * from the summaries of replicas. Summaries soon forget a proposal that lost, so a screen remembers them here.
+ */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import type { ReplicaSummary } from '#protocols/contract/summary.ts';
+import type { Accountability, Evidence, ProposalName } from '#protocols/kit/evidence.ts';
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import type { Fork } from '../../room/accountability/evidence-archive.ts';
+
+interface Report {
+  /** Its commands in short; empty if it has none. */
+  readonly text: string;
+  readonly receivers: readonly MemberId[];
+}
+
+/** By {@link proposalKey}. */
+export type Reports = Readonly<Record<string, Report>>;
+
+export const proposalKey = ({ place, digest }: ProposalName): string => `${place} ${digest}`;
+
+/** Evidence comes within seconds of its proposals. */
+export const recentMax = 2_048;
+
+export class Proposals {
+  readonly #rules: Accountability | null;
+  /** Oldest first. */
+  readonly #recent = new Map<string, Report>();
+  #named: Reports = {};
+
+  constructor(protocol: ProtocolName) {
+    this.#rules = protocolNamed(protocol).accountability;
+  }
+
+  take(from: MemberId, summary: ReplicaSummary): void {
+    const recent = this.#recent;
+    for (const held of this.#rules?.proposalsIn(summary) ?? []) {
+      const key = proposalKey(held);
+      const known = recent.get(key) ?? this.#named[key] ?? { text: held.text, receivers: [] };
+      const isNew = held.isReceived && !known.receivers.includes(from);
+      recent.set(key, isNew ? { ...known, receivers: [...known.receivers, from] } : known);
+      if (recent.size > recentMax) recent.delete(recent.keys().next().value as string);
+    }
+  }
+
+  /** The reports on the proposals that this evidence names. They are kept from now on. */
+  about(convictions: readonly Evidence[], fork: Fork | null): Reports {
+    const votes = fork?.sides.flatMap((side) => side.votes.slice(0, 1)) ?? [];
+    for (const { body } of [...convictions.flatMap(({ parts }) => parts), ...votes]) {
+      const subject = this.#rules?.subjectOf(body);
+      if (!subject) continue;
+      const key = proposalKey(subject);
+      const report = this.#recent.get(key);
+      if (report && report !== this.#named[key]) this.#named = { ...this.#named, [key]: report };
+    }
+    return this.#named;
+  }
+}

@@ -36,6 +36,7 @@ export function seatOf(n: number, over: Partial<SeatView> = {}): SeatView {
     heardAgoMs: 100,
     silence: null,
     heardLaterMs: 0,
+    liar: null,
     slow: null,
     pace: null,
     summary: summaryOf(),

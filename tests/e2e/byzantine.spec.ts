@@ -27,7 +27,7 @@ import {
   waitForPrimary,
 } from './forensics.ts';
 import { playInPage, saveRun, watchRoom } from './saved.ts';
-import { events } from './screen.ts';
+import { events, expectStanding } from './screen.ts';
 
 const begin = epochsOf(4);
 
@@ -36,6 +36,7 @@ test('the facilitator forbids lies: liars become honest, and nobody can start ly
   const [ana, ben, cleo] = [at(tabs, 0), at(tabs, 1), at(tabs, 2)];
   await lie(ben.page, 'G2');
   await expect.poll(() => declared(cleo.page)).toEqual(['Ben lies (G2)']);
+  await expectStanding(cleo.page, 'Ben', /says it lies/);
   await press(lever(ana.page, 'Forbid lies'));
   await expect.poll(() => declared(cleo.page)).toEqual([]);
   await expect(lever(cleo.page, 'Make my replica lie…')).toBeDisabled();
@@ -83,6 +84,7 @@ test('[D2, B.4.1] two liars of four fork the two honest ones, and the evidence n
     'two = stories',
   );
   await expect(events(page)).toContainText('Ana is convicted');
+  await expectStanding(page, 'Ben', /caught lying/);
   // With false signatures, the same claims prove nothing.
   const forged = gunzipSync(readFileSync(file))
     .toString()
@@ -93,6 +95,8 @@ test('[D2, B.4.1] two liars of four fork the two honest ones, and the evidence n
   await playInPage(page, file);
   await watchRoom(page);
   await expect(evidence).toBeHidden();
+  await page.keyboard.press('End');
+  await expectStanding(page, 'Ben', /says it lies/);
 });
 
 test('[G13] a liar among four replicas of PBFT answers wrongly, and no client believes it', async () => {
@@ -163,6 +167,7 @@ test('[PB1, E1] a primary sends two halves different proposals: the room survive
   }
   const late = await comeLate(room, await room.context.newPage(), 'Zoe');
   await expectConvicted([late], [ana.name]);
+  await expectStanding(late.page, ana.name, /caught lying/);
   await write(ana.page, 'honest', 'again');
   await waitCommitted(rest, 'honest', 'again');
   const { status, report } = await verifyTranscript(at(rest, 1).page);

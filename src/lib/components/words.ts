@@ -52,6 +52,8 @@ export const conditionWords: Readonly<Record<Condition, string>> = {
   unknown: 'not heard yet',
 };
 
+export const liarWords = { declared: 'says it lies', convicted: 'caught lying' } as const;
+
 /** Whether this seat leads or believes that it leads: it is up, and its role is leader. */
 export function isLeading(seat: SeatView): boolean {
   const up = seat.condition === 'running' || seat.condition === 'frozen';
@@ -136,6 +138,7 @@ export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolScr
   const { summary } = seat;
   const who = seat.mine ? ' (you)' : seat.bot === '' ? '' : ` (${seat.bot})`;
   const parts = [`${seat.name}${who}`, standing(seat, words)];
+  if (seat.liar) parts.push(liarWords[seat.liar]);
   if (seat.waiting) parts.push(`${seat.waiting} waiting`);
   if (summary !== null) {
     parts.push(`${words.era} ${summary.term}`);

@@ -1,4 +1,5 @@
 /** What a screen shows of a session at one moment, as plain values. */
+import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { Timing } from '#protocols/contract/timing.ts';
 import { protocols } from '#protocols/registry.ts';
@@ -24,7 +25,7 @@ import type {
 } from './types.ts';
 
 export function seatsOf(session: RoomSession, folds: SeatFolds, now: number): readonly SeatView[] {
-  const { run, freeze } = session;
+  const { run, freeze, forensics } = session;
   if (!run) return [];
   const links = linksOf(session);
   const { membership } = run;
@@ -43,6 +44,7 @@ export function seatsOf(session: RoomSession, folds: SeatFolds, now: number): re
       mine,
       bot: botWords(session, id),
       condition: conditionOf(session, id, fold),
+      liar: liarMark(id, forensics.declarationOf(id).behaviours, forensics.cases?.convictions),
       stale: isSilent && heardAgoMs !== null,
       heardAgoMs,
       silence: fold.silence,
@@ -56,6 +58,16 @@ export function seatsOf(session: RoomSession, folds: SeatFolds, now: number): re
       ...(freeze.isByHand && { waiting: fold.waiting }),
     };
   });
+}
+
+/** A conviction stays when its replica stops lying. */
+export function liarMark(
+  id: ReplicaId,
+  declared: readonly Behaviour[] = [],
+  convictions: readonly { readonly accused: MemberId }[] = [],
+): SeatView['liar'] {
+  if (convictions.some(({ accused }) => accused === id)) return 'convicted';
+  return declared.length > 0 ? 'declared' : null;
 }
 
 /** The state of its machine. Every screen knows by itself whether the room is frozen, even if it is cut off. */

@@ -58,6 +58,8 @@ export interface SeatView {
   /** `a bot in Leo’s tab`; empty for a person's. */
   readonly bot: string;
   readonly condition: Condition;
+  /** `declared`: its person says that it lies. `convicted`: evidence proves that it has lied in this epoch. */
+  readonly liar: 'declared' | 'convicted' | null;
   /** It has been silent for too long, so its picture is out of date. */
   readonly stale: boolean;
   /** How long ago the last trace came, in ms; `null` before the first. Own seat: 0. */

@@ -80,3 +80,11 @@ test('a verdict claims nothing that was not reported, and keeps what was', async
     if (summary) proposals.take(id, { ...summary, detail: { slots } });
   expect(proposals.about(convictions, null)).toEqual(reports);
 });
+
+test('the ring marks a liar as declared, then as convicted, even after it has stopped', async () => {
+  const timeline = await lunch('pbft', 4, 0);
+  timeline.act(9_001, [{ type: 'turn', machine: 0, behaviour: null }]);
+  const marks = (at: number) => shown(timeline, at).seats.map(({ liar }) => liar);
+  expect(marks(50)).toEqual(['declared', null, null, null]);
+  expect(marks(9_001)).toEqual(['convicted', null, null, null]);
+});

@@ -22,6 +22,7 @@
       mine: false,
       bot: '',
       condition,
+      liar: null,
       stale: false,
       slow: null,
       pace: null,
@@ -74,6 +75,16 @@
     },
     { seat: seat('follower', 'paused'), words: 'Paused by its owner', class: '' },
     { seat: seat('follower', 'frozen'), words: 'Frozen with the whole room', class: '' },
+    {
+      seat: { ...seat('follower'), liar: 'declared' },
+      words: 'Says it lies: its owner has declared this, but nothing proves it',
+      class: '',
+    },
+    {
+      seat: { ...seat('follower'), liar: 'convicted' },
+      words: 'Caught lying: its own signatures prove it',
+      class: '',
+    },
   ]);
 </script>
 
@@ -131,6 +142,7 @@
     flex: none;
     width: 52px;
     height: 60px;
+    overflow: visible;
   }
 
   .body {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { SeatView } from '../../view/types.ts';
   import type { LabelStyle } from './geometry.ts';
+  import LiarMark from './LiarMark.svelte';
   import { roomProtocol } from '../protocol.ts';
   import { initials, isGone, isLeading } from '../words.ts';
 
@@ -41,6 +42,8 @@
   const middle = $derived(labels === 'inside' ? initials(seat.name) : era);
   const shift = $derived(candidate && radius >= 14 ? -radius * 0.2 : 0);
 </script>
+
+{#if seat.liar}<LiarMark liar={seat.liar} {radius} />{/if}
 
 {#if leader}
   <path

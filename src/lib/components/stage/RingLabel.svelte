@@ -3,7 +3,7 @@
   import type { LabelStyle, Place } from './geometry.ts';
   import { isUnheard } from '../../view/pictures.ts';
   import { roomProtocol } from '../protocol.ts';
-  import { isLeading, standing } from '../words.ts';
+  import { isLeading, liarWords, standing } from '../words.ts';
 
   /** The name and state of a node as text over the picture. Screen readers get them from the node itself. */
   interface Props {
@@ -48,7 +48,9 @@
   // Beside the node: the label touches it with its nearest corner. Below the node: it is centred.
   const hangX = $derived(!beside || Math.abs(side) < 0.12 ? -50 : side > 0 ? 0 : -100);
   const room = $derived(
-    beside ? 96 : Math.min(seat.slow ? 172 : 136, 2 * Math.min(place.x, width - place.x) - 4),
+    beside
+      ? 96
+      : Math.min(seat.slow || seat.liar ? 172 : 136, 2 * Math.min(place.x, width - place.x) - 4),
   );
   const hangY = $derived(beside ? -50 + 34 * Math.sin(place.angle) : 0);
 </script>
@@ -62,13 +64,14 @@
 >
   <span class="name" class:mine={seat.mine}>{seat.name}{seat.mine && !beside ? ' · you' : ''}</span>
   <!-- With many names, a plain follower needs no text. -->
-  {#if !beside || words !== protocol.screen.terms.roles.follower}
+  {#if !beside || seat.liar || words !== protocol.screen.terms.roles.follower}
     <span
       class="standing number"
       class:trouble
-      class:slow={seat.slow !== null || seat.heardLaterMs > 0}
+      class:whole={seat.liar !== null || seat.slow !== null || seat.heardLaterMs > 0}
       class:leader={leads}
     >
+      {#if seat.liar}<strong class="tone-fail">{liarWords[seat.liar]},</strong>{/if}
       {words}
     </span>
   {/if}
@@ -122,7 +125,7 @@
   }
 
   /* Cut off, “slow, not dead” would say the opposite. */
-  .standing.slow {
+  .standing.whole {
     white-space: normal;
     text-align: center;
     text-wrap: balance;

@@ -1,10 +1,11 @@
 /** One moment of a saved run, as a stage draws it. */
+import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { timingOf } from '#protocols/contract/timing.ts';
 import type { Genesis } from '../../room/epoch/genesis.ts';
 import type { ClusterFold } from '../cluster-fold.ts';
-import { arcOf } from '../pictures.ts';
+import { arcOf, liarMark } from '../pictures.ts';
 import { staleMs } from '../seat-fold.ts';
 import type { Picture } from '../time/run.ts';
 import type { SeatView } from '../types.ts';
@@ -13,6 +14,7 @@ interface Scene {
   readonly fold: ClusterFold;
   readonly now: number;
   readonly convictions: Picture['convictions'];
+  readonly lying: ReadonlyMap<ReplicaId, readonly Behaviour[]>;
   readonly isForked: boolean;
   /** When the recording of a replica ended, if it has. */
   readonly endedAt: ReadonlyMap<ReplicaId, number | null>;
@@ -62,13 +64,14 @@ function membersOf({ roster }: Genesis, { seats }: ClusterFold) {
 function seatOf(
   { profile }: Genesis,
   id: ReplicaId,
-  { fold, now, endedAt, nameOf }: Scene,
+  { fold, now, endedAt, nameOf, lying, convictions }: Scene,
 ): Omit<SeatView, 'index' | 'membership'> {
   const seat = fold.seats.of(id);
   const { summary, condition, heardAt, faults } = seat;
   const silentMs = condition === 'running' ? now - (endedAt.get(id) ?? now) : 0;
   return {
     ...{ id, name: nameOf(id), mine: false, bot: '', condition, summary, faults },
+    liar: liarMark(id, lying.get(id), convictions),
     stale: silentMs > staleMs,
     heardAgoMs: heardAt === null ? null : silentMs,
     timer: condition === 'running' ? arcOf(seat, timingOf(profile)) : null,

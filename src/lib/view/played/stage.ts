@@ -54,6 +54,7 @@ export class Stage {
   #flights = new PlayedFlights([]);
   /** The newest life of each replica of this epoch, and since when its state is not known any more. */
   #players = new Map<ReplicaId, { readonly player: Tracer; endedAt: number | null }>();
+  readonly #lying = new Map<ReplicaId, readonly Behaviour[]>();
   /** What the next picture will show for the first time. */
   #news: Step[] = [];
   #moments: Moment[] = [];
@@ -84,6 +85,8 @@ export class Stage {
     const before = { behaviours: [], lostDisk: false };
     this.#now = this.#after(this.#now);
     this.#writer.forensics({ type: 'declared', from, before, declaration });
+    this.#lying.set(from, behaviours);
+    this.#draw([], true);
   }
 
   /** The page of `player` claims evidence or a fork. It is shown only if it is valid. */
@@ -131,6 +134,7 @@ export class Stage {
     this.#steps.set(genesis.epoch, this.#fold);
     this.#flights = new PlayedFlights(setting.voters);
     this.#players = new Map();
+    this.#lying.clear();
     this.#proofs.set(genesis.epoch, new Proofs(genesis, this.#name, this.#fold.proposals));
     this.#writer.newEpoch(genesis);
   }
@@ -186,8 +190,8 @@ export class Stage {
     fold.take({ heard: [...batches, ...news], steps }, now);
     const endedAt = new Map(players.map(({ player, endedAt }) => [player.member, endedAt]));
     const { convictions, fork } = (this.#proofs.get(genesis.epoch) as Proofs).shown;
-    const proved = { convictions, isForked: fork !== null };
-    const picture = pictureOf(genesis, { fold, now, endedAt, ...proved, nameOf: this.#name });
+    const lies = { lying: this.#lying, convictions, isForked: fork !== null };
+    const picture = pictureOf(genesis, { fold, now, endedAt, ...lies, nameOf: this.#name });
     this.#moments.push({ at: now, picture: this.#sharing.share(picture), sent: this.#sent });
     if (this.#moments.length < momentsMax) return;
     this.#moments = this.#moments.filter((_, i) => i % 2 === 1);

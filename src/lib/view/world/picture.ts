@@ -7,6 +7,7 @@ import type { Genesis } from '../../room/epoch/genesis.ts';
 import { Membership } from '../../room/membership.ts';
 import type { Transit } from '../../simulator/network.ts';
 import type { Cast } from '../forensics-types.ts';
+import { liarMark } from '../pictures.ts';
 import { convictionOf } from '../story/verdicts.ts';
 import { flightsMax, isLightShown, visibleMs, type FlightView } from '../flights.ts';
 import type { Picture } from '../time/run.ts';
@@ -27,12 +28,13 @@ export function membershipOf({ replicas }: Frame, { roster }: Genesis): Membersh
 export function machinesOf(frame: Frame, { genesis, self, name }: WorldCast): readonly SeatView[] {
   const { patience } = protocolNamed(genesis.protocol).terms;
   const membership = membershipOf(frame, genesis);
-  return frame.replicas.map(({ id, at, condition, summary, faults, timers }, index) => {
+  return frame.replicas.map(({ id, at, condition, summary, faults, timers, lying }, index) => {
     const isTicking = condition === 'running' && !frame.isFrozen;
     const timer = isTicking && timers.find((one) => patience.includes(one.name));
     return {
       ...{ id, name: name(id), index, mine: id === self, condition, summary, faults },
       membership: membership.standingOf(id),
+      liar: liarMark(id, lying, frame.convictions),
       timer: timer ? { setAt: at + timer.leftTicks - timer.ticks, ticks: timer.ticks } : null,
       ...{ bot: '', stale: false, heardAgoMs: 0, heardLaterMs: 0 },
       ...{ silence: null, slow: null, pace: null, link: null },
@@ -89,7 +91,8 @@ export function machinesKnown(
     const heardAgoMs = summary && present.at - (heardAt[machine] ?? 0);
     const stale = (heardAgoMs ?? 0) > electionTicksMin;
     const condition = summary ? 'running' : 'unknown';
-    return { ...seat, summary, condition, heardAgoMs, stale, faults: [], timer: null };
+    // No message declares a lie, and the simulated evidence is that of all replicas together.
+    return { ...seat, summary, condition, heardAgoMs, stale, faults: [], timer: null, liar: null };
   });
 }
 

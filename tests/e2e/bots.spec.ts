@@ -5,7 +5,7 @@ import { handTimeOver, waiting } from './hand.ts';
 import { lie } from './forensics.ts';
 import { chooseProtocol, comeLate, expectEpoch, joinRoom, lever, patienceMs } from './room.ts';
 import { press, send, startEpoch, startRoom, stored, waitCommitted, write } from './room.ts';
-import { expectStanding, nodes, view } from './screen.ts';
+import { events, expectStanding, nodes, view } from './screen.ts';
 
 const choose = (page: Page, name: string) => press(page.getByRole('radio', { name, exact: true }));
 
@@ -16,7 +16,7 @@ async function seatIds(page: Page): Promise<readonly string[]> {
   return (await view(page)).seats.map(({ id }) => id);
 }
 
-test('a lone person runs PBFT with three bots, sees their screens, steps them by hand, and still has them after a reload', async ({
+test('a lone person runs PBFT with three bots, sees their screens, steps them by hand, and still has them and their partition after a reload', async ({
   page,
 }) => {
   await startRoom(page, 'Leo');
@@ -45,8 +45,18 @@ test('a lone person runs PBFT with three bots, sees their screens, steps them by
   await write(page, 'despite', 'a silent bot');
 
   const before = await seatIds(page);
+  await press(lever(page, 'Cut the network in two…'));
+  for (const name of ['Leo', 'Bot 1']) await press(lever(page, `${name}, on the right`));
+  await expect(page.getByRole('dialog')).toContainText('Leo and Bot 1 must wait: 2 can vote');
+  await press(lever(page, 'Cut 2 | 2'));
+  await expect(events(page)).toContainText('Leo cut the network in two: Leo and Bot 1 | Bot');
   await page.reload();
   await expectEpoch(page, 1);
+  await choose(page, 'Bot 3');
+  await expect(page.getByText('4 seats, 2 heard, 3 needed')).toBeVisible({ timeout: patienceMs });
+  await expect.poll(async () => (await view(page)).faults).toHaveLength(2);
+  await choose(page, 'Leo');
+  await press(lever(page, 'Heal all links'));
   await expect(page.getByText('4 seats, 4 heard, 3 needed')).toBeVisible({ timeout: patienceMs });
   expect(await seatIds(page)).toEqual(before);
   await write(page, 'after', 'a reload');

@@ -45,6 +45,18 @@ function sendMany(count: number, everyMs: number): void {
   clock.advance(200_000);
 }
 
+test('a partition and the own faults do not end each other', () => {
+  mesh.setOtherSide([ana]);
+  expect(mesh.hasOwnFaults).toBe(false);
+  mesh.heal();
+  mesh.setFaults(ana, { cutOut: false, delayMs: 5 });
+  sendMany(1, 0);
+  expect(numbers()).toEqual([]);
+  mesh.setOtherSide([ben]);
+  expect(mesh.faults(ana)).toMatchObject({ cutIn: false, cutOut: false, delayMs: 5 });
+  expect(mesh.faults(ben)).toMatchObject({ cutIn: true, cutOut: true });
+});
+
 describe('without faults', () => {
   test('a send reaches the link before the call returns, as one call', () => {
     expect(

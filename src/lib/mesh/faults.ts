@@ -55,6 +55,9 @@ export interface FaultOptions {
 
 /** One peer's faults and what is in flight to it. */
 interface Lane {
+  /** As this tab's person set them. */
+  own: LinkFaults;
+  /** Those in force: the own faults, and the cut of a partition. */
   faults: LinkFaults;
   readonly counters: { -readonly [Name in keyof FaultCounters]: number };
   readonly flights: Flights;
@@ -67,6 +70,7 @@ export class FaultyMesh implements MeshTransport {
   #lanes = new Map<MemberId, Lane>();
   #known = new Map<MemberId, LinkStatus>();
   #flightMs = 0;
+  #otherSide: readonly MemberId[] = [];
   readonly #clock: Clock;
   readonly #random: () => number;
 
@@ -94,8 +98,8 @@ export class FaultyMesh implements MeshTransport {
   /** Changes only the given faults. Numbers out of range are clamped. */
   setFaults(peer: MemberId, faults: Partial<LinkFaults>): void {
     const lane = this.#lane(peer);
-    const next = { ...lane.faults, ...faults };
-    lane.faults = {
+    const next = { ...lane.own, ...faults };
+    lane.own = {
       ...next,
       delayMs: within(next.delayMs, meshLimits.delayMsMax),
       jitterMs: within(next.jitterMs, meshLimits.delayMsMax),
@@ -103,11 +107,25 @@ export class FaultyMesh implements MeshTransport {
       duplicate: within(next.duplicate, 1),
       reorder: within(next.reorder, 1),
     };
+    this.#combine();
   }
 
-  /** Ends every fault. Sections in flight still arrive with their delay, and the delay of the timing profile stays. */
+  get hasOwnFaults(): boolean {
+    return [...this.#lanes.values()].some(({ own }) => Object.values(own).some(Boolean));
+  }
+
+  /** A partition cuts the links to `peers` both ways, whatever their own faults are. Returns whether this is a change. */
+  setOtherSide(peers: readonly MemberId[]): boolean {
+    if (peers.join() === this.#otherSide.join()) return false;
+    this.#otherSide = peers;
+    this.#combine();
+    return true;
+  }
+
+  /** Ends the own faults. Sections in flight still arrive with their delay, and the delay of the pace stays. */
   heal(): void {
-    for (const lane of this.#lanes.values()) lane.faults = noFaults;
+    for (const lane of this.#lanes.values()) lane.own = noFaults;
+    this.#combine();
   }
 
   /**
@@ -150,6 +168,14 @@ export class FaultyMesh implements MeshTransport {
   leave(reason: string): void {
     for (const lane of this.#lanes.values()) this.#ground(lane);
     this.inner.leave(reason);
+  }
+
+  #combine(): void {
+    for (const lane of this.#lanes.values()) lane.faults = lane.own;
+    for (const peer of this.#otherSide) {
+      const lane = this.#lane(peer);
+      lane.faults = { ...lane.own, cutIn: true, cutOut: true };
+    }
   }
 
   #sendFaulty(to: MemberId, sections: readonly Section[]): SendOutcome {
@@ -230,7 +256,13 @@ export class FaultyMesh implements MeshTransport {
     const known = this.#lanes.get(peer);
     if (known !== undefined) return known;
     const counters = { dropped: 0, delayed: 0, duplicated: 0, reordered: 0 };
-    const lane: Lane = { faults: noFaults, counters, flights: new Flights(), timer: null };
+    const lane: Lane = {
+      own: noFaults,
+      faults: noFaults,
+      counters,
+      flights: new Flights(),
+      timer: null,
+    };
     this.#lanes.set(peer, lane);
     return lane;
   }

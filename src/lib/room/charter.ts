@@ -11,6 +11,7 @@ import { paceSchema } from '#protocols/contract/timing.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { sha256Hex } from '#protocols/kit/digest.ts';
 import { canonical } from '#protocols/kit/encoding.ts';
+import { idsSchema } from '#protocols/contract/summary.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { successionSchema, type Step, type Succession } from '#signaling/messages.ts';
 import {
@@ -43,7 +44,7 @@ export const botsMax = 15;
 const signatureSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{128}$/));
 
 export const charterSchema = v.strictObject({
-  version: v.literal(4),
+  version: v.literal(5),
   room: codeSchema,
   /** Settings of the next epoch, shown in the lobby. */
   profile: paceSchema,
@@ -57,6 +58,8 @@ export const charterSchema = v.strictObject({
   byHand: v.boolean(),
   /** Grows by one with each "heal all": everybody then drops the faults of their links. */
   heals: integerSchema,
+  /** Two sides, whose members cut their links to each other; `null`: there is no partition. */
+  partition: v.nullable(v.strictTuple([idsSchema, idsSchema])),
   locked: v.boolean(),
   /** Whether people may make their own replicas lie. */
   lies: v.boolean(),
@@ -77,6 +80,14 @@ export const charterSchema = v.strictObject({
 });
 export type Charter = v.InferOutput<typeof charterSchema>;
 
+export type Sides = NonNullable<Charter['partition']>;
+
+/** The members that a partition keeps from `member`. Watchers are on no side, so they hear both. */
+export function otherSide(sides: Sides | null, member: MemberId): readonly MemberId[] {
+  const [left = [], right = []] = sides ?? [];
+  return left.includes(member) ? right : right.includes(member) ? left : [];
+}
+
 export const signedCharterSchema = v.strictObject({
   charter: charterSchema,
   /** The last step is that of the facilitator, who signed the charter with it. */
@@ -87,7 +98,7 @@ export type SignedCharter = v.InferOutput<typeof signedCharterSchema>;
 /** The charter of a room that has just been opened. */
 export function firstCharter(room: string): Charter {
   return {
-    version: 4,
+    version: 5,
     room,
     profile: 'wifi',
     protocol: 'raft',
@@ -96,6 +107,7 @@ export function firstCharter(room: string): Charter {
     frozen: null,
     byHand: false,
     heals: 0,
+    partition: null,
     locked: false,
     lies: true,
     recorded: true,

@@ -6,7 +6,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { switchesProblem, withSwitch } from '#protocols/contract/switches.ts';
 import type { PaceChoice } from '#protocols/contract/timing.ts';
 import type { Succession } from '#signaling/messages.ts';
-import { signGenesis, stepOf, type Charter } from './charter.ts';
+import { signGenesis, stepOf, type Charter, type Sides } from './charter.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import {
   type Genesis,
@@ -120,9 +120,14 @@ export class Facilitator {
     return this.#order(() => ({ frozen: Date.now(), byHand: true }));
   }
 
+  /** Cuts all links between two sides, until the next partition, healing or epoch. */
+  partition(partition: Sides): Promise<void> {
+    return this.#order(() => ({ partition }));
+  }
+
   /** Ends the faults of all links. Crashed replicas stay crashed: only their own people restart them. */
   healAll(): Promise<void> {
-    return this.#order(({ heals }) => ({ heals: heals + 1 }));
+    return this.#order(({ heals }) => ({ heals: heals + 1, partition: null }));
   }
 
   async lock(locked: boolean): Promise<void> {
@@ -188,7 +193,8 @@ export class Facilitator {
       // Drop bots of earlier facilitators that no longer have a seat.
       const isSeated = (id: string): boolean => plan.seats.some((seat) => seat.id === id);
       const bots = before.bots.filter(({ id, tab }) => tab === this.#session.id || isSeated(id));
-      return { genesis: signed, protocol, profile, switches, bots, frozen: null, byHand: false };
+      const ended = { frozen: null, byHand: false, partition: null };
+      return { genesis: signed, protocol, profile, switches, bots, ...ended };
     });
     return { ok: true };
   }

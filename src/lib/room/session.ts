@@ -8,7 +8,7 @@ import { encodeJson } from '../host/wire.ts';
 import type { FaultyMesh, LinkFaults } from '../mesh/faults.ts';
 import type { LinkStatus, Section } from '../mesh/transport.ts';
 import type { MachineState } from '../tab/replica/replica-machine.ts';
-import type { Charter } from './charter.ts';
+import { otherSide, type Charter } from './charter.ts';
 import type { Adopted } from './charter-keeper.ts';
 import { RoomForensics } from './accountability/forensics.ts';
 import { DeviceTalk, type DeviceReport } from './entry/device.ts';
@@ -140,7 +140,7 @@ export class RoomSession {
     this.#declare();
   }
 
-  /** Ends every fault of this tab's links. */
+  /** Ends every fault that this tab's person has set. */
   heal(): void {
     this.mesh.heal();
     this.#declare();
@@ -222,6 +222,7 @@ export class RoomSession {
     if (!charter.lies && this.forensics.isLying) this.forensics.behave([]);
     this.freeze.order(charter);
     this.#tell({ type: 'charter', ...news });
+    if (this.mesh.setOtherSide(otherSide(charter.partition, this.id))) this.#declare();
     this.#changed();
   }
 

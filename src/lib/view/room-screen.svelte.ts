@@ -280,7 +280,7 @@ export class RoomScreen {
       alive: alive + unheard,
       machine,
       leads: this.#folds.of(id).summary?.role === 'leader',
-      faulty: this.#folds.of(id).faults.length > 0,
+      faulty: this.session.mesh.hasOwnFaults,
       frozen: freeze.frozen,
       diskKeptBecause: diskKeptBecause(this.session),
       electionMsMax: timingOf(run.genesis.profile).electionTicksMax,

@@ -3,12 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { stepsAt, type Action } from '#protocols/checking/schedule.ts';
 import { protocolNames } from '#protocols/registry.ts';
 import { Random } from '#lib/simulator/random.ts';
-import { pulling } from '#lib/view/world/actions.ts';
+import { partitionForecast } from '#lib/view/controls/forecast.ts';
+import { partitioning, pulling } from '#lib/view/world/actions.ts';
 import { treeOf } from '#lib/view/world/branches.ts';
 import { waitingOf } from '#lib/view/world/controls.ts';
 import { whatDecided } from '#lib/view/world/decided.ts';
 import { digestOf } from '#lib/view/world/frame.ts';
-import { machinesKnown } from '#lib/view/world/picture.ts';
+import { machinesKnown, machinesOf } from '#lib/view/world/picture.ts';
 import { alone, scenarioNamed } from '#lib/view/world/scenarios.ts';
 import type { Timeline } from '#lib/view/world/timeline.ts';
 import { act, finished, logsOf, played, put } from './played.ts';
@@ -26,6 +27,23 @@ async function standing(): Promise<Timeline> {
   act(timeline, { type: 'freeze' }, { type: 'ring', machine: 0, timer: 'election' });
   return timeline;
 }
+
+test('a partition does what its forecast says, and replaces the one before', async () => {
+  const timeline = await begun('raft', { nodes: 5, entries: [] });
+  const ids = timeline.last.replicas.map(({ id }) => id);
+  for (const at of [3, 2])
+    act(timeline, ...partitioning(timeline.last, [ids.slice(0, at), ids.slice(at)]));
+  act(timeline, put(0, 'red'), put(4, 'blue'));
+  timeline.advance(60_000);
+  expect(logsOf(timeline.last).replace(/leads \d+: /, '')).toBe('- | - | blue! | blue! | blue!');
+  const forecast = () => {
+    const seats = machinesOf(timeline.last, castOf(timeline));
+    return partitionForecast([seats.slice(0, 2), seats.slice(2)], 3);
+  };
+  expect(forecast()).toMatch(/^Ana and Ben must wait: 2 can vote.* can go on: 3 can vote/);
+  act(timeline, ...pulling(timeline.last, 4, 'crash'));
+  expect(forecast()).not.toContain('can go on');
+});
 
 describe('by hand', () => {
   const toSecond = { from: 0, to: 1, nth: 0 };

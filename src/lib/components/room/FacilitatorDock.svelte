@@ -5,6 +5,7 @@
   import ConfirmButton from '../parts/ConfirmButton.svelte';
   import EpochSheet from './EpochSheet.svelte';
   import Icon from '../parts/Icon.svelte';
+  import Partition from './Partition.svelte';
   import SeatGifts from './SeatGifts.svelte';
   import { linkTones, linkWords } from '../words.ts';
 
@@ -49,6 +50,8 @@
     {isByHand ? 'Take time back' : 'Hand time to the people'}
   </button>
 {/if}
+
+<Partition {seats} quorum={header.quorum} onCut={actions.partition} />
 
 <div class="row">
   <button type="button" onclick={actions.healAll}><Icon name="heal" />Heal all links</button>

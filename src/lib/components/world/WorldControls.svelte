@@ -1,6 +1,13 @@
 <script lang="ts">
   import { variantNamed } from '#protocols/checking/harness.ts';
-  import { faulting, healing, operating, pulling, sending } from '../../view/world/actions.ts';
+  import {
+    faulting,
+    healing,
+    operating,
+    partitioning,
+    pulling,
+    sending,
+  } from '../../view/world/actions.ts';
   import { controlsOf } from '../../view/world/controls.ts';
   import type { World } from '../../view/world/world.svelte.ts';
   import type { ControlActions } from '../actions.ts';
@@ -10,6 +17,7 @@
   import Icon from '../parts/Icon.svelte';
   import Panel from '../parts/Panel.svelte';
   import Controls from '../room/Controls.svelte';
+  import Partition from '../room/Partition.svelte';
   import Branches from './Branches.svelte';
   import type { WorldSheet } from './WorldSheets.svelte';
 
@@ -70,6 +78,11 @@
         {#each protocol.switches.filter( ({ name }) => switches.includes(name) ) as { title, gives } (title)}
           <p class="small">{title} is on. {gives}</p>
         {/each}
+        <Partition
+          seats={world.picture.seats}
+          quorum={protocol.quorum(view.header.voters)}
+          onCut={(sides) => world.act(...partitioning(frame, sides))}
+        />
         <button type="button" disabled={heals.length === 0} onclick={() => world.act(...heals)}>
           <Icon name="heal" />Heal all links
         </button>

@@ -2,7 +2,8 @@
 import type { RoomSession } from '../../room/session.ts';
 import type { MachineState } from '../../tab/replica/replica-machine.ts';
 import type { Terms } from '#protocols/contract/terms.ts';
-import type { LeverView } from '../types.ts';
+import { list } from '#protocols/contract/words.ts';
+import type { LeverView, SeatView } from '../types.ts';
 
 export interface Prospect {
   /** Voters of the epoch. `quorum` of them must be alive and connected for it to go on. */
@@ -33,6 +34,19 @@ export function diskKeptBecause(session: RoomSession): string | null {
 function outlook(left: number, quorum: number): string {
   const end = left >= quorum ? 'the room goes on' : 'the room stops until enough are back';
   return `${left} left, ${quorum} needed: ${end}.`;
+}
+
+/** Whether each side can go on. A seat that this screen does not hear may well be running, so it counts. */
+export function partitionForecast(sides: readonly (readonly SeatView[])[], quorum: number): string {
+  const away = ['crashed', 'paused', 'wiped', 'halted'];
+  const votes = ({ membership, condition }: SeatView): boolean =>
+    membership === 'voter' && !away.includes(condition);
+  const sentences = sides.map((side) => {
+    const { length } = side.filter(votes);
+    const end = length >= quorum ? 'can go on' : 'must wait';
+    return `${list(side.map(({ name }) => name))} ${end}: ${length} can vote, ${quorum} needed.`;
+  });
+  return sentences.join(' ');
 }
 
 export function leversOf(prospect: Prospect): readonly LeverView[] {
@@ -89,7 +103,7 @@ export function leversOf(prospect: Prospect): readonly LeverView[] {
       id: 'healMine',
       label: 'Heal all my links',
       forecast: 'Ends every cut, delay and loss that you set.',
-      disabledBecause: faulty ? null : 'None of your links has a fault.',
+      disabledBecause: faulty ? null : 'You have set no fault.',
     },
   ];
 }

@@ -3,6 +3,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { PaceChoice } from '#protocols/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
+import type { Sides } from '../../room/charter.ts';
 import type { Visit } from '../../room/entry/room-entry.ts';
 import type { RoomSession } from '../../room/session.ts';
 import { isSharing, type RosterSeat } from '../../room/epoch/genesis.ts';
@@ -27,6 +28,8 @@ export interface Orders {
   freeze(frozen: boolean): Promise<void>;
   /** Everybody takes the steps of their own replica, until the next `freeze`. */
   playByHand(): Promise<void>;
+  /** Cuts all links between the two sides. */
+  partition(sides: Sides): Promise<void>;
   healAll(): Promise<void>;
   lock(locked: boolean): Promise<void>;
   /** Whether people may have their own replicas lie. */
@@ -68,6 +71,7 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
     callBack: () => facilitator.callBack(),
     freeze: (frozen) => facilitator.freeze(frozen),
     playByHand: () => facilitator.playByHand(),
+    partition: (sides) => facilitator.partition(sides),
     healAll: () => facilitator.healAll(),
     lock: (locked) => facilitator.lock(locked),
     allowLies: (allowed) => facilitator.allowLies(allowed),

@@ -6,7 +6,7 @@ import { timingOf } from '#protocols/contract/timing.ts';
 import { list } from '#protocols/contract/words.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { LinkStatus } from '../../mesh/transport.ts';
-import type { Charter, Handover } from '../../room/charter.ts';
+import { otherSide, type Charter, type Handover, type Sides } from '../../room/charter.ts';
 import { genesisDigest, type Genesis } from '../../room/epoch/genesis.ts';
 import type { SessionNews } from '../../room/session-news.ts';
 import type { Cut } from './causal-order.ts';
@@ -53,6 +53,8 @@ export class EventWriter {
   #toldCommit = 0;
   /** The line that counts many commits, from `first` on, while it is fresh. */
   #burst = { id: 0, first: 0, since: -Infinity };
+  /** One line tells the facilitator's partition, so its single cuts get none. */
+  #partition: Sides | null = null;
 
   constructor(book: EventBook, name: (id: ReplicaId) => string) {
     this.#book = book;
@@ -158,7 +160,7 @@ export class EventWriter {
     const healed = cut(before).filter((peer) => !cut(after).includes(peer)) as ReplicaId[];
     const who = this.#name(from);
     const names = (ids: readonly ReplicaId[]): string => list(ids.map(this.#name));
-    if (cutNow.length > 0) {
+    if (cutNow.some((peer) => !otherSide(this.#partition, from).includes(peer))) {
       this.#book.add(`${who} cuts the link to ${names(cutNow)}`, 'fault', [from, ...cutNow], at);
     }
     if (healed.length > 0) {
@@ -217,6 +219,11 @@ export class EventWriter {
     if (after.frozen && !after.byHand && before?.byHand) say('took time back');
     if (!after.frozen && before?.frozen) say('let time go on');
     if (before && after.heals > before.heals) say('healed all links');
+    this.#partition = after.partition;
+    if (before && after.partition && after.partition.join('|') !== before.partition?.join('|')) {
+      const sides = after.partition.map((side) => list(side.map(this.#name)));
+      say(`cut the network in two: ${sides.join(' | ')}`);
+    }
     if (before && after.locked !== before.locked) {
       say(after.locked ? 'locked the room' : 'unlocked the room');
     }

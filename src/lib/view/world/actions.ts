@@ -3,6 +3,7 @@ import type { Action, Script } from '#protocols/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Operation } from '#protocols/contract/replica.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
+import type { Sides } from '../../room/charter.ts';
 import { withoutWay } from '../story/commands.ts';
 import type { ClientCommand, LeverId, LinkFaultView } from '../types.ts';
 import type { Frame } from './frame.ts';
@@ -37,6 +38,20 @@ export function healing(frame: Frame, { steps }: Script): readonly Action[] {
   const links = frame.replicas.flatMap((_, machine) => pulling(frame, machine, 'healMine'));
   const last = steps.findLast(({ at, type }) => at <= frame.at && type.endsWith('filter'));
   return last?.type === 'filter' ? [...links, { type: 'unfilter' }] : links;
+}
+
+/** Cuts all links between the sides. Cuts within a side end, so that it replaces an earlier partition. */
+export function partitioning(frame: Frame, sides: Sides): readonly Action[] {
+  const link = (id: ReplicaId, others: readonly ReplicaId[], cut: 'both' | null): Action[] => {
+    const [machine, peers] = [placeOf(frame, id), others.map((peer) => placeOf(frame, peer))];
+    return peers.length > 0 ? [{ type: 'link', machine, peers, cut, faults: null }] : [];
+  };
+  const isCut = (id: ReplicaId) => (other: ReplicaId) =>
+    frame.replicas[placeOf(frame, id)]?.faults.some(({ peer, cut }) => peer === other && cut);
+  const mended = sides.flatMap((side) =>
+    side.flatMap((id, i) => link(id, side.slice(i + 1).filter(isCut(id)), null)),
+  );
+  return [...mended, ...sides[0].flatMap((id) => link(id, sides[1], 'both'))];
 }
 
 export function faulting(frame: Frame, machine: number, fault: LinkFaultView): Action {

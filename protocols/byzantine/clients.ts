@@ -15,7 +15,7 @@ export function lyingToClients(mutator: Mutator<unknown>): readonly Kind[] {
 function censor(mutator: Mutator<unknown>): Kind {
   return {
     id: 'G11',
-    title: 'Censor the first client it hears of',
+    title: 'Ignore the commands of one person',
     forecast: ({ f }) =>
       f === 0
         ? 'As long as it leads, that client gets nothing done.'
@@ -53,7 +53,7 @@ const reorder: Kind = {
 
 const answerWrongly: Kind = {
   id: 'G13',
-  title: 'Answer clients wrongly',
+  title: 'Give people false answers',
   forecast: ({ f, liars }) => {
     if (f === 0) return 'The client believes it: one answer is all it waits for.';
     if (liars <= f) return `The client waits for ${f + 1} equal answers: it hears the truth.`;

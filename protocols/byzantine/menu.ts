@@ -7,6 +7,9 @@ import type { Mutator } from './mutator.ts';
 import { twins } from './twin.ts';
 import { words } from './words.ts';
 
+/** The lies of this menu that every protocol shows as cards. */
+export const genericCards = ['G13', 'G11', 'G1', 'G3', 'G9', 'G10'];
+
 export function genericBehaviours<M, S, N>(mutator: Mutator<M>): readonly BehaviourKind<M, S, N>[] {
   const own = mutator as Mutator<unknown>;
   const all = [...silence, ...pace, ...words(own), ...twins, ...lyingToClients(own)];

@@ -16,7 +16,7 @@ const copies = 8;
 export const pace: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G3',
-    title: 'Slow: just under the timeout',
+    title: 'Send everything almost too late',
     forecast: () =>
       'Nothing false is decided, but while it leads, everybody waits almost until the timeout.',
     convictedBy: [],

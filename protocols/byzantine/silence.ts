@@ -6,7 +6,7 @@ import { isSend } from './liar.ts';
 export const silence: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G1',
-    title: 'Silent',
+    title: 'Say nothing at all',
     forecast: ({ n, f, liars }) => {
       const left = n - liars;
       if (f === 0) return `It counts as crashed: ${left} of ${n} still answer.`;

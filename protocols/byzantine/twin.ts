@@ -16,7 +16,7 @@ const prefix = 'twin ';
 export const twins: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G9',
-    title: 'Twin: two replicas with one key',
+    title: 'Be two computers with one name',
     forecast: ({ f, liars }) => {
       if (f === 0)
         return 'It votes twice and leads two halves: one such replica can undo decisions.';
@@ -30,7 +30,7 @@ export const twins: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   },
   {
     id: 'G10',
-    title: 'Forget everything it promised',
+    title: 'Forget everything you promised',
     forecast: ({ f, liars }) =>
       liars <= f
         ? 'It votes as if it were new; every quorum still has enough honest members.'

@@ -25,7 +25,7 @@ export function words(mutator: Mutator<unknown>): readonly Kind[] {
 function impersonate(mutator: Mutator<unknown>): Kind {
   return {
     id: 'G5',
-    title: 'Impersonate other replicas',
+    title: 'Sign with the name of somebody else',
     forecast: () => 'Nothing: the signature is false, and every receiver says so.',
     convictedBy: [],
     begin: (behaviour, liar) => {

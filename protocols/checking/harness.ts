@@ -49,6 +49,8 @@ export interface TestHarness<M, S, N> {
   readonly scenarios: readonly Scenario[];
   /** The menu of lies. */
   readonly behaviours: readonly BehaviourKind<M, S, N>[];
+  /** The ids of a dozen lies that the menu shows first. Their titles are in plain words. */
+  readonly cards: readonly string[];
   /** Lies that do more damage together: every liar uses all lies of one list. */
   readonly plots: readonly (readonly string[])[];
   /** How many of `n` replicas may lie; 0 for a protocol that tolerates only crashes. */
@@ -94,6 +96,7 @@ export function harnessOf<M, S, N>(
     variants: [],
     scenarios: [],
     behaviours: [],
+    cards: [],
     plots: [],
     liarsTolerated: () => 0,
     faultsTolerated: (n) => n - protocol.quorum(n),

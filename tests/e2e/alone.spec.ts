@@ -75,14 +75,14 @@ test('[PB1, E1] a new epoch of PBFT keeps the data, and its lying primary is cau
   await expect(events(page)).toContainText('Agreed and executed: put hello = world');
   expect(await nodes(page)).toHaveLength(4);
   await press(lever(page, 'Make my replica lie…'));
-  await page.getByLabel('The lie', { exact: true }).selectOption('PB1');
+  await press(page.getByRole('radio', { name: /^When you lead, tell two halves/ }));
   await press(lever(page, 'Start lying'));
   await choose(page, 'Ben');
   await send(page, 'put despite = the lie');
   await fastest(page);
   await expectDone(page, 'put despite = the lie');
   const caught = page.getByRole('list', { name: 'Convictions' });
-  await expect(caught).toContainText('Ana');
+  await expect(caught).toContainText('“despite = the lie”');
   await expect(caught.getByText(/^PRE-PREPARE: /)).toHaveCount(2);
   await press(page.getByRole('button', { name: /Epoch 1: Raft/ }));
   await expect.poll(() => nodes(page)).toHaveLength(5);

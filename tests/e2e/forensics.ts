@@ -1,7 +1,7 @@
 /** Helpers for lies: making a replica lie, and reading what screens say about liars. */
 import { readFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { expect } from './expect.ts';
 import type { ForensicsView } from '../../src/lib/view/forensics-types.ts';
 import { patienceMs, press, type Tab } from './room.ts';
@@ -41,9 +41,11 @@ export async function lie(
 ): Promise<void> {
   const open = page.getByRole('button', { name: 'Make my replica lie…' });
   if (await open.isVisible()) await press(open);
-  const menu = page.getByLabel('The lie', { exact: true });
-  await expect(menu).toBeVisible({ timeout: patienceMs });
-  await menu.selectOption({ label: await labelOf(menu, what) });
+  const more = page.getByText(/^More \(\d+ lies\)/);
+  await expect(more).toBeVisible({ timeout: patienceMs });
+  const card = page.locator(`input[type=radio][value=${what}]`);
+  if (!(await card.isVisible())) await press(more);
+  await press(card);
   for (const [group, names] of [
     [/^Lie to \(/, to],
     [/^Lie together/, along],
@@ -54,11 +56,6 @@ export async function lie(
   }
   await press(page.getByRole('button', { name: 'Start lying' }));
   await expect(page.getByRole('region', { name: 'Your lies' })).toContainText(`${what}:`);
-}
-
-async function labelOf(menu: Locator, what: string): Promise<string> {
-  const labels = await menu.getByRole('option').allInnerTexts();
-  return labels.find((label) => label.startsWith(`${what}:`)) ?? what;
 }
 
 export async function forensicsOf(page: Page): Promise<ForensicsView> {

@@ -122,7 +122,7 @@ function otherBlock(block: Block, liar: Liar): Block {
 /** HB1: another block to some; its accomplices hear of both. */
 const equivocate: Kind = {
   id: 'HB1',
-  title: 'As leader: different blocks to two halves',
+  title: 'When you lead, tell two halves two different commands',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'At most one of the two is certified. The two proposals together convict it.'
@@ -237,7 +237,7 @@ function proposingTo(
   };
 }
 
-const toSome = proposingTo('HB6', 'As leader: proposes to f + 1 others only', {
+const toSome = proposingTo('HB6', 'When you lead, leave some of the others out', {
   forecast: () => 'A certificate needs its own vote. The others fetch the block.',
   count: (f) => f + 1,
 });
@@ -335,7 +335,7 @@ function voteFor(block: Block, { self, state }: Liar, firstVote: FirstVote): Hot
 function voteForBoth(firstVote: FirstVote): Kind {
   return {
     id: 'HB2',
-    title: 'Vote for every block that anyone proposes or votes for',
+    title: 'Vote for both sides',
     forecast: ({ f, liars }) =>
       liars <= f
         ? 'Each side gets one extra vote, but only one can have a quorum.'
@@ -367,7 +367,7 @@ function voteForBoth(firstVote: FirstVote): Kind {
 function voteAgainstLock(firstVote: FirstVote): Kind {
   return {
     id: 'HB3',
-    title: 'Vote against the lock, and in views that it gave up',
+    title: 'Vote against your earlier promise',
     forecast: ({ f, liars }) =>
       liars <= f
         ? 'No harm: the honest voters of each quorum keep to their locks.'
@@ -463,7 +463,7 @@ const lyingTimeout: Kind = {
 /** HB12. */
 const spam: Kind = {
   id: 'HB12',
-  title: 'Give up every view at once',
+  title: 'Ask for a new leader all the time',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'The others join only if f + 1 give up.'

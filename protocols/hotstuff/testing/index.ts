@@ -1,4 +1,5 @@
 /** What tests, the simulator and liars need of HotStuff. */
+import { genericCards } from '../../byzantine/menu.ts';
 import { harnessOf, type Milestone, type TestHarness } from '../../checking/harness.ts';
 import { faultsTolerated } from '../../contract/quorum.ts';
 import * as basicRules from '../basic.ts';
@@ -57,6 +58,7 @@ function harnessWith(
     variants: protocol === hotStuff ? [onlyTheLock] : [],
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),
     behaviours: hotStuffBehaviours(firstVote),
+    cards: ['HB1', 'HB2', 'HB6', 'HB3', 'HB12', 'G5', ...genericCards],
     plots: hotStuffPlots,
     liarsTolerated: faultsTolerated,
     convergence: 'quorum',

@@ -108,10 +108,10 @@ function proposing(message: Proposal, batch: Batch): PbftMessage {
 /** PB1: some replicas get another batch. Accomplices get both. */
 const equivocate: Kind = {
   id: 'PB1',
-  title: 'As primary: different batches to two halves',
+  title: 'When you lead, tell two halves two different commands',
   forecast: ({ f, liars }) =>
     liars <= f
-      ? 'At most one batch prepares. The others move to the next view and name the liar.'
+      ? 'Ask two people to write at the same time. At most one version wins, and the others name the liar.'
       : 'With accomplices, the two halves commit different batches: a fork.',
   convictedBy: ['E1'],
   begin(behaviour, liar) {
@@ -131,7 +131,7 @@ const equivocate: Kind = {
 };
 
 /** PB2: f + 1 honest replicas can commit with the liars' help. The other f stay behind. */
-const proposeToSome = dropping('PB2', 'As primary: proposes only to some', {
+const proposeToSome = dropping('PB2', 'When you lead, leave some of the others out', {
   forecast: ({ f }) => `The ${f} left out fall behind, and catch up by a checkpoint.`,
   from: halfOf,
   drops: (message) => message.type === 'PRE-PREPARE',
@@ -208,7 +208,7 @@ function moving(id: string, title: string, far: boolean): Kind {
 /** PB5: sends each replica votes for whatever that replica itself proposes or votes for. */
 const voteForBoth: Kind = {
   id: 'PB5',
-  title: 'Prepare and commit whatever anyone proposes',
+  title: 'Vote for both sides',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'Each side gets one more vote, but never both a quorum.'
@@ -303,9 +303,9 @@ const falseCheckpoint: Kind = {
 /** PB20: a request that its client never made. */
 const forgedRequest: Kind = {
   id: 'PB20',
-  title: 'As primary: a batch with a forged request',
+  title: 'When you lead, invent a command',
   forecast: () =>
-    'Every host refuses the message: no backup accepts the batch, and the view fails.',
+    'No client has signed it, so everybody refuses it. The others replace the leader.',
   convictedBy: [],
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
@@ -390,7 +390,7 @@ function changingViewChange(
 /** PB10: asks for one view after the other, whatever the others do. */
 const spam: Kind = {
   id: 'PB10',
-  title: 'Endless view changes',
+  title: 'Ask for a new leader all the time',
   forecast: ({ f, liars }) =>
     liars <= f
       ? 'Nobody follows fewer than f + 1.'

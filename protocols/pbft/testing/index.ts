@@ -1,4 +1,5 @@
 /** What tests, the simulator and liars need of PBFT. */
+import { genericCards } from '../../byzantine/menu.ts';
 import { harnessOf, type Milestone } from '../../checking/harness.ts';
 import { faultsTolerated } from '../../contract/quorum.ts';
 import { bugs } from './bugs.ts';
@@ -17,6 +18,7 @@ export const pbftHarness = harnessOf(pbft, {
   bugs,
   scenarios,
   behaviours: pbftBehaviours,
+  cards: ['PB1', 'PB5', 'PB2', 'PB20', 'PB10', 'G5', ...genericCards],
   plots: pbftPlots,
   liarsTolerated: faultsTolerated,
   convergence: 'quorum',

@@ -68,7 +68,7 @@ const oneIsEnough = 'Raft tolerates no liar: one is enough.';
 /** RB1: an AppendEntries of the next term, from a replica that was not elected. */
 const usurper: Kind = {
   id: 'RB1',
-  title: 'Usurper: leads a term without being elected',
+  title: 'Act as the leader without an election',
   forecast: () => `Followers obey any newer term and drop committed entries. ${oneIsEnough}`,
   convictedBy: [],
   begin: (behaviour, liar) => (event, step) => {
@@ -99,7 +99,7 @@ function usurping({ state }: Liar, append: AppendEntries): AppendEntries {
 /** RB5: it sends some followers different entries, with the same index and term. */
 const twoLogs: Kind = {
   id: 'RB5',
-  title: 'As leader: different entries for some',
+  title: 'When you lead, send a false command',
   forecast: () => `Replicas execute logs that differ. ${oneIsEnough}`,
   convictedBy: ['E16'],
   begin: (behaviour, liar) =>
@@ -169,7 +169,7 @@ const leadingLies: readonly Kind[] = [usurper, twoLogs, commitsTooFar, forgedSna
 /** RB2: every candidate gets the vote. */
 const doubleVote: Kind = {
   id: 'RB2',
-  title: 'Vote twice in a term',
+  title: 'Vote twice in one election',
   forecast: () =>
     'Two candidates of one term can both win: two leaders, two logs. One liar is enough.',
   convictedBy: ['E16'],
@@ -183,7 +183,7 @@ const doubleVote: Kind = {
 /** RB3: acknowledges entries and stores nothing. */
 const storesNothing: Kind = {
   id: 'RB3',
-  title: 'Acknowledge without storing',
+  title: 'Say “I stored it”, and store nothing',
   forecast: () =>
     'Leaders count entries that it never stored: committed entries may be on too few disks.',
   convictedBy: [],
@@ -196,7 +196,7 @@ const inventedEntries = 1_000;
 /** RB4: claims a log that is more up to date than any other. */
 const longerLog: Kind = {
   id: 'RB4',
-  title: 'Claim a longer log when standing for election',
+  title: 'Claim to know more, to win an election',
   forecast: () =>
     'It wins although it lacks committed entries, which are then lost. One liar is enough.',
   convictedBy: [],
@@ -240,7 +240,7 @@ const stepsBetween = 4;
 /** RB8: an answer of the next term, which any leader adopts. PreVote and stickiness stop requests, not answers. */
 const inflation: Kind = {
   id: 'RB8',
-  title: 'Term inflation',
+  title: 'Force new elections all the time',
   forecast: () => 'Every leader steps down for a newer term: endless elections, and no decisions.',
   convictedBy: [],
   begin: (behaviour, liar) =>

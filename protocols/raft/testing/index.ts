@@ -1,4 +1,5 @@
 /** What tests, the simulator and liars need from Raft. */
+import { genericCards } from '../../byzantine/menu.ts';
 import * as rules from '../rules.ts';
 import { harnessOf, typesIn, type Milestone } from '../../checking/harness.ts';
 import type { RaftNote } from '../events.ts';
@@ -18,6 +19,7 @@ export const raftHarness = harnessOf(raft, {
   bugs,
   scenarios,
   behaviours: raftBehaviours,
+  cards: ['RB5', 'RB2', 'RB3', 'RB1', 'RB4', 'RB8', ...genericCards],
   createChecker: (diskOf) => new ClusterInvariants(diskOf),
   milestoneOf,
 });

@@ -22,18 +22,22 @@ export interface LieChoice {
   readonly title: string;
   /** What it will do in this room, in a sentence. */
   readonly forecast: string;
-  /** Kinds of evidence that can convict it, by their numbers in the catalogue. */
-  readonly convictedBy: readonly string[];
+  /** Whether evidence may convict the liar. */
+  readonly isProvable: boolean;
+  /** Whether it is among the dozen that the menu shows first. */
+  readonly isCard: boolean;
 }
 
 /** All ways to lie in `protocol`, with what each would do in `room`. */
 export async function lieChoices(
   protocol: ProtocolName,
 ): Promise<(room: LiarsRoom) => readonly LieChoice[]> {
-  const { behaviours } = await protocolNamed(protocol).harness();
+  const { behaviours, cards, protocol: rules } = await protocolNamed(protocol).harness();
+  const first = cards.flatMap((card) => behaviours.filter(({ id }) => id === card));
   return (room) =>
-    behaviours.map((kind) => {
+    [...new Set([...first, ...behaviours])].map((kind) => {
       const { id, title, convictedBy } = kind;
-      return { id, title, forecast: kind.forecast(room), convictedBy };
+      const isProvable = rules.accountability !== null && convictedBy.length > 0;
+      return { id, title, forecast: kind.forecast(room), isProvable, isCard: cards.includes(id) };
     });
 }

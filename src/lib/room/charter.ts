@@ -11,6 +11,7 @@ import { paceSchema } from '#protocols/contract/timing.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { sha256Hex } from '#protocols/kit/digest.ts';
 import { canonical } from '#protocols/kit/encoding.ts';
+import { idsSchema } from '#protocols/contract/summary.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { successionSchema, type Step, type Succession } from '#signaling/messages.ts';
 import {
@@ -57,6 +58,8 @@ export const charterSchema = v.strictObject({
   byHand: v.boolean(),
   /** Grows by one with each "heal all": everybody then drops the faults of their links. */
   heals: integerSchema,
+  /** Two sides, whose members cut their links to each other; `null`: there is no partition. */
+  partition: v.nullable(v.strictTuple([idsSchema, idsSchema])),
   locked: v.boolean(),
   /** Whether people may make their own replicas lie. */
   lies: v.boolean(),
@@ -79,6 +82,14 @@ export const charterSchema = v.strictObject({
 });
 export type Charter = v.InferOutput<typeof charterSchema>;
 
+export type Sides = NonNullable<Charter['partition']>;
+
+/** The members that a partition keeps from `member`. Watchers are on no side, so they hear both. */
+export function otherSide(sides: Sides | null, member: MemberId): readonly MemberId[] {
+  const [left = [], right = []] = sides ?? [];
+  return left.includes(member) ? right : right.includes(member) ? left : [];
+}
+
 export const signedCharterSchema = v.strictObject({
   charter: charterSchema,
   /** The last step is that of the facilitator, who signed the charter with it. */
@@ -98,6 +109,7 @@ export function firstCharter(room: string): Charter {
     frozen: null,
     byHand: false,
     heals: 0,
+    partition: null,
     locked: false,
     lies: true,
     recorded: true,

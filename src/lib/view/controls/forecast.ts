@@ -5,7 +5,8 @@ import type { SeatFold } from '../seat-fold.ts';
 import type { RoomSession } from '../../room/session.ts';
 import type { MachineState } from '../../tab/replica/replica-machine.ts';
 import type { Terms } from '#protocols/contract/terms.ts';
-import type { LeverView, RoomHeader } from '../types.ts';
+import { list } from '#protocols/contract/words.ts';
+import type { LeverView, RoomHeader, SeatView } from '../types.ts';
 
 export interface Prospect {
   /** Voters of the epoch. `quorum` of them must be alive and connected for it to go on. */
@@ -36,6 +37,19 @@ export function diskKeptBecause(session: RoomSession): string | null {
 function outlook(left: number, quorum: number): string {
   const end = left >= quorum ? 'the room goes on' : 'the room stops until enough are back';
   return `${left} left, ${quorum} needed: ${end}.`;
+}
+
+/** Whether each side can go on. A seat that this screen does not hear may well be running, so it counts. */
+export function partitionForecast(sides: readonly (readonly SeatView[])[], quorum: number): string {
+  const away = ['crashed', 'paused', 'wiped', 'halted'];
+  const votes = ({ membership, condition }: SeatView): boolean =>
+    membership === 'voter' && !away.includes(condition);
+  const sentences = sides.map((side) => {
+    const { length } = side.filter(votes);
+    const end = length >= quorum ? 'can go on' : 'must wait';
+    return `${list(side.map(({ name }) => name))} ${end}: ${length} can vote, ${quorum} needed.`;
+  });
+  return sentences.join(' ');
 }
 
 export function leversOf(prospect: Prospect): readonly LeverView[] {
@@ -92,7 +106,7 @@ export function leversOf(prospect: Prospect): readonly LeverView[] {
       id: 'healMine',
       label: 'Heal all my links',
       forecast: 'Ends every cut, delay and loss that you set.',
-      disabledBecause: faulty ? null : 'None of your links has a fault.',
+      disabledBecause: faulty ? null : 'You have set no fault.',
     },
   ];
 }
@@ -111,7 +125,7 @@ export function leversIn(
     alive: alive + unheard,
     machine,
     leads: own.summary?.role === 'leader',
-    faulty: own.faults.length > 0,
+    faulty: session.mesh.hasOwnFaults,
     frozen: freeze.frozen,
     diskKeptBecause: diskKeptBecause(session),
     electionMsMax: timingOf(run.genesis.profile).electionTicksMax,

@@ -3,7 +3,6 @@ import type { Result } from '#protocols/contract/client.ts';
 import type { TraceBatch } from '../../host/trace-wire.ts';
 import type { Note } from '../../lesson/messages.ts';
 import type { Machine, MachineState } from '../../lesson/participant.ts';
-import { declaredFaults } from '../../room/reports.ts';
 import type { RoomScreen } from '../room-screen.svelte.ts';
 
 interface Hooks {
@@ -42,7 +41,7 @@ export function tabMachine(screen: RoomScreen, { noted, wipe }: Hooks): Machine 
       return {
         ...{ epoch: run.genesis.epoch, summary: batch.summary, sent: batch.sent, store },
         condition: isOld ? 'starting' : machine.condition,
-        ...{ hasFaults: declaredFaults(run, mesh).length > 0, isLying: forensics.isLying },
+        ...{ hasFaults: mesh.hasOwnFaults, isLying: forensics.isLying },
       };
     },
     pull: (lever) => (lever === 'restartWiped' ? wipe() : screen.pull(lever)),

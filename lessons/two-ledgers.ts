@@ -1,15 +1,5 @@
 import { list } from '#protocols/contract/words.ts';
-import {
-  act,
-  allHave,
-  cutOff,
-  heal,
-  order,
-  put,
-  together,
-  unexpected,
-  type Lesson,
-} from '#lib/lesson/lesson.ts';
+import { act, heal, order, put, together, unexpected, type Lesson } from '#lib/lesson/lesson.ts';
 
 export const twoLedgers: Lesson = {
   id: 'two-ledgers',
@@ -36,45 +26,27 @@ export const twoLedgers: Lesson = {
         right: 2,
         why: 'Two liars and one honest replica are a quorum. The liars form one with {B}, and another with {C}.',
       },
-      say: '{L} and {A} lie together. {B} loses its link to {C}, writes pizza, and is then cut off from all.',
+      say: '{B} writes pizza, and {C} writes soup. {L} proposes a different one to each of them, and both liars vote for both.',
       acts: [
-        act(
-          'L',
-          'Lie together with {A}',
-          { lie: 'PB5', with: 'A' },
-          { lie: 'PB2', to: ['A', 'C'] },
-        ),
+        act('L', 'Lie together with {A}', { lie: 'PB1', with: 'A' }, { lie: 'PB5', with: 'A' }),
         act('A', 'Lie together with {L}', { lie: 'PB5', with: 'L' }),
         together(
-          act(
-            'B',
-            'Write lunch = pizza',
-            { links: 'C', cut: 'both' },
-            put('lunch', 'pizza'),
-            cutOff,
-          ),
+          act('B', 'Cut off {C}, write pizza', { links: 'C', cut: 'both' }, put('lunch', 'pizza')),
         ),
+        together(order('C', 'soup')),
       ],
       look: 'logs',
-      waits: '{B} to execute pizza',
-      until: ({ B }) => B.answer !== null && allHave([B], 'pizza'),
-    },
-    {
-      title: 'Write',
-      say: '{B} has executed pizza. {C} has never heard of it, and writes soup.',
-      acts: [order('C', 'soup')],
-      look: 'logs',
-      waits: '{C} to execute slot 1',
-      until: ({ C }) => C.committed > 0,
+      waits: 'both to execute slot 1',
+      until: ({ B, C }) => B.committed > 0 && C.committed > 0,
       settles: true,
-      result: ({ C }) =>
-        C.log[0]?.includes('pizza')
-          ? unexpected('{B} and {C} both have pizza in slot 1.')
-          : '{B} has executed pizza in slot 1, and {C} something else. Two honest replicas disagree for good.',
+      result: ({ B, C }) =>
+        B.log[0] === C.log[0]
+          ? unexpected('{B} and {C} have the same in slot 1.')
+          : `In slot 1, {B} has executed “${B.log[0] || 'nothing'}”, and {C} “${C.log[0] || 'nothing'}”. Two honest replicas disagree for good.`,
     },
     {
       title: 'Compare',
-      say: '{B} comes back, and the two compare the signed votes.',
+      say: '{B} and {C} reach each other again, and compare the signed votes.',
       acts: [act('B', 'Heal the links', heal)],
       look: 'evidence',
       waits: 'evidence',

@@ -26,9 +26,9 @@ test('a facilitator without a seat shows the room, and no controls', async ({ co
   const voters = room.tabs.slice(1);
   await press(wall.page.getByRole('radio', { name: /Be a screen/ }));
   await expect(wall.page.getByRole('heading', { level: 1 })).toContainText('3 seats');
-  await startEpoch(room);
+  await press(wall.page.getByRole('button', { name: /^Start / }));
   await waitForLeader(voters);
-  await expect(wall.page.getByLabel(/^Room code/)).toContainText(room.code.slice(0, 3));
+  await expect(wall.page.getByRole('button', { name: /^Invite/ })).toHaveText(room.code);
   await expect(wall.page.getByText('3 seats, 3 heard, 2 needed')).toBeVisible();
   for (const name of ['Crash', 'Send', 'Freeze the room', 'Copy']) {
     await expect(wall.page.getByRole('button', { name, exact: true })).toHaveCount(0);
@@ -36,7 +36,9 @@ test('a facilitator without a seat shows the room, and no controls', async ({ co
   await expect(wall.page.getByRole('textbox')).toHaveCount(0);
   await write(at(voters, 0).page, 'seen', 'on the wall');
   await waitCommitted(voters, 'seen', 'on the wall');
-  await expect(wall.page.getByRole('log')).toContainText('put seen = on the wall');
+  await expect(wall.page.getByRole('region', { name: 'Now' })).toContainText(
+    'put seen = on the wall',
+  );
   expect((await leader(wall.page))?.name).toBe((await leader(at(voters, 0).page))?.name);
   // A room may have more such screens, and phones in landscape can be one.
   for (const page of [await context.newPage(), await context.newPage()]) {

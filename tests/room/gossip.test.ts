@@ -47,7 +47,7 @@ describe('a member', () => {
       declared: () => undefined,
       histories: () => undefined,
       steppedByHand: () => undefined,
-      lookBack: () => tours++,
+      forScreens: () => tours++,
       forensics: () => {
         forensics++;
         return null;

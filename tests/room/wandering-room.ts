@@ -165,7 +165,7 @@ export class Tab {
       declared: () => undefined,
       histories: () => undefined,
       steppedByHand: () => undefined,
-      lookBack: () => undefined,
+      forScreens: () => undefined,
       forensics: () => null,
       known: () => [],
       changed: () => undefined,

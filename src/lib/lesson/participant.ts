@@ -43,7 +43,8 @@ export interface Machine {
   pull(lever: Lever): void;
   setFault(fault: typeof sound & { peer: MemberId; cut: 'both' | 'in' | 'out' | null }): void;
   send(command: LessonCommand, answered: (result: Result, ms: number) => void): void;
-  behave(behaviours: readonly Behaviour[]): void;
+  /** Adds a lie; `null` ends all. */
+  lie(behaviour: Behaviour | null): void;
   operate(operation: Operation): void;
   play?(after: number, until: number): void;
 }
@@ -72,7 +73,6 @@ export class Participant {
   #run: Run;
   #answers: ReplicaReport['answers'][number][] = [];
   #notes: Note[] = [];
-  #lies: Behaviour[] = [];
   /** Its messages before this step; `null` until people may act. */
   #sentBefore: number | null = null;
   #isPerformed = false;
@@ -120,7 +120,7 @@ export class Participant {
   follow(run: Run, ms: number): void {
     const before = this.#run;
     this.#run = run;
-    if (run.epoch !== before.epoch) [this.#answers, this.#lies, this.firstEntry] = [[], [], ''];
+    if (run.epoch !== before.epoch) [this.#answers, this.firstEntry] = [[], ''];
     if (run.turn !== before.turn) {
       [this.vote, this.actedBy, this.#sentBefore] = [null, null, null];
       [this.#isPerformed, this.#waitedMs, this.#notes] = [false, 0, []];
@@ -222,11 +222,7 @@ export class Participant {
     if ('lie' in action) {
       const places = (who: Who) => this.#ids(who).map((id) => this.#ids('all').indexOf(id));
       const to = action.to ? places(action.to) : null;
-      this.#lies = [
-        ...this.#lies,
-        { what: action.lie, to, with: places(action.with ?? []), when: null },
-      ];
-      machine.behave(this.#lies);
+      machine.lie({ what: action.lie, to, with: places(action.with ?? []), when: null });
     }
     this.#perform(rest);
   }
@@ -259,8 +255,7 @@ export class Participant {
       if (condition !== 'running') machine.pull(condition === 'paused' ? 'pause' : 'crash');
     }
     machine.pull('healMine');
-    if (this.#state?.isLying) machine.behave([]);
-    this.#lies = [];
+    if (this.#state?.isLying) machine.lie(null);
     this.#perform([...links, ...lies]);
   }
 

@@ -8,11 +8,16 @@
 </script>
 
 <div class="lead">
-  <p class="claim" translate="yes">
-    Phones and browser tabs become one small database. Each holds a real copy, and they use Raft,
-    PBFT or HotStuff to agree on every change. Crash your copy, cut it off or make it lie, and watch
-    what the others do.
-  </p>
+  <div>
+    <p class="claim" translate="yes">
+      Phones and browser tabs become one small database. Each holds a real copy, and they use Raft,
+      PBFT or HotStuff to agree on every change. Crash your copy, cut it off or make it lie, and
+      watch what the others do.
+    </p>
+    <a class="button primary" href="#/lessons/who-takes-over">
+      Start here: crash the leader <span class="small">3 minutes, alone</span>
+    </a>
+  </div>
   <svg viewBox="0 0 260 212" aria-hidden="true">
     <ellipse cx={layout.centre.x} cy={layout.centre.y} rx={layout.rx} ry={layout.ry} />
     {#if leader}
@@ -53,6 +58,14 @@
     line-height: 1.38;
     letter-spacing: -0.01em;
     text-wrap: pretty;
+  }
+
+  a {
+    flex-wrap: wrap;
+    gap: 0 var(--s3);
+    min-height: 56px;
+    margin-top: var(--s4);
+    font-size: var(--t-l);
   }
 
   svg {

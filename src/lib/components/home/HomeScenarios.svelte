@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The gallery on the first page. It needs all protocols, so it is loaded only once somebody scrolls to it. */
+  /** Lessons and scenarios. The scenarios need all protocols, so they are loaded only once somebody scrolls to them. */
   let isSeen = $state(false);
 
   function watch(element: HTMLElement) {
@@ -10,6 +10,13 @@
     return () => observer.disconnect();
   }
 </script>
+
+<section aria-label="Lessons">
+  <h2>Lessons, by chapter of the book</h2>
+  <p class="soft small">Guess what will happen, then try it. They work alone, and in a room.</p>
+  {#await import('../lesson/LessonList.svelte') then { default: LessonList }}<LessonList
+    />{:catch}<p>The lessons could not be loaded.</p>{/await}
+</section>
 
 <section aria-label="Scenarios">
   <h2><a href="#/scenarios">Watch scenarios</a></h2>
@@ -27,6 +34,10 @@
 <style>
   h2 {
     font-size: var(--t-l);
+  }
+
+  p {
+    margin-bottom: var(--s2);
   }
 
   div {

@@ -5,6 +5,7 @@
   import type { LobbyMember, RoomHeader } from '../../view/types.ts';
   import { devicesOf } from '../../view/links/link-quality.ts';
   import type { LobbyActions } from '../actions.ts';
+  import type { Snippet } from 'svelte';
   import Icon from '../parts/Icon.svelte';
   import Invite from './Invite.svelte';
   import LobbyGroups from './LobbyGroups.svelte';
@@ -28,8 +29,10 @@
     readonly startDisabledBecause: string | null;
     readonly split: SplitView;
     readonly bots: BotsView;
+    /** The button that starts lessons. */
+    readonly children: Snippet;
   }
-  const { header, members, actions, startDisabledBecause, split, bots }: Props = $props();
+  const { header, members, actions, startDisabledBecause, split, bots, children }: Props = $props();
 
   const willing = $derived(members.filter((member) => member.wantsSeat).length);
   const seats = $derived(Math.min(willing, limits.votersMax));
@@ -74,12 +77,24 @@
       />
       {#if header.facilitation.mayTakeBack}<TakeBack onTakeBack={actions.takeBack} />{/if}
     {:else}
+      {#if header.facilitator}
+        <div class="lessons">
+          {@render children()}<span>Guided experiments and whole workshops. Or play freely:</span>
+        </div>
+      {/if}
       <LobbyStart {header} {members} {actions} {startDisabledBecause} {split} {bots} />
     {/if}
   </section>
 </main>
 
 <style>
+  .lessons {
+    display: flex;
+    gap: var(--s3);
+    align-items: center;
+    margin-bottom: var(--s3);
+  }
+
   main {
     display: grid;
     grid-template-areas:

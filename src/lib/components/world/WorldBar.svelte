@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { page } from '$app/state';
   import type { World } from '../../view/world/world.svelte.ts';
   import Choice from '../parts/Choice.svelte';
   import Icon from '../parts/Icon.svelte';
@@ -28,6 +29,9 @@
         : ' and disks'}.
     </p>
   </div>
+  {#if page.route.id === '/alone/[protocol]'}
+    <a class="button primary small" href="#/lessons/who-takes-over">Start here: crash the leader</a>
+  {/if}
   <div class="choices">
     <Choice
       label="Picture"

@@ -184,14 +184,7 @@ export class SimulatedLesson {
           return true;
         });
       },
-      behave: (behaviours) =>
-        this.#act(
-          ...[null, ...behaviours].map((behaviour): Action => ({
-            type: 'turn',
-            machine,
-            behaviour,
-          })),
-        ),
+      lie: (behaviour) => this.#act({ type: 'turn', machine, behaviour }),
       operate: (operation) => this.#act(operating(this.timeline.last, machine, operation)),
       play: (after, until) => {
         const steps = this.#scenario?.steps.filter(({ at }) => at > after && at <= until) ?? [];

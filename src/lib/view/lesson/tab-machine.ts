@@ -47,7 +47,10 @@ export function tabMachine(screen: RoomScreen, { noted, wipe }: Hooks): Machine 
     pull: (lever) => (lever === 'restartWiped' ? wipe() : screen.pull(lever)),
     setFault: (fault) => screen.setFault(fault),
     send: (command, answered) => void waiting.set(screen.send(command), answered),
-    behave: (behaviours) => session.forensics.behave(behaviours),
+    lie(behaviour) {
+      const { behaviours } = session.forensics.declarationOf(session.id);
+      session.forensics.behave(behaviour ? [...behaviours, behaviour] : []);
+    },
     operate: (operation) => screen.operate(operation),
   };
 }

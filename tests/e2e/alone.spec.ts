@@ -55,6 +55,10 @@ test('a lone visitor can crash, restart and cut off any of the five', async ({ p
   await press(lever(page, 'Heal all my links'));
   await expect(stored(page, 'cut')).toHaveText('off', { timeout: patienceMs });
   await expectStanding(page, second, /^follower/);
+  await press(lever(page, 'Cut the network in two…'));
+  await press(lever(page, `${third}, on the right`));
+  await press(lever(page, 'Cut 1 | 4'));
+  await nextLeader(page, third);
   await press(lever(page, 'Measured'));
   await press(lever(page, 'Check what clients saw'));
   await expect(page.getByRole('dialog')).toContainText(/One order explains.*3 operations/s);

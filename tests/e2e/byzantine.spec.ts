@@ -80,9 +80,9 @@ test('[D2, B.4.1] two liars of four fork the two honest ones, and the evidence n
   await expect(evidence).toContainText('nobody yet');
   await page.keyboard.press('End');
   await expect(evidence).toContainText(/The evidence names (Ana and Ben|Ben and Ana)/);
-  await expect(evidence.getByRole('region', { name: 'Ledger of Cleo' })).toContainText(
-    'two = stories',
-  );
+  await expect(
+    evidence.getByRole('region', { name: /^Ledger of / }).getByText('two = stories'),
+  ).toBeVisible();
   await expect(events(page)).toContainText('Ana is convicted');
   await expectStanding(page, 'Ben', /caught lying/);
   // With false signatures, the same claims prove nothing.

@@ -40,8 +40,9 @@ export async function lie(
   { to = [], along = [] }: { to?: readonly string[]; along?: readonly string[] } = {},
 ): Promise<void> {
   const open = page.getByRole('button', { name: 'Make my replica lie…' });
-  if (await open.isVisible()) await press(open);
   const more = page.getByText(/^More \(\d+ lies\)/);
+  await expect(open.or(more)).toBeVisible();
+  if (await open.isVisible()) await press(open);
   await expect(more).toBeVisible({ timeout: patienceMs });
   const card = page.locator(`input[type=radio][value=${what}]`);
   if (!(await card.isVisible())) await press(more);

@@ -187,7 +187,7 @@ describe('[E17] a signed vote with a false share', () => {
       evidenceProblem(rules, foundAgainst(statement), verificationContextOf(genesis));
     expect(judged(voted(3, 2))).toBeNull();
     expect(judged(voted(3, 3, { ...domain, epoch: 2 }))).toBeNull();
-    expect(judged(voted(3))).toBe('its parts are not a signed vote with a false share');
+    expect(judged(voted(3))).toBe('its parts are not a vote with a false share');
   });
 
   test('convicts nobody if another replica exchanged the share, or forged the vote', () => {

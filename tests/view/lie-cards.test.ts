@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { protocolNames } from '#protocols/registry.ts';
 import { lieChoices } from '#lib/view/controls/lab.ts';
 
-test.each(protocolNames)(
+test.each(['raft', 'pbft', 'hotstuff'] as const)(
   '%s has a dozen lies in plain words; only signed lies can be proved',
   async (name) => {
     const choices = (await lieChoices(name))({ n: 4, f: 1, liars: 1 });

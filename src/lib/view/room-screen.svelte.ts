@@ -24,7 +24,7 @@ import { Measured } from './measured/measured.ts';
 import { type Orders, ordersOf } from './controls/orders.ts';
 import { leadershipIn } from './controls/leadership.ts';
 import { headerOf, lobbyMembersOf, nameOf, seatsOf, vitalsOf, whyNotStart } from './pictures.ts';
-import { diskKeptBecause, leversOf } from './controls/forecast.ts';
+import { diskKeptBecause, leversOf, partitionHolds } from './controls/forecast.ts';
 import { Redraw } from './redraw.ts';
 import { SeatFolds } from './seat-fold.ts';
 import { splitOf } from './controls/split.ts';
@@ -145,10 +145,10 @@ export class RoomScreen {
     void this.#measured.inquire(this.session.inquiry, { local, told, name });
   }
 
-  setFault({ peer, cut, delayMs, jitterMs, loss, duplicate, reorder }: LinkFaultView): void {
-    const cutIn = cut === 'both' || cut === 'in';
-    const cutOut = cut === 'both' || cut === 'out';
-    this.session.setFaults(peer, { cutIn, cutOut, delayMs, jitterMs, loss, duplicate, reorder });
+  setFault({ peer, cut, ...others }: LinkFaultView): void {
+    const cuts = (way: 'in' | 'out'): boolean => cut === 'both' || cut === way;
+    this.session.setFaults(peer, { ...others, cutIn: cuts('in'), cutOut: cuts('out') });
+    if (!cut && this.session.mesh.faults(peer).cutIn) this.#problem = partitionHolds;
     this.#redraw.now();
   }
 

@@ -41,10 +41,4 @@
     padding: var(--s2) var(--s3);
     border-color: var(--line);
   }
-
-  summary {
-    align-content: center;
-    min-height: var(--touch);
-    cursor: pointer;
-  }
 </style>

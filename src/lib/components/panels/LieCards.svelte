@@ -83,10 +83,10 @@
   'The lie',
   choices.filter(({ isCard }) => isCard),
 )}
-<details>
-  <summary>More ({more.length} lies)</summary>
-  {@render cards('More lies', more)}
-</details>
+{#if more.length > 0}<details>
+    <summary>More ({more.length} lies)</summary>
+    {@render cards('More lies', more)}
+  </details>{/if}
 
 <style>
   strong {

@@ -36,6 +36,8 @@ function outlook(left: number, quorum: number): string {
   return `${left} left, ${quorum} needed: ${end}.`;
 }
 
+export const partitionHolds = 'Only the facilitator can end a partition, with “Heal all links”.';
+
 /** Whether each side can go on. A seat that this screen does not hear may well be running, so it counts. */
 export function partitionForecast(sides: readonly (readonly SeatView[])[], quorum: number): string {
   const away = ['crashed', 'paused', 'wiped', 'halted'];

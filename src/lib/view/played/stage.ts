@@ -54,7 +54,7 @@ export class Stage {
   #flights = new PlayedFlights([]);
   /** The newest life of each replica of this epoch, and since when its state is not known any more. */
   #players = new Map<ReplicaId, { readonly player: Tracer; endedAt: number | null }>();
-  readonly #lying = new Map<ReplicaId, readonly Behaviour[]>();
+  readonly #lying = new Map<Tracer, readonly Behaviour[]>();
   /** What the next picture will show for the first time. */
   #news: Step[] = [];
   #moments: Moment[] = [];
@@ -80,12 +80,12 @@ export class Stage {
   }
 
   /** From now on `player` lies in these ways. */
-  lie({ member: from }: Tracer, behaviours: readonly Behaviour[]): void {
+  lie(player: Tracer, behaviours: readonly Behaviour[]): void {
     const declaration = { behaviours: [...behaviours], lostDisk: false };
     const before = { behaviours: [], lostDisk: false };
     this.#now = this.#after(this.#now);
-    this.#writer.forensics({ type: 'declared', from, before, declaration });
-    this.#lying.set(from, behaviours);
+    this.#writer.forensics({ type: 'declared', from: player.member, before, declaration });
+    this.#lying.set(player, behaviours);
     this.#draw([], true);
   }
 
@@ -134,7 +134,6 @@ export class Stage {
     this.#steps.set(genesis.epoch, this.#fold);
     this.#flights = new PlayedFlights(setting.voters);
     this.#players = new Map();
-    this.#lying.clear();
     this.#proofs.set(genesis.epoch, new Proofs(genesis, this.#name, this.#fold.proposals));
     this.#writer.newEpoch(genesis);
   }
@@ -190,7 +189,10 @@ export class Stage {
     fold.take({ heard: [...batches, ...news], steps }, now);
     const endedAt = new Map(players.map(({ player, endedAt }) => [player.member, endedAt]));
     const { convictions, fork } = (this.#proofs.get(genesis.epoch) as Proofs).shown;
-    const lies = { lying: this.#lying, convictions, isForked: fork !== null };
+    const lying = new Map(
+      players.map(({ player }) => [player.member, this.#lying.get(player) ?? []]),
+    );
+    const lies = { lying, convictions, isForked: fork !== null };
     const picture = pictureOf(genesis, { fold, now, endedAt, ...lies, nameOf: this.#name });
     this.#moments.push({ at: now, picture: this.#sharing.share(picture), sent: this.#sent });
     if (this.#moments.length < momentsMax) return;

@@ -65,6 +65,8 @@ type Change = (charter: Charter) => Partial<Charter> | Promise<Partial<Charter>>
 export class CharterKeeper {
   readonly #options: KeeperOptions;
   #newest: SignedCharter | null = null;
+  /** The last one that `adopted` was called with. One that is replaced while it is written is left out. */
+  #adopted: SignedCharter | null = null;
   /** By this device's clock, in ms since 1970. */
   #newestAt = 0;
   /** A take-over that outranks the charter, while the facilitator still has time to answer it. */
@@ -229,13 +231,14 @@ export class CharterKeeper {
 
   async #adopt(signed: SignedCharter): Promise<void> {
     const { clock, seat, code, founder, heard, adopted } = this.#options;
-    const before = this.#newest;
     const isTold = this.#claim?.signed === signed;
     if (this.#claim) clock.clear(this.#claim.timer);
     this.#claim = null;
     [this.#newest, this.#newestAt] = [signed, Date.now()];
     await seat.put(recordKey(code), signed as unknown as Json);
     if (this.#newest !== signed) return;
+    const before = this.#adopted;
+    this.#adopted = signed;
     if (!isTold) heard(signed);
     const { charter } = signed;
     const handover = before && handoverOf(before, signed, founder);

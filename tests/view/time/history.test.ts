@@ -95,11 +95,15 @@ test('an election is one milestone, and so are faults at the same moment', () =>
     tone,
     moment: i * 400 + (i === 6 ? 900 : 0),
   }));
-  const history = new History();
-  history.take({ ...busyRoom(1), events }, 700, {});
-  history.take({ ...busyRoom(2), events }, 900, {});
-  const found = (stillLeads: (() => string) | null) =>
-    milestonesOf(history.run, { stillLeads }).map(({ tone, moment }) => `${tone} ${moment}`);
-  expect(found(() => '')).toEqual(['election 700', 'fault 1200', 'fault 3300']);
-  expect(found(null)).toEqual(['election 0', 'fault 1200', 'fault 3300']);
+  const found = (protocol: 'raft' | 'hotstuff') => {
+    const history = new History();
+    for (const [room, at] of [
+      [busyRoom(1), 700],
+      [busyRoom(2), 900],
+    ] as const)
+      history.take({ ...room, header: { ...room.header, protocol }, events }, at, {});
+    return milestonesOf(history.run).map(({ tone, moment }) => `${tone} ${moment}`);
+  };
+  expect(found('raft')).toEqual(['election 700', 'fault 1200', 'fault 3300']);
+  expect(found('hotstuff')).toEqual(['election 0', 'fault 1200', 'fault 3300']);
 });

@@ -3,14 +3,12 @@
   import { milestonesOf } from '../../view/time/run.ts';
   import { timeAction } from '../keys.ts';
   import Icon from '../parts/Icon.svelte';
-  import { roomProtocol } from '../protocol.ts';
 
   /** The buttons and keys of a video player. */
   interface Props {
     readonly lookBack: LookBack;
   }
   const { lookBack }: Props = $props();
-  const room = roomProtocol();
   const past = $derived(lookBack.picture !== null);
   const speed = $derived(lookBack.rate < 1 ? `1/${1 / lookBack.rate}` : `${lookBack.rate}×`);
   const pause = $derived(lookBack.isOpen ? 'Pause my view' : 'Pause time');
@@ -30,7 +28,7 @@
 
   function step(by: 1 | -1, stops: 'events' | 'milestones') {
     if (stops === 'events') return lookBack.stepEvent(by);
-    const all = milestonesOf(lookBack.run, room.screen.terms);
+    const all = milestonesOf(lookBack.run);
     lookBack.stepMilestone(
       by,
       all.map(({ moment }) => moment),

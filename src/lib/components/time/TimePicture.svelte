@@ -1,6 +1,5 @@
 <script lang="ts">
   import { milestonesOf, type Run } from '../../view/time/run.ts';
-  import { roomProtocol } from '../protocol.ts';
   import * as strip from './strip.ts';
 
   /** Part of a run: its events, the number of messages, and the leaders. */
@@ -10,16 +9,13 @@
   }
   const { run, frame }: Props = $props();
   const hatch = $props.id();
-  const room = roomProtocol();
-  const terms = $derived(room.screen.terms);
 
   /** The lower ends of the names, the messages and the terms, in px. */
   const [top, middle, bottom] = [14, 34, 48];
   const gap = 2;
   const lines = (xs: readonly number[], from: number) =>
     xs.map((x) => `M${x} ${from}V${middle}`).join('');
-  const milestones = $derived(milestonesOf(run, terms));
-  const seats = $derived(run.moments.at(-1)?.picture.seats ?? []);
+  const milestones = $derived(milestonesOf(run));
 </script>
 
 <svg width={frame.width} height={bottom} aria-hidden="true">
@@ -35,7 +31,7 @@
     transform="translate(0 {top})"
   />
   <path class="commit" d={lines(strip.marksOf(run.events, frame, 'commit'), top)} />
-  {#each strip.eraBands(run, frame, terms) as band (band.from)}
+  {#each strip.eraBands(run, frame) as band (band.from)}
     {@const eras = band.isMany ? band.eras.slice(0, 1) : band.eras.toReversed()}
     {@const height = (bottom - middle - gap) / eras.length}
     {#each eras as era, i (era)}
@@ -45,11 +41,11 @@
         width={Math.max(1, band.to - band.from - 1)}
         height={height - i}
         rx="2"
-        fill={strip.bandFill(band, era, terms)}
+        fill={strip.bandFill(band, era)}
       />
     {/each}
     {#if band.to - band.from > 56 && eras.length === 1}
-      <text class="era" x={band.from + 5} y={bottom - 2.5}>{strip.bandWords(band, terms)}</text>
+      <text class="era" x={band.from + 5} y={bottom - 2.5}>{strip.bandWords(band)}</text>
     {/if}
   {/each}
   {#each ['room', 'warning', 'election', 'fault'] as const as tone (tone)}
@@ -57,7 +53,7 @@
     <path class={tone} d={lines(xs, 6)} />
     <path class="head {tone}" d={xs.map((x) => `M${x} 6h0`).join('')} />
   {/each}
-  {#each strip.labelsOf(milestones, frame, { seats, terms }) as { x, text } (x)}
+  {#each strip.labelsOf(milestones, frame, run) as { x, text } (x)}
     <text x={x + 6} y="10">{text}</text>
   {/each}
 </svg>

@@ -1,8 +1,8 @@
 /** The drawing of the time bar: marks, messages and leaders. Pure functions, so that tests need no browser. */
 import type { Terms } from '#protocols/contract/terms.ts';
 import { eraColour } from '../../view/colours.ts';
-import type { Milestone, Moment, Run } from '../../view/time/run.ts';
-import type { EventLine, SeatView } from '../../view/types.ts';
+import { indexAt, termsAt, type Milestone, type Moment, type Run } from '../../view/time/run.ts';
+import type { EventLine } from '../../view/types.ts';
 import { isLeading, toneWord } from '../words.ts';
 
 /** The part of a run that is drawn, and how wide, in px. */
@@ -73,17 +73,19 @@ export interface Band {
   readonly eras: readonly number[];
   /** So many, and so short, that they cannot be told apart: `eras` are the newest and the oldest. */
   readonly isMany: boolean;
+  readonly terms: Terms;
 }
 
 /** Which terms or views had a leader, in px. */
-export function eraBands(run: Run, frame: Frame, { stillLeads }: Terms): readonly Band[] {
+export function eraBands(run: Run, frame: Frame): readonly Band[] {
   const bands: Band[] = [];
   const moments = within(run, frame);
   for (const [i, { at, picture }] of moments.entries()) {
+    const terms = termsAt(run, at);
     const leading = picture.seats.filter((seat) => isLeading(seat) && !seat.stale);
     const eras = [...new Set(leading.map(({ summary }) => summary?.term ?? 0))]
       .sort((a, b) => b - a)
-      .slice(0, stillLeads ? 2 : 1);
+      .slice(0, terms.stillLeads ? 2 : 1);
     // An exact picture holds until the next one. A live screen shows what happened since the last one.
     const [since, until] = run.isExact
       ? [at, moments[i + 1]?.at ?? run.end]
@@ -94,7 +96,7 @@ export function eraBands(run: Run, frame: Frame, { stillLeads }: Terms): readonl
     const last = bands.at(-1);
     const goesOn = last && from - last.to < 1 && last.eras.join() === eras.join();
     if (goesOn) bands[bands.length - 1] = { ...last, to };
-    else bands.push({ from, to, eras, isMany: false });
+    else bands.push({ from, to, eras, isMany: false, terms });
   }
   return bands.reduce<readonly Band[]>(joined, []);
 }
@@ -109,17 +111,17 @@ function joined(bands: readonly Band[], next: Band): readonly Band[] {
   if (!isOne) return [...bands, next];
   const eras = [...last.eras, ...next.eras];
   const both = { from: last.from, to: next.to, eras: [Math.max(...eras), Math.min(...eras)] };
-  return [...bands.slice(0, -1), { ...both, isMany: true }];
+  return [...bands.slice(0, -1), { ...next, ...both, isMany: true }];
 }
 
 /** `term 3`, `views 12–80`. */
-export function bandWords({ eras, isMany }: Band, { era, eras: many }: Terms): string {
+export function bandWords({ eras, isMany, terms: { era, eras: many } }: Band): string {
   const [newest = 0, oldest = newest] = eras;
   return isMany ? `${many} ${oldest}–${newest}` : `${era} ${newest}`;
 }
 
-export const bandFill = ({ isMany }: Band, era: number, { firstEra }: Terms): string =>
-  isMany ? 'var(--term-none)' : eraColour(era, firstEra);
+export const bandFill = ({ isMany, terms }: Band, era: number): string =>
+  isMany ? 'var(--term-none)' : eraColour(era, terms.firstEra);
 
 /** The x positions of all events of one tone, each once. */
 export function marksOf(
@@ -142,13 +144,16 @@ export interface Label {
 export function labelsOf(
   milestones: readonly Milestone[],
   frame: Frame,
-  { seats, terms }: { readonly seats: readonly SeatView[]; readonly terms: Terms },
+  run: Run,
 ): readonly Label[] {
   const labels: Label[] = [];
   let free = frame.width;
   for (const { moment, tone, about, era } of milestones.toReversed()) {
     if (moment < frame.from || moment > frame.to) continue;
-    const name = seats.find(({ id }) => id === about)?.name;
+    const terms = termsAt(run, moment);
+    const name = run.moments[indexAt(run, moment)]?.picture.seats.find(
+      ({ id }) => id === about,
+    )?.name;
     const word = tone === 'room' ? 'new setting' : toneWord(tone, terms);
     const whole = !name ? word : era === null ? `${name}: ${word}` : terms.leads(name, era);
     const x = xOf(frame, moment);

@@ -7,6 +7,7 @@
 import type { EntrySummary } from '#protocols/contract/summary.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Terms } from '#protocols/contract/terms.ts';
+import { protocolNamed } from '#protocols/registry.ts';
 import type { ConvictionView } from '../forensics-types.ts';
 import type { FlightView } from '../flights.ts';
 import type { EventLine, RoomHeader, RoomView, SeatView } from '../types.ts';
@@ -136,6 +137,10 @@ function removedAt(later: readonly Moment[], id: ReplicaId, entry: EntrySummary)
   return null;
 }
 
+/** The words of the protocol that ran at `time`. Each epoch may have another one. */
+export const termsAt = (run: Run, time: number): Terms =>
+  protocolNamed(run.moments[indexAt(run, time)]?.picture.header.protocol ?? 'raft').terms;
+
 /** An important event, which the time bar marks. */
 export interface Milestone {
   readonly moment: number;
@@ -150,18 +155,16 @@ export interface Milestone {
 const burstMs = 1_000;
 
 /** Oldest first. A new leader is one milestone, however many vote; none if every decision may have a new leader. */
-export function milestonesOf(
-  run: Run,
-  { stillLeads }: Pick<Terms, 'stillLeads'>,
-): readonly Milestone[] {
+export function milestonesOf(run: Run): readonly Milestone[] {
   const last = new Map<EventLine['tone'], number>();
   const told = run.events.flatMap(({ tone, moment, about }): Milestone | readonly [] => {
-    if (tone === 'plain' || tone === 'commit' || (stillLeads && tone === 'election')) return [];
+    if (tone === 'plain' || tone === 'commit') return [];
+    if (tone === 'election' && termsAt(run, moment).stillLeads) return [];
     const isOne = moment - (last.get(tone) ?? -Infinity) < burstMs;
     last.set(tone, moment);
     return isOne ? [] : { moment, tone, about: about[0] ?? null, era: null };
   });
-  const elected = stillLeads ? leaderships(run) : [];
+  const elected = leaderships(run).filter(({ moment }) => termsAt(run, moment).stillLeads);
   return [...elected, ...told].sort((a, b) => a.moment - b.moment);
 }
 

@@ -32,8 +32,8 @@ export const bothSides: Lesson = {
         given:
           'The network will split: {L} and {A} on one side, three on the other. First {L} writes lunch = pizza. Then the three write soup. Then the network heals.',
         text: 'Which lunch is there in the end?',
-        answers: ['Soup. It has the majority.', 'Pizza.', 'Each side keeps its own.'],
-        right: 1,
+        answers: ['Pizza.', 'Soup. It has the majority.', 'Each side keeps its own.'],
+        right: 0,
         why: 'Nobody ever refused pizza. Its client kept asking, so pizza was committed after soup.',
       },
       say: '{L} and {A} cut their links to the other three. {L} still leads, and writes pizza.',

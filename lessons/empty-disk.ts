@@ -26,10 +26,10 @@ export const emptyDisk: Lesson = {
         text: 'May {A} simply vote again afterwards?',
         answers: [
           'Yes. It will catch up.',
-          'No. It must come back as a new member.',
           'Yes, but only for the old leader.',
+          'No. It must come back as a new member.',
         ],
-        right: 1,
+        right: 2,
         why: 'It could vote twice in one term. Or it could elect {B}, and pizza would be lost.',
       },
       say: '{A} loses its disk and its key. {B} starts again.',

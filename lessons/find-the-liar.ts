@@ -19,11 +19,11 @@ export const findTheLiar: Lesson = {
           'One replica is the primary: it puts the commands in order. It will tell some replicas that pizza comes first, and the others that soup does.',
         text: 'Will the honest replicas end with different lunches?',
         answers: [
-          'Yes. Each believes what it was told.',
           'No. All get the same.',
+          'Yes. Each believes what it was told.',
           'They stop for ever.',
         ],
-        right: 1,
+        right: 0,
         why: 'Replicas compare what they were told before they execute it. Two different stories cannot both get a quorum.',
       },
       say: 'Everybody with a seat gets a secret card. The screens hide who the primary is.',

@@ -24,11 +24,11 @@ export const iAmHealthy: Lesson = {
           'The leader {L} will still send its heartbeats, but receive nothing. These replicas follow only the basic rules of Raft.',
         text: 'What will the other four do?',
         answers: [
-          'Elect a new leader at once.',
           'Keep following {L}, and commit nothing.',
+          'Elect a new leader at once.',
           'Commit without {L}.',
         ],
-        right: 1,
+        right: 0,
         why: 'Each heartbeat restarts their timers. They have no reason to suspect {L}.',
       },
       say: '{L} stops receiving, and {A} writes pizza.',

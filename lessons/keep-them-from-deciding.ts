@@ -27,10 +27,10 @@ export const keepThemFromDeciding: Lesson = {
         text: 'What happens to a write?',
         answers: [
           'Two leaders commit different things.',
-          'It waits. Nothing wrong is committed.',
           'It is committed 6 s later.',
+          'It waits. Nothing wrong is committed.',
         ],
-        right: 1,
+        right: 2,
         why: 'Every vote arrives after its candidate has given up. Late messages stop progress, but they cause no error.',
       },
       say: 'You are the bad network. Everybody delays their messages by 3 s.',

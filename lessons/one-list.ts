@@ -19,10 +19,10 @@ export const oneList: Lesson = {
         text: 'Which lunch will the computers have?',
         answers: [
           'That of whoever pressed first.',
-          'The last one in the log.',
           'Each keeps its own.',
+          'The last one in the log.',
         ],
-        right: 1,
+        right: 2,
         why: 'No computer knows who pressed first. The leader chooses one order, and all follow it.',
       },
       say: '{A}, {B} and {C} each write a lunch. The three commands start together.',

@@ -35,7 +35,7 @@ export const onlyOneSawIt: Lesson = {
           ),
         ),
       ],
-      look: 'decision',
+      look: 'logs',
       waits: 'somebody to execute pizza',
       until: ({ C, stillSeconds }) => allHave([C], 'pizza') && stillSeconds >= 1,
       result: ({ L, A, B }) =>
@@ -49,8 +49,8 @@ export const onlyOneSawIt: Lesson = {
         given:
           '{C} will crash. Nobody else knows that it has executed pizza. The others will choose a new primary.',
         text: 'What will the new primary put into slot 1?',
-        answers: ['A command of its own choice.', 'Nothing.', 'Pizza again.'],
-        right: 2,
+        answers: ['Pizza again.', 'A command of its own choice.', 'Nothing.'],
+        right: 0,
         why: '{C} executed pizza only after a quorum had prepared it. So every new primary hears of pizza from one of them.',
       },
       say: '{C} crashes. {A} and {B} stop waiting for {L}.',

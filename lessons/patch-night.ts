@@ -25,8 +25,8 @@ export const patchNight: Lesson = {
       ask: {
         given: 'A cluster has three replicas. {A} will be switched off for a planned update.',
         text: 'How many more may fail meanwhile?',
-        answers: ['One. That is what three are for.', 'None.', 'Two.'],
-        right: 1,
+        answers: ['None.', 'One. That is what three are for.', 'Two.'],
+        right: 0,
         why: 'The protocol does not care why a replica is away. A planned absence counts as a failure.',
       },
       say: '{A} is switched off for its update, and {L} writes.',

@@ -34,7 +34,9 @@ export function castOf(
   const wanted = [...new Set([...acting, ...roles])];
   let players = [...people, ...bots].slice(0, roles.length);
   if (hasCards(lesson)) {
-    const drawn = players.map((one) => ({ one, lot: random() })).sort((a, b) => a.lot - b.lot);
+    // Among three people or more, the cards stay secret without the help of bots.
+    const lotOf = ({ isBot }: Person): number => random() + Number(isBot && people.length >= 3);
+    const drawn = players.map((one) => ({ one, lot: lotOf(one) })).sort((a, b) => a.lot - b.lot);
     players = [
       ...new Set([...people.filter(({ id }) => id === holder), ...drawn.map(({ one }) => one)]),
     ];

@@ -60,12 +60,11 @@
       A simulated cluster for you alone. You can slow it down, go back, deliver single messages and
       carry on differently. Every such run is a link.
     </li>
+    <li>Lessons for a room or for you alone: you predict what will happen, and then try it.</li>
   </ul>
   <h2>What is still missing</h2>
   <ul>
-    <li>
-      Lessons that guide a room, and the other protocols of the field, such as Paxos and Tendermint.
-    </li>
+    <li>The other protocols of the field, such as Paxos and Tendermint.</li>
   </ul>
   <h2>What is real</h2>
   <p>

@@ -39,7 +39,7 @@
       <Board {picture} look={view.look} large={isWall} />
     </TimeFrame>
   {:else}
-    <div class="text">
+    <div class="text" class:large={isWall}>
       {#if own?.secrets.length}
         <section class="card" aria-label="Your secret card">
           {#if room}<p class="soft"><Icon name="lock" size={16} /> Only you see this</p>{/if}
@@ -86,6 +86,10 @@
     width: min(100%, 46em);
     margin: 0 auto;
     padding: 0.6em var(--edge);
+  }
+
+  .large {
+    font-size: 1.3em;
   }
 
   .given {

@@ -17,7 +17,9 @@
             {text}
             {#if i === poll.right}<span class="tag tone-ok">✓ right</span>{/if}
             {#if i === chosen}<span class="tag">your answer</span>{/if}
-            {#if !isAlone && names.length > 0}<span class="soft">said {names.join(', ')}</span>{/if}
+            {#if !isAlone && names.length > 0}<span class="soft">
+                chosen by {names.join(', ')}
+              </span>{/if}
           </span>
         </li>
       {/if}

@@ -18,7 +18,7 @@
   const room = roomProtocol();
   const CloseUp = $derived(look === 'logs' ? null : room.screen.closeUp);
   let width = $state(0);
-  const zoom = $derived(Math.max(1, width / (large ? Math.max(1_050, 150 * seats.length) : 1_250)));
+  const zoom = $derived(Math.max(1, width / (large ? Math.max(1_000, 150 * seats.length) : 1_250)));
 </script>
 
 <div class="board" class:beside={look} bind:clientWidth={width}>

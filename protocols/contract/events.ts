@@ -34,13 +34,31 @@ export interface Field<T> {
 }
 type Fields = Readonly<Record<string, Field<unknown>>>;
 
+/** One text for the event, or one for each value of a field such as `reason`. */
+type ByValue = string | Readonly<Record<string, string>>;
+
+/** The answer to "Why?": what the rule is good for, and the id of the lesson that shows it. */
+export interface Why {
+  readonly lesson: string;
+  readonly text: string;
+}
+
+/** Answers by event. The answer for an event with one reason, such as `voteRefused log-behind`, comes first. */
+export type Reasons<N> = Readonly<Partial<Record<ReasonKey<N>, Why>>>;
+type ReasonKey<N> = N extends { readonly note: infer Name extends string }
+  ? Name | (N extends { readonly reason: infer R extends string } ? `${Name} ${R}` : never)
+  : never;
+
 interface Options<F> {
   /** Several replicas report the same event: for each combination of these fields, screens show only the first. */
   readonly once?: readonly F[];
   /** The event comes with every decision, which these fields identify. Busy clusters send screens only a sample. */
   readonly decision?: readonly F[];
-  /** The rule of the protocol's README that decided, such as `R4`; or one for each value of the field `reason`. */
-  readonly rule?: string | Readonly<Record<string, string>>;
+  /** The rule of the protocol's README that decided, such as `R4`. */
+  readonly rule?: ByValue;
+  /** The event is a step of something, such as `election {term}`. A list shows it until another event sums that up. */
+  readonly stepOf?: ByValue;
+  readonly sumsUp?: string;
 }
 
 interface Kind<F extends Fields> extends Options<string> {
@@ -137,6 +155,14 @@ export const epochEnded = event(
   '{who} executed the end of the epoch at {index}',
 );
 
+/** Shared by all protocols: the request at `index` was executed at `first` already. */
+export const repeated = event(
+  'plain',
+  { index: number, first: number },
+  'The command at {index} repeats the one at {first}: it changes nothing',
+  { once: ['index'], decision: ['index', 'first'] },
+);
+
 /** What a person asked a leader to do, through the replica `of`. */
 export interface LeaderRequest {
   readonly of: ReplicaId;
@@ -145,6 +171,16 @@ export interface LeaderRequest {
 
 /** What an event says about such a request. */
 export type Turn = 'goes on' | 'over';
+
+/** What a list needs to tell many events in few lines. */
+export interface Folding {
+  /** The name of the replica. */
+  readonly who: string;
+  /** Equal for replicas that do the same; `null` if the sentence is not about what the replica does. */
+  readonly action: string | null;
+  readonly stepOf: string | null;
+  readonly sumsUp: string | null;
+}
 
 /** A line in the list of events. */
 export interface Told {
@@ -156,6 +192,8 @@ export interface Told {
   readonly decision: string | null;
   /** The rule of the protocol's README that decided; `null`: none is named. */
   readonly rule: string | null;
+  readonly why: Why | null;
+  readonly folding: Folding;
 }
 
 export interface EventTable<N> {
@@ -170,20 +208,23 @@ export interface EventTable<N> {
 const placeholders = /\[([^\]]*)\]|\{(\w+)\}/g;
 const nobody: Scene = { who: '' as ReplicaId, nameOf: () => '', waited: '' };
 
-export function eventTable<K extends Kinds>(kinds: K): EventTable<NoteOf<K>> {
+export function eventTable<K extends Kinds>(
+  kinds: K,
+  reasons: Readonly<Partial<Record<string, Why>>> = {},
+): EventTable<NoteOf<K>> {
   const schemas = Object.entries(kinds).map(([note, { fields }]) => {
     const entries = Object.entries(fields).map(([name, { schema }]) => [name, schema] as const);
     return v.strictObject({ note: v.literal(note), ...Object.fromEntries(entries) });
   });
 
-  function tell(note: NoteOf<K>, { who, nameOf, waited }: Scene): Told | null {
-    const { tone, fields, sentence, once, decision, rule } = kinds[note.note] as Kind<Fields>;
-    const valueOf = (name: string): unknown => note[name as keyof typeof note];
+  /** Puts the fields of `note` into words. */
+  function wordsOf(note: NoteOf<K>, { who, nameOf, waited }: Scene) {
+    const { fields } = kinds[note.note] as Kind<Fields>;
     const say = (name: string): Words => {
       if (name === 'who') return nameOf(who);
       if (name === 'waited') return waited;
       const field = fields[name];
-      return field ? field.say(valueOf(name), nameOf, fill) : `{${name}}`;
+      return field ? field.say(note[name as keyof typeof note], nameOf, fill) : `{${name}}`;
     };
     const fill = (words: string): string =>
       words.replace(placeholders, (_, part: string | undefined, name: string) => {
@@ -191,19 +232,46 @@ export function eventTable<K extends Kinds>(kinds: K): EventTable<NoteOf<K>> {
         const isSaid = [...part.matchAll(placeholders)].every(([, , inPart]) => say(inPart ?? ''));
         return isSaid ? fill(part) : '';
       });
-    if (sentence === null || Object.keys(fields).some((name) => say(name) === null)) return null;
+    return { fill, isShown: Object.keys(fields).every((name) => say(name) !== null) };
+  }
+
+  function tell(note: NoteOf<K>, scene: Scene): Told | null {
+    const kind = kinds[note.note] as Kind<Fields>;
+    const { tone, sentence, once, decision } = kind;
+    const { fill, isShown } = wordsOf(note, scene);
+    if (sentence === null || !isShown) return null;
+    const valueOf = (name: string): unknown => note[name as keyof typeof note];
+    const values: unknown[] = Object.values(note);
+    const chosen = (by: ByValue = {}): Words => {
+      if (typeof by === 'string') return fill(by);
+      return filled(
+        Object.entries(by).find(([value]) => values.includes(value))?.[1] ?? null,
+        fill,
+      );
+    };
+    const action = /^\{who\}(?! is )(.*)/.exec(sentence)?.[1] ?? null;
     return {
       text: fill(sentence),
       tone,
       topic: once ? [note.note, ...once.map(valueOf)].join(' ') : null,
       decision: decision?.map(valueOf).join(' ') ?? null,
-      rule: (typeof rule === 'object' ? rule[String(valueOf('reason'))] : rule) ?? null,
+      rule: chosen(kind.rule),
+      why: reasons[`${note.note} ${String(valueOf('reason'))}`] ?? reasons[note.note] ?? null,
+      folding: {
+        who: scene.nameOf(scene.who),
+        action: filled(action, wordsOf(note, { ...scene, waited: '' }).fill),
+        stepOf: chosen(kind.stepOf),
+        sumsUp: chosen(kind.sumsUp),
+      },
     };
   }
 
   return {
     schema: v.variant('note', schemas as never),
     tell,
-    isRoutine: (note) => kinds[note.note]?.decision !== undefined || tell(note, nobody) === null,
+    isRoutine: (note) => {
+      const { decision, sentence } = kinds[note.note] as Kind<Fields>;
+      return decision !== undefined || sentence === null || !wordsOf(note, nobody).isShown;
+    },
   };
 }

@@ -112,6 +112,10 @@ export class Service {
   }
 }
 
+/** Whether the request at `index` got the outcome of its earlier execution. */
+export const isRepeat = (outcome: Outcome, index: number): boolean =>
+  outcome.index > 0 && outcome.index < index;
+
 function refuse(index: number, error: ResultError): Outcome {
   return { index, result: { ok: false, error, value: null } };
 }

@@ -8,11 +8,13 @@ import {
   oneOf,
   operation,
   optional,
+  repeated,
   replica,
   text,
   type NoteOf,
   type ReasonOf,
 } from '../contract/events.ts';
+import { reasons } from './reasons.ts';
 
 const events = {
   proposed: event(
@@ -179,10 +181,11 @@ const events = {
     { view: number, blocks: count('one block', '# blocks', 'no blocks') },
     '{who} is back in view {view}, with {blocks} on its disk',
   ),
+  repeated,
   epochEnded,
 };
 
-export const hotStuffEvents = eventTable(events);
+export const hotStuffEvents = eventTable(events, reasons);
 export type HotStuffNote = NoteOf<typeof events>;
 
 export type ProposalRefusal = ReasonOf<HotStuffNote, 'proposalRefused'>;

@@ -1,5 +1,6 @@
 /** Executes committed blocks, and takes checkpoints of the resulting state. */
 import { limits } from '../contract/limits.ts';
+import { isRepeat } from '../contract/service.ts';
 import type { ExecutedSlot } from '../contract/protocol.ts';
 import { stableWrites, stoppedWrite } from './durable.ts';
 import type { Certificate, Checkpoint } from './messages.ts';
@@ -155,6 +156,9 @@ function executeBatch(hotStuff: HotStuff, batch: Batch): void {
     const index = ++state.index;
     const outcome = rules.execute(service, request, index);
     effects.push({ type: 'apply', index, command: request.command, result: outcome.result });
+    if (isRepeat(outcome, index)) {
+      note(hotStuff, { note: 'repeated', index, first: outcome.index });
+    }
     if (service.stopped && !wasStopped) {
       note(hotStuff, { note: 'epochEnded', index, digest: service.digest() });
     }

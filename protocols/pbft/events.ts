@@ -9,11 +9,13 @@ import {
   oneOf,
   operation,
   optional,
+  repeated,
   replica,
   text,
   type NoteOf,
   type ReasonOf,
 } from '../contract/events.ts';
+import { reasons } from './reasons.ts';
 
 const stranger = 'it has no vote';
 const notPrimary = 'it is not the primary of that view';
@@ -201,10 +203,11 @@ const events = {
     '{who} is back in view {view}, with {stable} and {slots} on its disk',
     { rule: 'P22' },
   ),
+  repeated,
   epochEnded,
 };
 
-export const pbftEvents = eventTable(events);
+export const pbftEvents = eventTable(events, reasons);
 export type PbftNote = NoteOf<typeof events>;
 
 export type PrePrepareRefusal = ReasonOf<PbftNote, 'prePrepareRefused'>;

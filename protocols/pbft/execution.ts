@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema } from '../contract/client.ts';
+import { isRepeat } from '../contract/service.ts';
 import { digestSchema, sha256Hex } from '../kit/digest.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
@@ -472,6 +473,9 @@ function executeBatch(pbft: Pbft, batch: Batch, outcomes: readonly Outcome[] | n
     const index = ++state.index;
     const outcome = outcomes?.[i] ?? rules.execute(service, request, index);
     effects.push({ type: 'apply', index, command: request.command, result: outcome.result });
+    if (isRepeat(outcome, index)) {
+      effects.push({ type: 'note', note: { note: 'repeated', index, first: outcome.index } });
+    }
     if (service.stopped && !wasStopped) {
       const digest = service.digest();
       effects.push({ type: 'note', note: { note: 'epochEnded', index, digest } });

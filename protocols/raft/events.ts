@@ -13,6 +13,7 @@ import {
   oneOf,
   operation,
   optional,
+  repeated,
   replica,
   replicas,
   text,
@@ -23,20 +24,23 @@ import type { ReplicaId } from '../contract/ids.ts';
 import type { Operation } from '../contract/replica.ts';
 import type { LogPosition } from './log.ts';
 import { logPositionSchema } from './messages.ts';
+import { reasons } from './reasons.ts';
 
 const position: Field<LogPosition> = {
   schema: logPositionSchema,
   say: ({ index }) => String(index),
 };
 
-const refusal = oneOf({
-  'no-leader': 'it knows no leader',
-  'not-leader': 'it is not the leader',
-  overloaded: 'too many entries wait to be committed',
-  'stopped-voting': 'it stopped voting',
-  transferring: 'it is transferring leadership',
-} satisfies Record<Refusal, string>);
+const refusal = (verb: string) =>
+  oneOf({
+    'no-leader': `waits for a leader to ${verb} {count}`,
+    'not-leader': `cannot ${verb} {count}: it is not the leader`,
+    overloaded: `cannot ${verb} {count}: too many entries wait to be committed`,
+    'stopped-voting': `cannot ${verb} {count}: it stopped voting`,
+    transferring: `cannot ${verb} {count}: it is transferring leadership`,
+  } satisfies Record<Refusal, string>);
 
+const election = 'election {term}';
 const staleTerm = '{from} leads a term that is over';
 const secondLeader = 'this term has another leader, which Raft rules out';
 const impossible = 'their terms are out of order, which Raft rules out';
@@ -52,25 +56,25 @@ const events = {
     'election',
     { term: number, refusedBy: replicas() },
     '{who} does not stand for election in term {term}: {refusedBy} would refuse',
-    { rule: 'R23' },
+    { rule: 'R23', stepOf: election },
   ),
   electionStarted: event(
     'election',
     { term: number },
     '{who}[ heard nothing for {waited} and] stands for election in term {term}',
-    { rule: 'R7' },
+    { rule: 'R7', stepOf: election },
   ),
   electionLost: event(
     'election',
     { term: number, refusedBy: replicas() },
     '{who} loses the election of term {term}: {refusedBy} refused',
-    { rule: 'R8' },
+    { rule: 'R8', stepOf: election },
   ),
   becameLeader: event(
     'election',
     { term: number, votes: replicas() },
     '{who} leads term {term}, elected by {votes}',
-    { rule: 'R8' },
+    { rule: 'R8', sumsUp: election },
   ),
   /** `term`: the term in which it is now a follower. */
   steppedDown: event(
@@ -91,7 +95,10 @@ const events = {
       }),
     },
     '{who} {from}: {reason}',
-    { rule: { 'higher-term': 'R1', 'leader-heard': 'R1', removed: 'R33', 'quorum-lost': 'R25' } },
+    {
+      rule: { 'higher-term': 'R1', 'leader-heard': 'R1', removed: 'R33', 'quorum-lost': 'R25' },
+      stepOf: { preCandidate: election, candidate: election },
+    },
   ),
   leaderLearned: event(
     'plain',
@@ -103,7 +110,7 @@ const events = {
     'election',
     { to: replica, term: number, preVote: flag(null, '') },
     '{who} votes for {to} in term {term}',
-    { rule: 'R4' },
+    { rule: 'R4', stepOf: election },
   ),
   /** `term`: the voter's own. */
   voteRefused: event(
@@ -130,6 +137,7 @@ const events = {
         'leader-heard': 'R24',
         'log-behind': 'R4',
       },
+      stepOf: { 'already-voted': election, 'leader-known': election },
     },
   ),
   /** `term`: the follower's own. `hint`: the last position that may match. */
@@ -173,13 +181,13 @@ const events = {
   ),
   requestsRefused: event(
     'plain',
-    { reason: refusal, count: count('a command', '# commands') },
-    '{who} cannot take {count}: {reason}',
+    { reason: refusal('take'), count: count('a command', '# commands') },
+    '{who} {reason}',
   ),
   queriesRefused: event(
     'plain',
-    { reason: refusal, count: count('a read', '# reads') },
-    '{who} cannot answer {count}: {reason}',
+    { reason: refusal('answer'), count: count('a read', '# reads') },
+    '{who} {reason}',
   ),
   operationRefused: event(
     'plain',
@@ -308,10 +316,11 @@ const events = {
     '{who} is back with term {term} and {lastIndex} on its disk',
     { rule: 'R5' },
   ),
+  repeated,
   epochEnded,
 };
 
-export const raftEvents = eventTable(events);
+export const raftEvents = eventTable(events, reasons);
 export type RaftNote = NoteOf<typeof events>;
 
 export type VoteRefusal = ReasonOf<RaftNote, 'voteRefused'>;

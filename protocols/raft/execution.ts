@@ -1,6 +1,7 @@
 /** R22: executes committed entries in order and once, then answers the clients. */
 import { cutIntoBatches, replyBytes } from '../kit/batches.ts';
 import type { Result, ClientRequest } from '../contract/client.ts';
+import { isRepeat } from '../contract/service.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import { requestKey } from '../kit/signed-batch.ts';
@@ -33,6 +34,9 @@ export function applyCommitted(raft: Raft): void {
     const { result } = outcome;
     effects.push({ type: 'apply', index, command, result });
     noteIfRemoved(raft, entry.request, index);
+    if (isRepeat(outcome, index)) {
+      effects.push({ type: 'note', note: { note: 'repeated', index, first: outcome.index } });
+    }
     if (service.stopped && !wasStopped) {
       const digest = service.digest();
       effects.push({ type: 'note', note: { note: 'epochEnded', index, digest } });

@@ -10,7 +10,7 @@ const backToLive = (page: Page): Locator => page.getByRole('button', { name: /^B
 
 /** Shows the moment of the event that says `text`. */
 const goTo = (page: Page, text: RegExp): Promise<void> =>
-  press(events(page).getByRole('button', { name: text }).last());
+  press(events(page).locator('p', { hasText: text }).locator('time').last());
 
 const nextPicture = (page: Page): Promise<void> =>
   page.evaluate(() => {

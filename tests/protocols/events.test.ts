@@ -16,6 +16,7 @@ import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { hotStuffEvents } from '#protocols/hotstuff/events.ts';
 import { pbftEvents } from '#protocols/pbft/events.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+import { lessonTitles } from '#lib/components/glossary.ts';
 import { r, roster } from './fixtures/ids.ts';
 
 const names = ['Ana', 'Ben', 'Cleo', 'Dan'];
@@ -158,3 +159,16 @@ test.each(protocolNames)('all events of %s give complete sentences', (name) => {
     ).toEqual([]);
   }
 });
+
+test.each(['raft', 'pbft', 'hotstuff'] as const)(
+  '%s says why at each refusal, and names a lesson',
+  (name) => {
+    const { events } = protocolNamed(name);
+    const needsReason = /Refused|Withheld|Ignored|Lost|steppedDown|truncated|rolledBack|repeated/;
+    for (const note of eventsOf(events)) {
+      const told = events.tell(note, scene);
+      if (!told || !(told.why || needsReason.test(String(note['note'])))) continue;
+      expect(Object.keys(lessonTitles), told.text).toContain(told.why?.lesson);
+    }
+  },
+);

@@ -5,7 +5,7 @@ import { TraceDigest } from '#lib/simulator/story.ts';
 import { harness } from './fixtures.ts';
 
 /** The digest of the whole trace of seed 7. It changes only with the protocol, the host and the swarm. */
-const pinned = '2df977799d17859faa76bb69455affce0b1aab916d2eafcae8fbe4c751eb75b8';
+const pinned = 'c3a6d5b8f6af50a9f6b67e7bf1accd554642fc2381bdf2dbcda21837f7818a5d';
 
 export function digestOf(seed: number): string {
   const digest = new TraceDigest();

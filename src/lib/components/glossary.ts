@@ -170,7 +170,7 @@ export const glossary: readonly Word[] = [
     'A certificate holds the signed votes of a quorum for the same proposal.',
   ),
   word(
-    'lock, locked',
+    'lock, locked on',
     'is-it-final',
     'A replica with a lock on a block votes for no competing block, unless it sees a newer certificate.',
   ),

@@ -3,7 +3,7 @@
  * All times are milliseconds of `performance.now()` on this page unless a comment says otherwise.
  */
 import type { Command, Served } from '#protocols/contract/client.ts';
-import type { Tone } from '#protocols/contract/events.ts';
+import type { Told, Tone } from '#protocols/contract/events.ts';
 import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import type { PaceChoice } from '#protocols/contract/timing.ts';
@@ -93,7 +93,7 @@ export interface LinkFaultView {
 }
 
 /** One line of the plain-words list: "Ana heard nothing for 1.9 s and stands for election in term 3". */
-export interface EventLine {
+export interface EventLine extends Partial<Pick<Told, 'why' | 'folding'>> {
   readonly id: number;
   /** Wall clock, ms since 1970. */
   readonly at: number;

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { SizeView } from '#protocols/contract/terms.ts';
+  import Explained from '../parts/Explained.svelte';
 
   /** How many faults a cluster of this size tolerates, in numbers and in words. */
   interface Props {
@@ -12,12 +13,12 @@
   <dl class="number">
     {#each size.figures as { symbol, value, meaning } (symbol)}
       <div>
-        <dt>{symbol}</dt>
+        <dt><Explained text={symbol} /></dt>
         <dd><b>{value}</b> <span class="soft">{meaning}</span></dd>
       </div>
     {/each}
   </dl>
-  <p class="number">{size.text}</p>
+  <p class="number"><Explained text={size.text} /></p>
 </div>
 
 <style>

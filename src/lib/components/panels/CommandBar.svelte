@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { flushSync } from 'svelte';
   import type { Served } from '#protocols/contract/client.ts';
   import type { ClientCommand } from '../../view/types.ts';
   import CommandFields from './CommandFields.svelte';
   import { forms, parseCommand, quickFor } from '../commands.ts';
+  import Explained from '../parts/Explained.svelte';
 
   /** The client of this tab: sends commands, typed as a line or in fields. */
   interface Props {
@@ -11,7 +13,7 @@
     readonly onSend: (command: ClientCommand) => void;
     /** Why nothing can be sent; `null` when it can. */
     readonly disabledBecause?: string | null;
-    /** Sample commands, each sent with one press. */
+    /** Sample commands, which fill the line. */
     readonly quick?: readonly string[];
   }
   const { ways, onSend, disabledBecause = null, quick = quickFor(ways) }: Props = $props();
@@ -20,6 +22,14 @@
   let way = $state<'line' | 'fields'>('line');
   let line = $state('');
   let problem = $state('');
+  let send: HTMLElement | undefined = $state();
+
+  function fill(text: string) {
+    flushSync(() => ([way, line, problem] = ['line', text, '']));
+    // Not the line itself: the keyboard of a phone would cover the result.
+    send?.focus();
+    send?.scrollIntoView({ block: 'nearest' });
+  }
 
   function submit(text: string): boolean {
     const parsed = parseCommand(text, ways);
@@ -30,47 +40,13 @@
 </script>
 
 <div class="bar">
-  {#if way === 'line'}
-    <form
-      onsubmit={(event) => {
-        event.preventDefault();
-        if (submit(line)) line = '';
-      }}
-    >
-      <label class="unseen" for="{id}-line">Command, for example {forms.put}</label>
-      <input
-        id="{id}-line"
-        class="mono"
-        data-command
-        bind:value={line}
-        placeholder="put colour = teal"
-        autocomplete="off"
-        autocapitalize="none"
-        spellcheck="false"
-        aria-keyshortcuts="c"
-        aria-invalid={problem !== ''}
-        aria-describedby="{id}-problem"
-        disabled={disabledBecause !== null}
-      />
-      <button class="primary" disabled={disabledBecause !== null}>Send</button>
-    </form>
-  {:else}
-    <CommandFields
-      {ways}
-      {onSend}
-      onProblem={(said) => (problem = said)}
-      disabled={disabledBecause !== null}
-    />
-  {/if}
-  <p id="{id}-problem" class="small problem" role="status">{disabledBecause ?? problem}</p>
-
   <div class="quick">
     {#each quick as text (text)}
       <button
         type="button"
         class="mono"
         disabled={disabledBecause !== null}
-        onclick={() => submit(text)}
+        onclick={() => fill(text)}
       >
         {text}
       </button>
@@ -86,6 +62,44 @@
       {way === 'line' ? 'Use fields' : 'Type a line'}
     </button>
   </div>
+  {#if way === 'line'}
+    <form
+      onsubmit={(event) => {
+        event.preventDefault();
+        if (submit(line)) line = '';
+      }}
+    >
+      <label class="unseen" for="{id}-line">Command, for example {forms.put}</label>
+      <input
+        id="{id}-line"
+        class="mono"
+        data-command
+        bind:value={line}
+        placeholder="put key = value"
+        autocomplete="off"
+        autocapitalize="none"
+        spellcheck="false"
+        aria-keyshortcuts="c"
+        aria-invalid={problem !== ''}
+        aria-describedby="{id}-problem"
+        disabled={disabledBecause !== null}
+      />
+      <button bind:this={send} class="primary" disabled={disabledBecause !== null}>Send</button>
+    </form>
+    {#if line.startsWith('cas ')}
+      <p class="small soft">
+        <Explained text="cas changes the value only if the old one is there." />
+      </p>
+    {/if}
+  {:else}
+    <CommandFields
+      {ways}
+      {onSend}
+      onProblem={(said) => (problem = said)}
+      disabled={disabledBecause !== null}
+    />
+  {/if}
+  <p id="{id}-problem" class="small problem" role="status">{disabledBecause ?? problem}</p>
 </div>
 
 <style>
@@ -97,6 +111,10 @@
   form {
     display: flex;
     gap: var(--s2);
+  }
+
+  .primary {
+    scroll-margin-bottom: var(--covered);
   }
 
   .problem {

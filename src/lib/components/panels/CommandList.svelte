@@ -1,16 +1,20 @@
 <script lang="ts">
+  import type { Why as Reason } from '#protocols/contract/events.ts';
   import type { CommandLine } from '../../view/types.ts';
   import { roomProtocol } from '../protocol.ts';
   import { getLookBack } from '../time/context.ts';
   import { latency } from '../words.ts';
+  import Explained from '../parts/Explained.svelte';
+  import Why from '../parts/Why.svelte';
 
   /** The result of each command, newest first. A command without an answer is “unknown”, not failed. */
   interface Props {
     readonly commands: readonly CommandLine[];
     /** The same commands today: in the past, those that waited have an outcome. */
     readonly now: readonly CommandLine[];
+    readonly whyWaiting: Reason;
   }
-  const { commands, now }: Props = $props();
+  const { commands, now, whyWaiting }: Props = $props();
   const lookBack = getLookBack();
   const room = roomProtocol();
   const shown = $derived([...commands].sort((a, b) => b.id - a.id).slice(0, 40));
@@ -32,32 +36,56 @@
     refused: 'tone-fail',
     unknown: 'tone-unknown',
   } as const;
+
+  let place: HTMLElement;
+  let list: HTMLElement | undefined = $state();
+
+  /** Scrolls just enough to show the place of the next result. */
+  export function showNewest() {
+    list?.scrollTo(0, 0);
+    place.scrollIntoView({ block: 'nearest' });
+  }
 </script>
 
-{#if shown.length > 0}
-  <ol aria-label="Commands, newest first">
-    {#each shown as command (command.id)}
-      <li class={command.state}>
-        <button
-          type="button"
-          title="Show when it was sent"
-          onclick={() => lookBack().show(command.moment)}
-        >
-          <code>{command.text}</code>
-        </button>
-        <span class="small state {tones[command.state]}">{words[command.state]}</span>
-        <span class="small outcome">{outcome(command)}</span>
-        <span class="small soft number where">
-          {#if command.index !== null}{room.screen.terms.position(command.index)}{/if}
-          {#if command.latencyMs !== null}<b>{latency(command.latencyMs)}</b>{/if}
-        </span>
-        {#if command.served !== ''}<span class="small soft served">{command.served}</span>{/if}
-      </li>
-    {/each}
-  </ol>
-{/if}
+<div bind:this={place}>
+  {#if shown.length > 0}
+    <ol bind:this={list} aria-label="Commands, newest first">
+      {#each shown as command (command.id)}
+        <li class={command.state}>
+          <button
+            type="button"
+            title="Show when it was sent"
+            onclick={() => lookBack().show(command.moment)}
+          >
+            <code>{command.text}</code>
+          </button>
+          <span class="small state {tones[command.state]}">{words[command.state]}</span>
+          <span class="small outcome">
+            {outcome(command)}
+            {#if command.state === 'waiting'}<Why
+                about="“{command.text}” has no answer yet"
+                why={whyWaiting}
+              />{/if}
+          </span>
+          <span class="small soft number where">
+            {#if command.index !== null}{room.screen.terms.position(command.index)}{/if}
+            {#if command.latencyMs !== null}<b>{latency(command.latencyMs)}</b>{/if}
+          </span>
+          {#if command.served !== ''}<span class="small soft served">
+              <Explained text={command.served} />
+            </span>{/if}
+        </li>
+      {/each}
+    </ol>
+  {:else}<p class="small soft">The answer will stand here.</p>{/if}
+</div>
 
 <style>
+  div {
+    min-height: 52px;
+    scroll-margin-bottom: var(--covered);
+  }
+
   ol {
     max-height: 168px;
     overflow: auto;
@@ -118,7 +146,7 @@
 
   @keyframes breathe {
     from {
-      opacity: 0.45;
+      color: var(--ink);
     }
   }
 </style>

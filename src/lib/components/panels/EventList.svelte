@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { folded } from '../../view/story/folded.ts';
   import type { EventLine } from '../../view/types.ts';
   import { roomProtocol } from '../protocol.ts';
   import { getLookBack } from '../time/context.ts';
@@ -6,7 +7,7 @@
 
   /**
    * The events in plain words, newest at the bottom, each a link to its moment. It does not scroll while somebody reads
-   * older ones. In the past, it ends soon after the moment shown.
+   * older ones. In the past, it ends soon after the moment shown. A filter shows each single step.
    */
   interface Props {
     readonly events: readonly EventLine[];
@@ -35,7 +36,8 @@
   let away = $state(false);
   let box: HTMLElement | undefined = $state();
   const kept = $derived(only === 'all' ? events : events.filter((line) => line.tone === only));
-  const before = $derived(kept.filter(({ moment }) => moment <= position).slice(-linesMax));
+  const happened = $derived(kept.filter(({ moment }) => moment <= position));
+  const before = $derived((only === 'all' ? folded(happened) : happened).slice(-linesMax));
   const after = $derived(kept.filter(({ moment }) => moment > position).slice(0, laterMax));
 
   // The box is laid out from its end, so the browser itself keeps the newest line in sight. Measuring it here

@@ -3,6 +3,8 @@
   import { roomProtocol } from '../protocol.ts';
   import { getLookBack } from '../time/context.ts';
   import { clock, toneWord } from '../words.ts';
+  import Explained from '../parts/Explained.svelte';
+  import Why from '../parts/Why.svelte';
 
   /** One event, a link to its moment. */
   interface Props {
@@ -16,24 +18,23 @@
   const word = $derived(toneWord(line.tone, room.screen.terms));
 </script>
 
-<!-- It takes no focus: there are many, and the arrow keys reach all moments. -->
-<button
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (the arrow keys reach all moments) -->
+<p
   class={line.tone}
   class:later={line.moment > position}
-  type="button"
-  tabindex="-1"
   onmousedown={(event) => event.preventDefault()}
-  onclick={() => lookBack().show(line.moment)}
+  onclick={({ defaultPrevented }) => defaultPrevented || lookBack().show(line.moment)}
 >
-  <time class="number small">{clock(line.at)}</time>
+  <button type="button" tabindex="-1"><time class="number small">{clock(line.at)}</time></button>
   <span>
     {#if word !== ''}<i class="small">{word}</i>{/if}
-    {line.text}
+    <Explained text={line.text} />
+    {#if line.why}<Why about={line.text} why={line.why} />{/if}
   </span>
-</button>
+</p>
 
 <style>
-  button {
+  p {
     display: grid;
     grid-template-columns: 4.6em minmax(0, 1fr);
     gap: var(--s2);
@@ -41,21 +42,25 @@
     font-size: 0.9em;
     line-height: 1.45;
     align-items: start;
-    width: 100%;
-    min-height: 0;
-    font-weight: inherit;
-    text-align: left;
-    background: none;
-    border: 0;
     border-radius: 3px;
+    cursor: pointer;
   }
 
-  button:hover {
+  button {
+    justify-content: start;
+    padding: 0;
+    min-height: 0;
+    font-weight: inherit;
+    background: none;
+    border: 0;
+  }
+
+  p:hover {
     background: var(--sunken);
   }
 
   .later {
-    opacity: 0.55;
+    color: var(--ink-faint);
   }
 
   time {

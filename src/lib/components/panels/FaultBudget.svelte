@@ -2,6 +2,8 @@
   import type { BudgetView } from '../../view/forensics-types.ts';
   import type { SeatView } from '../../view/types.ts';
   import { spendingOf } from '../budget.ts';
+  import { whyLiars } from '../reasons.ts';
+  import Why from '../parts/Why.svelte';
 
   /** One box for each fault that the protocol tolerates, filled when the fault occurs, and the same in words. */
   interface Props {
@@ -28,7 +30,7 @@
         </i>
       {/each}
     </span>
-    {spending.text}
+    <span>{spending.text} <Why about={spending.text} why={whyLiars(budget.f)} /></span>
   </span>
 {/if}
 

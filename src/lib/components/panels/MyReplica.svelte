@@ -5,6 +5,7 @@
   import LinkFaults from './LinkFaults.svelte';
   import { roomProtocol } from '../protocol.ts';
   import { reach, standing } from '../words.ts';
+  import Explained from '../parts/Explained.svelte';
 
   /** This tab's replica and what its person may do to it. */
   interface Props {
@@ -29,12 +30,12 @@
 {#if seat === null}
   <p class="watching">
     <strong>You watch.</strong>
-    {unseatedBecause} Your commands count like everybody’s.
+    <Explained text={unseatedBecause} /> Your commands count like everybody’s.
   </p>
 {:else}
   <p class="small soft number">
     <strong class="ink">{seat.name}</strong>: {standing(seat, words)}{#if seat.summary}, {words.era}
-      {seat.summary.term}, {reach(seat.summary, words)}{/if}
+      {seat.summary.term}, <Explained text={reach(seat.summary, words)} />{/if}
   </p>
   {#if seat.summary?.assumptionBroken}
     <p class="broken small" role="alert">

@@ -1,28 +1,31 @@
 <script lang="ts">
+  import type { Why } from '#protocols/contract/events.ts';
   import { lessonTitles } from '../glossary.ts';
   import Icon from './Icon.svelte';
   import Sheet from './Sheet.svelte';
 
   /** The meaning of a word or the reason for an event, and the lesson that shows it. */
-  interface Props {
+  interface Props extends Why {
     readonly title: string;
-    readonly text: string;
-    readonly lesson: keyof typeof lessonTitles;
+    /** The sentence that is explained. */
+    readonly about?: string;
     readonly onClose: () => void;
   }
-  const { title, text, lesson, onClose }: Props = $props();
+  const { title, about, text, lesson, onClose }: Props = $props();
+  const titles: Readonly<Record<string, string>> = lessonTitles;
 </script>
 
 <Sheet {title} {onClose}>
-  <p>{text}</p>
+  {#if about}<p class="soft">{about}.</p>{/if}
+  <p class="answer">{text}</p>
   <!-- In a new tab, so that nobody loses a seat or a simulated run. -->
   <a class="button" href="#/lessons/{lesson}" target="_blank" rel="noopener">
-    <Icon name="open" />Lesson: {lessonTitles[lesson]}<span class="unseen">(in a new tab)</span>
+    <Icon name="open" />Lesson: {titles[lesson]}<span class="unseen">(in a new tab)</span>
   </a>
 </Sheet>
 
 <style>
-  p {
+  .answer {
     font-size: var(--t-l);
   }
 </style>

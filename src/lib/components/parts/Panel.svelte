@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Icon from './Icon.svelte';
+  import Explained from './Explained.svelte';
 
   /** A section of the room that closes to one line. That line shows the `summary`. */
   interface Props {
@@ -24,7 +25,7 @@
         {title}
       </button>
     </h2>
-    {#if summary !== ''}<p class="small soft number">{summary}</p>{/if}
+    {#if summary !== ''}<p class="small soft number"><Explained text={summary} /></p>{/if}
     {@render aside?.()}
   </header>
   {#if open}<div class="content">{@render children()}</div>{/if}

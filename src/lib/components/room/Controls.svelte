@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { protocolNamed } from '#protocols/registry.ts';
   import type { ControlActions } from '../actions.ts';
   import Caught from '../panels/Caught.svelte';
   import CommandBar from '../panels/CommandBar.svelte';
@@ -14,6 +15,7 @@
   import type { Picture } from '../../view/time/run.ts';
   import { roomProtocol } from '../protocol.ts';
   import { count } from '../amounts.ts';
+  import { whyWaiting } from '../reasons.ts';
   import { standing } from '../words.ts';
 
   /** The controls of one replica and its client, with the evidence against liars. */
@@ -31,6 +33,8 @@
   const mine = $derived(view.seats.find((seat) => seat.mine) ?? null);
   const peers = $derived(view.seats.filter((seat) => !seat.mine));
   const waiting = $derived(view.commands.filter((command) => command.state === 'waiting').length);
+  const quorum = $derived(protocolNamed(view.header.protocol).quorum(view.header.voters));
+  let results: CommandList | undefined = $state();
 </script>
 
 <aside aria-label="Controls">
@@ -57,9 +61,20 @@
   <div data-panel="write">
     <Panel title="Commands" summary={waiting === 0 ? '' : `${waiting} waiting`}>
       <fieldset disabled={past !== null}>
-        <CommandBar ways={view.header.ways} onSend={actions.send} />
+        <CommandBar
+          ways={view.header.ways}
+          onSend={(command) => {
+            actions.send(command);
+            results?.showNewest();
+          }}
+        />
       </fieldset>
-      <CommandList commands={(past ?? view).commands} now={view.commands} />
+      <CommandList
+        bind:this={results}
+        whyWaiting={whyWaiting((past ?? view).seats, past?.header.quorum ?? quorum)}
+        commands={(past ?? view).commands}
+        now={view.commands}
+      />
     </Panel>
   </div>
   <div data-panel="mine">

@@ -5,6 +5,7 @@
   import { keyAction } from '../keys.ts';
   import HandSeats from '../panels/HandSeats.svelte';
   import HandSteps from '../panels/HandSteps.svelte';
+  import HealedNote from './HealedNote.svelte';
   import RoomBar from './RoomBar.svelte';
   import RoomDock from './RoomDock.svelte';
   import RoomNotes from './RoomNotes.svelte';
@@ -69,6 +70,10 @@
       onLeave={actions.leave}
     />
     <RoomNotes header={view.header} onTakeOver={actions.takeOver} />
+    {#key view.header.epoch}<HealedNote
+        seats={view.seats}
+        onCheck={() => (sheet = { kind: 'answers' })}
+      />{/key}
     {@render children?.()}
   {/snippet}
   <TimeFrame header={view.header}>

@@ -11,6 +11,7 @@
   import { getLookBack } from '../time/context.ts';
   import { lyingOf } from '../budget.ts';
   import { outlook, vitalsSentence } from '../words.ts';
+  import Explained from '../parts/Explained.svelte';
 
   /** The bar at the top: the room, the epoch, and whether it can still commit. */
   interface Props {
@@ -42,11 +43,11 @@
   </button>
   <div class="what">
     <p class="vitals number">
-      {lookBack().picture ? 'Now: ' : ''}{vitalsSentence(header)}:
+      {lookBack().picture ? 'Now: ' : ''}<Explained text={vitalsSentence(header)} />:
       <span class="tone-{hope.tone}">{hope.text}</span>
     </p>
     <p class="small soft about">
-      Epoch {header.epoch}, {header.protocolTitle}, {pace}
+      <Explained text="Epoch {header.epoch}, {header.protocolTitle}, {pace}" />
       {#if budget}<FaultBudget {budget} {seats} title={header.protocolTitle} />{/if}
       <RoomBadges {header} />
     </p>

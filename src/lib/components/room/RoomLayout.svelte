@@ -67,6 +67,8 @@
       --tabs-below: 61px;
       --time-bar: 57px;
       --ring: 52dvh;
+      /* How much of the lower end of the screen the bars cover. */
+      --covered: calc(var(--tabs-below) + var(--time-bar) + env(safe-area-inset-bottom));
 
       height: auto;
       min-height: 100dvh;

@@ -1,7 +1,7 @@
 <script lang="ts" module>
   import type { ReplicaId } from '#protocols/contract/ids.ts';
 
-  export type SheetKind = 'invite' | 'legend' | 'vitals' | 'measured' | 'steps';
+  export type SheetKind = 'invite' | 'legend' | 'vitals' | 'measured' | 'answers' | 'steps';
   export type OpenSheet =
     | { readonly kind: SheetKind }
     | { readonly kind: 'seat'; readonly seat: ReplicaId };
@@ -47,9 +47,9 @@
   </Sheet>
 {:else if sheet?.kind === 'legend'}
   <Legend {onClose} />
-{:else if sheet?.kind === 'measured'}
+{:else if sheet?.kind === 'measured' || sheet?.kind === 'answers'}
   <Sheet title="Measured in this room" {onClose} wide>
-    {#if view.counts}<MessageCounts counts={view.counts} />{/if}
+    {#if view.counts && sheet.kind === 'measured'}<MessageCounts counts={view.counts} />{/if}
     <AnswersCheck inquiry={view.inquiry} onInquire={actions.inquire} onShow={show} />
   </Sheet>
 {:else if sheet?.kind === 'steps' && view.steps}

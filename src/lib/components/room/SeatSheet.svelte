@@ -5,6 +5,7 @@
   import { factsOf } from '../facts.ts';
   import { roomProtocol } from '../protocol.ts';
   import Sheet from '../parts/Sheet.svelte';
+  import Explained from '../parts/Explained.svelte';
   import {
     conditionWords,
     duration,
@@ -71,9 +72,9 @@
     {/if}
     {#if summary}
       {#each facts as { label, value, era } (label)}
-        <dt>{label}</dt>
+        <dt><Explained text={label} /></dt>
         <dd>
-          {#if era === undefined}{value}{:else}
+          {#if era === undefined}<Explained text={value} />{:else}
             <span class="term" style:background={eraColour(era, words.firstEra)}>{value}</span>
           {/if}
         </dd>

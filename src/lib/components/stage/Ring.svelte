@@ -11,6 +11,7 @@
   import { roomProtocol } from '../protocol.ts';
   import { getLookBack } from '../time/context.ts';
   import { leaderSentence } from '../words.ts';
+  import Explained from '../parts/Explained.svelte';
 
   /** The replicas of the epoch in a ring, as this screen knows them, and the messages between them. */
   interface Props {
@@ -101,7 +102,7 @@
     {/if}
   </div>
   <p class="caption number" class:large>
-    {said}
+    <Explained text={said} />
     {#if cuts}<span class="cut">{cuts}.</span>{/if}
   </p>
 </div>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/contract/ids.ts';
   import EventList from '../panels/EventList.svelte';
+  import LogNotes from './LogNotes.svelte';
   import LogTable from './LogTable.svelte';
   import Panel from '../parts/Panel.svelte';
   import { roomProtocol, setRoomProtocol } from '../protocol.ts';
@@ -41,6 +42,7 @@
     <Panel title={words.logs} summary="{words.done} to {words.entry} {committed}" fill>
       {#if CloseUp}<CloseUp seats={shown.seats} switches={shown.header.switches} />{/if}
       <LogTable seats={shown.seats} removed={past?.removed} />
+      <LogNotes seats={shown.seats} />
     </Panel>
   </div>
   <div class="store" data-panel="state">

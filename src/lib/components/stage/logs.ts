@@ -47,3 +47,16 @@ function cellOf(seat: SeatView, entry: EntrySummary | undefined, index: number):
   const committed = index <= seat.summary.commitIndex;
   return entry === undefined ? { kind: 'older', committed } : { kind: 'entry', entry, committed };
 }
+
+/** The newest command whose words stand twice in one log; `null` if there is none. */
+export function twiceIn(seats: readonly SeatView[]): string | null {
+  for (const { summary } of seats) {
+    // Shortened texts may be those of different commands.
+    const texts = (summary?.log ?? []).flatMap(({ kind, text }) =>
+      kind === 'command' && !text.includes('…') ? text : [],
+    );
+    const twice = texts.findLast((text, i) => texts.indexOf(text) < i);
+    if (twice) return twice;
+  }
+  return null;
+}

@@ -2,6 +2,7 @@
   import type { Version } from '#protocols/checking/scenario.ts';
   import type { World } from '../../view/world/world.svelte.ts';
   import Choice from '../parts/Choice.svelte';
+  import Explained from '../parts/Explained.svelte';
 
   /** Above the stage: the stops of a scenario, what there is to see, and what the checkers found. */
   const { world, onWhy }: { world: World; onWhy: () => void } = $props();
@@ -66,8 +67,8 @@
   {/if}
   {#if world.problem !== ''}<p class="tone-unknown" role="alert">{world.problem}</p>{/if}
   <p class:tall={version.stops.length > 0 || world.isByHand} role="status">
-    {#if stop || task}{(stop ?? task)?.text}{:else}{cause && `${cause}.`}
-      <span class="soft">{hint}</span>{/if}
+    {#if stop || task}<Explained text={(stop ?? task)?.text ?? ''} />{:else}{cause && `${cause}.`}
+      <span class="soft"><Explained text={hint} /></span>{/if}
   </p>
   {#if violation}
     <div class="row violation" role="alert">

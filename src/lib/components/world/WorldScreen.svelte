@@ -3,6 +3,7 @@
   import type { World } from '../../view/world/world.svelte.ts';
   import { keyAction } from '../keys.ts';
   import { setRoomProtocol } from '../protocol.ts';
+  import HealedNote from '../room/HealedNote.svelte';
   import RoomLayout from '../room/RoomLayout.svelte';
   import RoomStage from '../stage/RoomStage.svelte';
   import { setLookBack } from '../time/context.ts';
@@ -45,7 +46,10 @@
   time="simulated"
   without={world.isByHand ? ['room', 'log', 'state'] : ['room']}
 >
-  {#snippet top()}<WorldBar {world} {onSheet} {onClose} />{/snippet}
+  {#snippet top()}
+    <WorldBar {world} {onSheet} {onClose} />
+    <HealedNote seats={world.machines} onCheck={() => onSheet('answers')} />
+  {/snippet}
   <TimeFrame header={null}>
     {#snippet status()}
       <strong>Event {world.event}</strong>

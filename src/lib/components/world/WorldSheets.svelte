@@ -56,8 +56,8 @@
       {onClose}
     />
   </Sheet>
-{:else if sheet === 'measured'}
-  {@const counts = countsAt(timeline, frame)}
+{:else if sheet === 'measured' || sheet === 'answers'}
+  {@const counts = sheet === 'measured' && countsAt(timeline, frame)}
   <Sheet title="Measured in this run" {onClose} wide>
     {#if counts}<MessageCounts {counts} />{/if}
     <AnswersCheck

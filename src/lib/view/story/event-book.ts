@@ -31,7 +31,12 @@ export class EventBook {
    * Adds a line in the order of time, and returns its id. Events of replicas arrive a moment later than those that this
    * tab sees itself.
    */
-  add(text: string, tone: EventLine['tone'], about: readonly ReplicaId[], at = this.now()): number {
+  add(
+    words: string | Pick<EventLine, 'text' | 'why' | 'folding'>,
+    tone: EventLine['tone'],
+    about: readonly ReplicaId[],
+    at = this.now(),
+  ): number {
     const now = this.now();
     const place = this.#times.findLastIndex((time) => time <= at) + 1;
     const wallClock = Math.round(wallClockOf({ zeroAt: this.#zeroAt }, at));
@@ -40,7 +45,8 @@ export class EventBook {
     const after = this.#lines[place]?.at ?? Infinity;
     const shownAt = Math.min(after, Math.max(before, wallClock));
     const moment = now - at < lateMs ? now : at;
-    const line = { id: this.#nextId++, at: shownAt, moment, about, text, tone };
+    const said = typeof words === 'string' ? { text: words } : words;
+    const line = { id: this.#nextId++, at: shownAt, moment, about, tone, ...said };
     this.#lines = this.#lines.toSpliced(place, 0, line).slice(-linesMax);
     this.#times = this.#times.toSpliced(place, 0, at).slice(-linesMax);
     return line.id;

@@ -96,7 +96,7 @@ export class EventWriter {
         const told = effect.type === 'note' ? events.tell(effect.note, scene) : null;
         if (!told || !this.#selection.take(told, at)) continue;
         const text = isLate ? `${told.text} (heard late)` : told.text;
-        this.#book.add(text, told.tone, [from], at);
+        this.#book.add({ text, why: told.why, folding: told.folding }, told.tone, [from], at);
       }
     }
     this.#tellCommits(cut, terms);

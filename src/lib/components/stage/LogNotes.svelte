@@ -1,0 +1,26 @@
+<script lang="ts">
+  import type { SeatView } from '../../view/types.ts';
+  import Explained from '../parts/Explained.svelte';
+  import Why from '../parts/Why.svelte';
+  import { roomProtocol } from '../protocol.ts';
+  import { whyTwice } from '../reasons.ts';
+  import { twiceIn } from './logs.ts';
+
+  /** Below the logs: the entries that nobody expects there. */
+  const { seats }: { readonly seats: readonly SeatView[] } = $props();
+  const room = roomProtocol();
+  const twice = $derived(twiceIn(seats));
+  const hasNoop = $derived(
+    seats.some(({ summary }) => summary?.log.some(({ kind }) => kind === 'noop')),
+  );
+</script>
+
+{#if hasNoop || twice}
+  <p class="small soft">
+    {#if hasNoop}<Explained text="The {room.screen.terms.noop} changes no data." />{/if}
+    {#if twice}
+      {@const about = `“${twice}” stands here more than once`}
+      {about}. <Why {about} why={whyTwice} />
+    {/if}
+  </p>
+{/if}

@@ -45,9 +45,9 @@
     Math.min(steps.end - 1, first + Math.ceil(height / rowHeight) + 3 * spareRows),
   );
 
-  // The newest step stays in sight until somebody scrolls up.
+  // The newest step stays in sight until somebody scrolls up. A sheet has no height before it opens.
   $effect(() => {
-    if (follows && box) box.scrollTop = rows * rowHeight;
+    if (follows && box && height > 0) box.scrollTop = rows * rowHeight;
   });
 
   function onscroll() {

@@ -38,6 +38,6 @@
 
 <svelte:head><title>Synod</title></svelte:head>
 
-{#if app || page.route.id === '/'}
+{#if app || page.route.id === '/' || page.route.id === '/r/[code]'}
   {@render children()}
 {/if}

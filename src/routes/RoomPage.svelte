@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { LobbyActions, RoomActions } from '$lib/components/actions.ts';
+  import GuestLobby from '#lib/components/lobby/GuestLobby.svelte';
   import Lobby from '#lib/components/lobby/Lobby.svelte';
   import ScreenNote from '#lib/components/room/ScreenNote.svelte';
   import { setRoomProtocol } from '$lib/components/protocol.ts';
@@ -96,6 +97,8 @@
       {#if app.life.askForScreen}<ScreenNote onRead={() => app.life.screenNoteRead()} />{/if}
       {@render children?.()}
     </Room>
+  {:else if !view.header.facilitator && !view.split.groups}
+    <GuestLobby {view} actions={lobby} />
   {:else}
     <Lobby
       header={view.header}

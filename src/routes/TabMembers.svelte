@@ -10,7 +10,7 @@
 </script>
 
 {#if screens.all.length > 1}
-  <div>
+  <nav aria-label="Screens">
     <span class="soft small">Choose one of {screens.all.length} screens:</span>
     <Choice
       label="Whose screen"
@@ -18,11 +18,11 @@
       chosen={screens.chosen}
       onChoose={(index) => screens.choose(index)}
     />
-  </div>
+  </nav>
 {/if}
 
 <style>
-  div {
+  nav {
     display: flex;
     flex-wrap: wrap;
     gap: 0 var(--s2);

@@ -27,7 +27,7 @@ test('an invitation has the port that the page was opened with', async ({ contex
   const page = await context.newPage();
   const url = `http://localhost:${mapped.port}`;
   const code = await startRoom(page, 'Ana', url);
-  const link = `${url}/#/r/${code}`;
+  const link = `${url}/#/r/${code}?by=Ana`;
   expect(await inviteLink(page)).toBe(link);
   await expect(qr(page, link)).toBeVisible();
   await expect(page.getByText(onlyHere)).toBeVisible();
@@ -52,7 +52,7 @@ test('an invitation from localhost has the address that others can reach', async
   ]) {
     const page = await context.newPage();
     const code = await startRoom(page, 'Ana', `http://${opened}`);
-    expect(await inviteLink(page)).toBe(`http://${invited}/#/r/${code}`);
+    expect(await inviteLink(page)).toBe(`http://${invited}/#/r/${code}?by=Ana`);
     await expect(page.getByText(onlyHere)).toHaveCount(0);
   }
   mapped.server.close();

@@ -3,7 +3,15 @@ import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { handTimeOver, waiting } from './hand.ts';
 import { lie } from './forensics.ts';
-import { chooseProtocol, comeLate, expectEpoch, joinRoom, lever, patienceMs } from './room.ts';
+import {
+  chooseProtocol,
+  comeLate,
+  expectEpoch,
+  joinRoom,
+  lever,
+  patienceMs,
+  unfold,
+} from './room.ts';
 import { press, send, startEpoch, startRoom, stored, waitCommitted, write } from './room.ts';
 import { expectStanding, nodes, view } from './screen.ts';
 
@@ -64,6 +72,7 @@ test('people run HotStuff with bots, and a latecomer gets the seat of one in the
   await expect(leo.page.getByRole('heading', { name: '2 here' })).toBeVisible();
   await fillUp(leo.page, 4);
   await expect(ben.page.getByText('2 here and 2 bots, 4 seats')).toBeVisible();
+  await unfold(ben.page, 'Connection');
   await expect(ben.page.getByText('a bot in Leo’s tab')).toHaveCount(2);
   await startEpoch({ tabs: [leo, ben] });
   // Three of four are needed: Ben and the two bots, whose messages travel over the link to Leo's tab.

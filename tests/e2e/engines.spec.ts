@@ -59,7 +59,7 @@ for (const { name, lacks, open } of engines) {
     const room = await openLobby(context, 3, { protocol: 'pbft', url: server.url });
     const page = await open(`${server.url}/#/r/${room.code}`);
     try {
-      await shows(page, 'Join the room');
+      await shows(page, 'Your name');
       await page.evaluate(() => {
         const heard: string[] = (window.heard = []);
         addEventListener('error', ({ message }) => heard.push(message));

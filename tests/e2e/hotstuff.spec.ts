@@ -15,6 +15,7 @@ import {
   startEpoch,
   stored,
   type Tab,
+  unfold,
   unfoldDetails,
   waitCommitted,
   without,
@@ -73,6 +74,7 @@ test('[C6] [C28] on a phone: a form and a rotation are chosen, and conflicting c
   await expect(box(/^Leaders by reputation/)).not.toBeChecked();
   const wide = () => ana.page.evaluate(() => document.documentElement.scrollWidth);
   expect(await wide()).toBeLessThanOrEqual(390);
+  await unfold(ben.page, 'More');
   await expect(ben.page.getByText('Details: Jolteon, Steady leaders.')).toBeVisible({
     timeout: patienceMs,
   });

@@ -1,7 +1,15 @@
 /** Two devices on a conference Wi-Fi that blocks multicast between them, or all traffic. */
 import { expect, ServerProcess } from './fixtures.ts';
 import { noTurn, startTurn } from '../setup/turn.ts';
-import { expectLinked, joinRoom, press, startEpoch, startRoom, waitCommitted } from './room.ts';
+import {
+  expectLinked,
+  joinRoom,
+  press,
+  startEpoch,
+  startRoom,
+  waitCommitted,
+  unfold,
+} from './room.ts';
 import { patienceMs, waitForLeader, write, type Room, type Tab } from './room.ts';
 import { events } from './screen.ts';
 import { test, type WiFi } from './wifi.ts';
@@ -13,6 +21,7 @@ async function meet({ contexts, url }: WiFi, words?: RegExp): Promise<readonly T
   const [ana, ben] = tabs as [Tab, Tab];
   const room: Room = { code: await startRoom(ana.page, 'Ana', url), url, profile: 'wifi', tabs };
   await joinRoom(ben.page, room, 'Ben');
+  await unfold(ben.page, 'Connection');
   for (const { page } of tabs) {
     await expectLinked(page, 2);
     if (!words) continue;

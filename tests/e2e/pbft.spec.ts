@@ -13,6 +13,7 @@ import {
   waitCommitted,
   without,
   write,
+  unfold,
 } from './room.ts';
 import { events, view } from './screen.ts';
 import { forensicsOf, waitForPrimary } from './forensics.ts';
@@ -36,6 +37,7 @@ test('the lobby calculates n, f and quorum, and explains them', async ({ context
   const { tabs } = await openLobby(context, 2, { protocol: 'pbft' });
   const { page } = at(tabs, 0);
   const guest = at(tabs, 1).page;
+  await unfold(guest, 'More');
   const changeBots = async (button: string, bots: number): Promise<void> => {
     await press(lever(page, button));
     await expect(page.getByText(`${bots} bots`, { exact: true })).toBeVisible();

@@ -61,7 +61,7 @@ export async function startRoom(page: Page, name: string, url = ''): Promise<str
 
 /** Enters a name on a page that asks for one. */
 export async function giveName(page: Page, name: string): Promise<void> {
-  const join = form(page, 'Join the room');
+  const join = page.locator('form:has(#guest)');
   await join.getByLabel('Your name').fill(name);
   await press(join.getByRole('button'));
 }
@@ -73,7 +73,7 @@ export async function openLink(page: Page, { url, code }: Pick<Room, 'code' | 'u
 /** Enters a name. If the browser keeps free seats of the room, the page offers those first. */
 export async function joinAnew(page: Page, name: string): Promise<void> {
   const anew = lever(page, 'Join as somebody new');
-  await expect(anew.or(lever(page, 'Join the room'))).toBeVisible({ timeout: patienceMs });
+  await expect(anew.or(lever(page, 'Join'))).toBeVisible({ timeout: patienceMs });
   if (await anew.isVisible()) await press(anew);
   await giveName(page, name);
 }
@@ -119,6 +119,10 @@ export async function unfoldDetails(page: Page): Promise<void> {
   const line = page.getByRole('button', { name: /^Details:/ });
   if ((await line.getAttribute('aria-expanded')) === 'false') await press(line);
 }
+
+/** Opens a folded line of a guest's lobby. */
+export const unfold = (page: Page, title: 'Connection' | 'More'): Promise<void> =>
+  press(page.getByRole('button', { name: `${title}:` }));
 
 /** The lobby shows `n` members, all connected with each other. */
 export async function expectLinked(page: Page, n: number): Promise<void> {

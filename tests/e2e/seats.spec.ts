@@ -48,7 +48,7 @@ test('a reload never finds its own replica in another tab', async () => {
   const copy = await duplicate(room.context, ben.page);
   await expectCopy(copy);
   await copy.reload();
-  await expect(copy.getByRole('button', { name: 'Join the room' })).toBeVisible();
+  await expect(copy.getByRole('button', { name: 'Join', exact: true })).toBeVisible();
 });
 
 test('entering the same code and name again returns to the same seat', async () => {
@@ -105,7 +105,7 @@ test('opening the link again offers the free seats of this browser', async () =>
   await waitForLeader(tabs);
   await waitCommitted(tabs, 'kept', 'for Ben');
   const next = await openNew(room.context, room);
-  await expect(next.getByRole('button', { name: 'Join the room' })).toBeVisible();
+  await expect(next.getByRole('button', { name: 'Join', exact: true })).toBeVisible();
 });
 
 test('a duplicated tab is detected, and takes a new seat', async () => {

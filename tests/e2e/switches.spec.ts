@@ -1,7 +1,7 @@
 /** The options of PBFT: chosen in the lobby, shown on every screen, and kept after a view change. */
 import { expect, test } from './fixtures.ts';
 import { at, lever, openLobby, patienceMs, press, send, startEpoch } from './room.ts';
-import { expectEpoch, unfoldDetails, waitCommitted, without, write } from './room.ts';
+import { expectEpoch, unfold, unfoldDetails, waitCommitted, without, write } from './room.ts';
 import { waitForPrimary } from './forensics.ts';
 
 test('[PS34] tentative execution and read-only requests: chosen in the lobby, shown with each answer, and kept or turned off in the next epoch', async ({
@@ -9,6 +9,7 @@ test('[PS34] tentative execution and read-only requests: chosen in the lobby, sh
 }) => {
   const room = await openLobby(context, 4, { protocol: 'pbft' });
   const [ana, ben] = [at(room.tabs, 0), at(room.tabs, 1)];
+  await unfold(ben.page, 'More');
   await expect(ben.page.getByText(/^Details:/)).toHaveCount(0);
   await unfoldDetails(ana.page);
   for (const name of [/^Tentative execution/, /^Read-only requests/]) {

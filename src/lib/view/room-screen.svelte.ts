@@ -25,6 +25,7 @@ import { type Orders, ordersOf } from './controls/orders.ts';
 import { leadershipIn } from './controls/leadership.ts';
 import { headerOf, lobbyMembersOf, nameOf, seatsOf, vitalsOf, whyNotStart } from './pictures.ts';
 import { diskKeptBecause, leversOf } from './controls/forecast.ts';
+import { invitationBy } from './page/room-name.ts';
 import { Redraw } from './redraw.ts';
 import { SeatFolds } from './seat-fold.ts';
 import { splitOf } from './controls/split.ts';
@@ -243,8 +244,9 @@ export class RoomScreen {
     const [signaling, problem] = [this.#signaling, this.#problem];
     const facilitation = facilitationOf(this.#visit);
     const context = { signaling, problem, mayOrder, group, facilitation };
-    const urls = { inviteUrl: this.#inviteUrl, tabUrl: `#/r/${session.options.code}` };
-    const header = { ...headerOf(session, seats, context), ...urls };
+    const known = headerOf(session, seats, context);
+    const inviteUrl = invitationBy(this.#inviteUrl, known.facilitatorName);
+    const header = { ...known, inviteUrl, tabUrl: `#/r/${session.options.code}` };
     const view = {
       header,
       seats,

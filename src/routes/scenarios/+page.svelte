@@ -8,5 +8,6 @@
     Each scenario runs the real protocol in a simulated cluster, and stops where there is something
     to see. You can go back, and carry on differently.
   </p>
+  <h2 class="unseen">By protocol</h2>
   <Gallery />
 </TextPage>

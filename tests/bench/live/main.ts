@@ -8,6 +8,7 @@
  *   --idle 5         only measures 5 visible tabs in an idle room
  *   --past 31        only measures the stage of a saved run of 31 replicas
  *   --alone 100000   only measures going back in a simulated run of 100,000 events
+ *   --first-screen   only measures a scanned link on a slow phone, until the name can be typed
  *   --ms 2000        how long each measurement of a protocol runs
  *   --repeat 5       repetitions; the median counts
  *   --screens        also draws the room on every tab; by default only the replicas work, as in hidden tabs
@@ -17,6 +18,7 @@
 import { parseArgs } from 'node:util';
 import { protocols, type ProtocolName } from '#protocols/registry.ts';
 import { ServerProcess } from '../../setup/server-process.ts';
+import { firstScreen } from './first-screen.ts';
 import { connect } from './floor.ts';
 import { hotstuff } from './hotstuff.ts';
 import { longRun } from './alone.ts';
@@ -37,6 +39,7 @@ const { values } = parseArgs({
     idle: { type: 'string', default: '' },
     past: { type: 'string', default: '' },
     alone: { type: 'string', default: '' },
+    'first-screen': { type: 'boolean', default: false },
     ms: { type: 'string', default: '2000' },
     repeat: { type: 'string', default: '5' },
     recording: { type: 'boolean', default: false },
@@ -108,6 +111,10 @@ async function screens(url: string, of: 'idle' | 'past' | 'alone'): Promise<Resu
   return [{ of, n, row: await { idle, past, alone: longRun }[of](url, n, options) }];
 }
 
+async function scans(url: string): Promise<Result[]> {
+  return [{ of: 'first screen', n: 1, row: await firstScreen(url, Number(values.repeat)) }];
+}
+
 async function rooms(url: string): Promise<Result[]> {
   const results: Result[] = [];
   for (const protocol of benched.filter((name) => values.protocol.split(',').includes(name))) {
@@ -122,7 +129,7 @@ async function rooms(url: string): Promise<Result[]> {
 async function main(): Promise<void> {
   const server = await ServerProcess.start();
   const screen = (['idle', 'past', 'alone'] as const).find((one) => values[one] !== '');
-  const many = values.mesh !== '' ? meshes : rooms;
+  const many = values['first-screen'] ? scans : values.mesh !== '' ? meshes : rooms;
   const results = await (screen ? screens(server.url, screen) : many(server.url));
   await server.stop();
   if (values.json) {

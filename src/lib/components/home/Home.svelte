@@ -22,8 +22,6 @@
     readonly busy?: boolean;
     /** A name used here before. */
     readonly name?: string;
-    /** The code from an invite link. */
-    readonly code?: string;
     /** `place`: the PeerServer, or `null` for the page's own server. `ours`: whether that server answers, if known. */
     readonly meets?: { readonly place: PeerPlace | null; readonly ours: boolean | null };
     /** The page that lists what works and what is missing. */
@@ -37,7 +35,6 @@
     problem = '',
     busy = false,
     name = '',
-    code = '',
     meets = { place: null, ours: null },
     aboutHref = '',
     forgotten = false,
@@ -90,7 +87,7 @@
     {/if}
 
     {#if meets.ours === false}{@render rendezvous()}{/if}
-    <HomeForms {actions} {busy} {name} {code} />
+    <HomeForms {actions} {busy} {name} />
     {#if meets.ours === true}{@render rendezvous()}{/if}
 
     {#if meets.ours !== null}<HomeScenarios />{/if}
@@ -127,7 +124,7 @@
     align-content: start;
   }
 
-  /* Before the forms, which come first in the source for somebody with a link. */
+  /* A problem stands before the introduction, so that a phone shows it. */
   header,
   .problem {
     order: -1;

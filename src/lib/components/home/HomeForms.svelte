@@ -8,11 +8,10 @@
     readonly actions: HomeActions;
     readonly busy: boolean;
     readonly name: string;
-    readonly code: string;
   }
-  const { actions, busy, name, code }: Props = $props();
+  const { actions, busy, name }: Props = $props();
 
-  const typed = $state(untrack(() => ({ starter: name, guest: name, code })));
+  const typed = $state(untrack(() => ({ starter: name, guest: name, code: '' })));
   let protocol = $state<ProtocolName>('raft');
   let families = $state.raw<readonly Family[]>([]);
   const family = $derived(families.find(({ forms }) => forms[0].name === protocol));
@@ -44,7 +43,7 @@
   </div>
 {/snippet}
 
-<div class="forms" class:invited={code !== ''}>
+<div class="forms">
   <form
     onsubmit={async (event) => {
       event.preventDefault();
@@ -63,12 +62,8 @@
       actions.join(typed.code, (await names()).parseName(typed.guest) ?? '');
     }}
   >
-    <h2>{code === '' ? 'Join by code' : 'Join the room'}</h2>
-    <p class="soft small">
-      {code === ''
-        ? 'The code is on the facilitator’s screen.'
-        : 'The link filled in the code. You only need a name.'}
-    </p>
+    <h2>Join by code</h2>
+    <p class="soft small">The code is on the facilitator’s screen.</p>
     <div class="two">
       <div>
         <label for="code">Code</label>
@@ -127,11 +122,6 @@
     background: var(--surface);
     border: 1px solid var(--line);
     border-radius: var(--radius-l);
-  }
-
-  .invited,
-  .invited form:nth-child(2) {
-    order: -1;
   }
 
   h2 {

@@ -25,7 +25,9 @@
 </script>
 
 {#snippet giant()}
-  <span class="code" aria-label="Room code {spoken}">{code.slice(0, 3)}<i></i>{code.slice(3)}</span>
+  <span class="code" role="img" aria-label="Room code {spoken}">
+    {code.slice(0, 3)}<i></i>{code.slice(3)}
+  </span>
 {/snippet}
 
 <div class="invite">

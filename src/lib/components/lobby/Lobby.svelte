@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { limits } from '#protocols/contract/limits.ts';
   import type { BotsView } from '../../view/controls/bots.ts';
   import type { SplitView } from '../../view/controls/split.ts';
   import type { LobbyMember, RoomHeader } from '../../view/types.ts';
@@ -16,10 +15,10 @@
   import SignalingNote from '../room/SignalingNote.svelte';
   import TakeBack from '../room/TakeBack.svelte';
   import ThemeToggle from '../parts/ThemeToggle.svelte';
-  import { count } from '../amounts.ts';
+  import { hereWords } from './lobby-words.ts';
   import Wordmark from '../parts/Wordmark.svelte';
 
-  /** Where people gather before the first epoch. */
+  /** The facilitator's lobby before the first epoch, and everybody's while the room is split into groups. */
   interface Props {
     readonly header: RoomHeader;
     readonly members: readonly LobbyMember[];
@@ -31,12 +30,8 @@
   }
   const { header, members, actions, startDisabledBecause, split, bots }: Props = $props();
 
-  const willing = $derived(members.filter((member) => member.wantsSeat).length);
-  const seats = $derived(Math.min(willing, limits.votersMax));
   /** Only people have devices; a bot runs on one of them. */
   const devices = $derived(devicesOf(members));
-  const among = $derived(bots.bots.length === 0 ? '' : ` and ${count(bots.bots.length, 'bot')}`);
-  const here = $derived(`${devices.length} here${among}, ${count(seats, 'seat')}`);
 </script>
 
 <main class:host={header.facilitator}>
@@ -52,7 +47,7 @@
   </section>
 
   <section class="people" aria-label="People">
-    <h1>{here}</h1>
+    <h1>{hereWords(members)}</h1>
     <LobbyMembers {members} actions={header.facilitator ? actions : undefined} />
     {#if members.length > 1 && !split.groups}
       <LobbyLinks {members} relayed={header.relayed} />

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { lettersOf } from '#signaling/names.ts';
   import type { LobbyMember } from '../../view/types.ts';
   import { memberPairs, pairsInWords, reachedInWords, type MemberPair } from '../links.ts';
   import { initials } from '../words.ts';
@@ -12,9 +13,11 @@
   const { members, relayed }: Props = $props();
 
   const size = 240;
-  const radius = 96;
+  const radius = 84;
+  /** With more members, their names would overlap. */
+  const namedMax = 8;
   const pairs = $derived(memberPairs(members));
-  const node = $derived(Math.max(6, Math.min(17, 260 / Math.max(1, members.length))));
+  const node = $derived(Math.max(6, Math.min(19, 230 / Math.max(1, members.length))));
   const places = $derived(
     new Map(
       members.map((member, i) => {
@@ -58,10 +61,19 @@
             {initials(member.name)}
           </text>
         {/if}
+        {#if members.length <= namedMax}
+          <text class="name" x={at.x} y={at.y + (at.y < size / 2 - 1 ? -1 : 1) * (node + 10)}>
+            {member.mine
+              ? 'you'
+              : lettersOf(member.name.split(' ')[0] ?? '')
+                  .slice(0, 10)
+                  .join('')}
+          </text>
+        {/if}
       {/if}
     {/each}
   </svg>
-  <figcaption class="small" class:tone-ok={whole} role="status">{words}</figcaption>
+  <figcaption class="small" class:tone-ok={whole}><span role="status">{words}</span></figcaption>
 </figure>
 
 <style>
@@ -73,7 +85,8 @@
   }
 
   svg {
-    width: min(100%, 240px);
+    width: min(100%, 280px);
+    overflow: visible;
   }
 
   path {
@@ -106,6 +119,10 @@
     font-weight: 600;
     text-anchor: middle;
     dominant-baseline: central;
+  }
+
+  .name {
+    font-size: 11px;
   }
 
   text.mine {

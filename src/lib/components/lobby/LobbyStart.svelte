@@ -10,7 +10,7 @@
   import ProfilePicker from './ProfilePicker.svelte';
   import ProtocolPicker from './ProtocolPicker.svelte';
   import SplitSheet from './SplitSheet.svelte';
-  import TakeBack from '../room/TakeBack.svelte';
+  import { groupWords } from './lobby-words.ts';
 
   /** The choice of a seat, the protocol and the pace, and the button that starts the first epoch. */
   interface Props {
@@ -29,18 +29,7 @@
   const me = $derived(members.find((member) => member.mine));
 </script>
 
-{#if header.group}
-  <p>
-    <strong>Group {header.group.number} of {header.group.groups}.</strong>
-    {header.facilitator ? 'You facilitate it' : `${header.facilitatorName} facilitates it`}, until
-    you are called back to room <span class="mono">{header.group.home}</span>.
-  </p>
-{/if}
-{#if !header.facilitator && header.facilitation.absences.length === 0}
-  <p class="waiting" role="status">
-    <Icon name="clock" />Waiting for {header.facilitatorName || 'the facilitator'} to start.
-  </p>
-{/if}
+{#if header.group && header.facilitator}<p>{groupWords(header)}</p>{/if}
 {#if me}
   <fieldset class="cards">
     <legend>You, {me.name}</legend>
@@ -81,12 +70,6 @@
     />
     Record what all replicas do, to play the run again later
   </label>
-{:else if header.recorded}
-  <p class="small soft">
-    This room is recorded: what the replicas do, with all commands, can be saved and played again.
-  </p>
-{/if}
-{#if header.facilitator}
   <div class="go">
     <button
       class="primary"
@@ -120,8 +103,6 @@
       </p>
     {/if}
   </div>
-{:else if header.facilitation.mayTakeBack}
-  <TakeBack onTakeBack={actions.takeBack} />
 {/if}
 
 {#if splitting}
@@ -152,12 +133,5 @@
     gap: var(--s2);
     align-items: center;
     min-height: var(--touch);
-  }
-
-  .waiting {
-    display: flex;
-    gap: var(--s2);
-    align-items: center;
-    font-weight: 600;
   }
 </style>

@@ -15,6 +15,7 @@
   import TimeFrame from '../time/TimeFrame.svelte';
   import type { RoomView } from '../../view/types.ts';
   import RoomLayout from './RoomLayout.svelte';
+  import YouLead from './YouLead.svelte';
 
   /** The running room. */
   interface Props {
@@ -90,6 +91,7 @@
   </div>
 </RoomLayout>
 
+<YouLead seats={view.seats} quorum={view.header.quorum} />
 <RoomSheets {sheet} {view} seats={(past ?? view).seats} {actions} onClose={() => (sheet = null)} />
 
 <style>

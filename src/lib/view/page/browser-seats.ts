@@ -1,6 +1,5 @@
 /** The seats that this browser keeps. The home page offers them, and can forget them. */
 import { lettersOf, looksLike, parseName } from '#signaling/names.ts';
-import { browserNotes } from '../../tab/storage/site-data.ts';
 import {
   createSeat,
   forgetAll,
@@ -10,15 +9,7 @@ import {
   type SeatOutcome,
 } from '../../room/seats/seats.ts';
 import type { SeatOffer } from '../types.ts';
-
-const nameRecord = 'synod-name';
-
-/** The name that was used here last. */
-export const lastName = (): string => browserNotes.get(nameRecord) ?? '';
-
-export function keepName(name: string): void {
-  browserNotes.set(nameRecord, name);
-}
+import { dropName, lastName } from './last-name.ts';
 
 /** Seats of all rooms, or of room `code`, that no tab holds now. */
 export async function seatOffers(code?: string): Promise<SeatOffer[]> {
@@ -58,7 +49,7 @@ export async function seatNamed(code: string, name: string): Promise<SeatOutcome
 /** Deletes every key and log of this browser. Resolves to a sentence if some could not be deleted, else to ''. */
 export async function forgetEverything(): Promise<string> {
   const { left } = await forgetAll();
-  browserNotes.drop(nameRecord);
+  dropName();
   return left.length === 0
     ? ''
     : `${left.length} of this browser's seats are still in use by a tab. Close it and try again.`;

@@ -1,71 +1,48 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import { goto } from '$app/navigation';
+  import { onMount, untrack, type Component } from 'svelte';
   import { page } from '$app/state';
-  import { parseCode } from '#signaling/messages.ts';
-  import Home from '#lib/components/home/Home.svelte';
-  import Notice from '#lib/components/home/Notice.svelte';
-  import type { ChoiceId } from '#lib/components/home/notices.ts';
-  import { placeIn } from '#lib/view/page/addresses.ts';
-  import { getApp } from '#lib/view/page/context.ts';
-  import RoomPage from '../../RoomPage.svelte';
-  import TabMembers from '../../TabMembers.svelte';
+  import Join from '#lib/components/home/Join.svelte';
+  import { getOpening } from '#lib/view/page/context.ts';
+  import { lastName } from '#lib/view/page/last-name.ts';
+  import { facilitatorIn, roomName } from '#lib/view/page/room-name.ts';
 
-  const app = getApp();
-  const typed = $derived(page.params.code ?? '');
-  const code = $derived(parseCode(typed) ?? typed);
+  /** What a scanned link shows. It asks for the name at once; the room loads while its person types. */
+  const opening = getOpening();
+  const app = $derived(opening.app);
+  let Arrival = $state.raw<Component | null>(null);
+  let failure = $state('');
+  const load = () =>
+    import('./Arrival.svelte').then(
+      (loaded) => (Arrival = loaded.default),
+      () => (failure = 'The room did not load. Check your network, and reload this page.'),
+    );
+  // After the first screen is shown.
+  onMount(() => void setTimeout(load));
+
+  const place = $derived(Arrival ? app?.place : undefined);
+  const isOnItsWay = $derived(!place || place.at === 'home' || place.at === 'entering');
+  const problem = $derived(failure || (app?.problem ?? ''));
+  /** A browser that knows a name may have a seat here. It has loaded the room before, so it can wait. */
+  let asksEarly = $state(lastName() === '');
+  /** The name after a press on Join, until the room's code can take it. */
+  let given = $state('');
+
   $effect(() => {
-    const to = code;
-    // Only a new address may run this again, not a change in the room.
-    untrack(() => arrive(to));
+    if (isOnItsWay) return;
+    if (place?.at === 'name' && given !== '') untrack(() => void app?.join(place.code, given));
+    [asksEarly, given] = [false, ''];
   });
-
-  function arrive(to: string): void {
-    void app.arrive(to, placeIn(page.url.hash));
-  }
-
-  function choose(choice: ChoiceId): void {
-    if (choice === 'newSeat') app.askName(code);
-    else if (choice === 'retry') arrive(code);
-    else if (choice === 'takeOver') void app.takeOver(code);
-    else if (choice === 'twin') void app.beTwin();
-    else void goto('#/');
-  }
 </script>
 
-{#if app.place.at === 'room' && app.screen}
-  <RoomPage
-    screen={app.screen}
-    onLeave={() => void goto('#/')}
-    onWipe={app.screens.chosen === 0 ? () => void app.wipe() : null}
-  >
-    <TabMembers screens={app.screens} />
-  </RoomPage>
-{:else if app.place.at === 'trouble'}
-  <Notice
-    kind={app.place.trouble}
-    detail={app.place.detail}
-    offers={app.seatOffers}
-    busy={app.busy}
-    onChoose={choose}
-    onResume={(offer) => void app.resume(offer)}
+{#if app && Arrival}<Arrival />{/if}
+{#if asksEarly || place?.at === 'name'}
+  <Join
+    room={roomName(page.params.code ?? '', facilitatorIn(page.url.hash))}
+    name={lastName()}
+    {problem}
+    busy={given !== '' || (app?.busy ?? false)}
+    onJoin={(name) => (given = name)}
   />
-{:else if app.place.at === 'name'}
-  <Home
-    offers={[]}
-    problem={app.problem}
-    busy={app.busy}
-    name={app.lastName}
-    code={app.place.code}
-    actions={{
-      start: (name) => void app.startRoom(name),
-      join: (typed, name) => void app.join(typed, name),
-      alone: (protocol) => void goto(`#/alone/${protocol}`),
-      resume: (offer) => void app.resume(offer),
-      forget: () => void app.forget(),
-      rendezvous: app.rendezvous.actions,
-    }}
-  />
-{:else}
-  <p class="entering" role="status">{app.problem || 'Entering the room…'}</p>
+{:else if isOnItsWay}
+  <p class="entering" role="status">{problem || 'Entering the room…'}</p>
 {/if}

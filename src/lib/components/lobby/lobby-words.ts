@@ -1,0 +1,21 @@
+/** Sentences that the lobbies of the facilitator and of the guests share. */
+import { limits } from '#protocols/contract/limits.ts';
+import type { LobbyMember, RoomHeader } from '../../view/types.ts';
+import { count } from '../amounts.ts';
+
+/** The members that get a seat at the start. */
+export const seatedOf = (members: readonly LobbyMember[]): readonly LobbyMember[] =>
+  members.filter(({ wantsSeat }) => wantsSeat).slice(0, limits.votersMax);
+
+/** `2 here and 2 bots, 4 seats`. */
+export function hereWords(members: readonly LobbyMember[]): string {
+  const bots = members.filter(({ bot }) => bot !== '').length;
+  const among = bots === 0 ? '' : ` and ${count(bots, 'bot')}`;
+  return `${members.length - bots} here${among}, ${count(seatedOf(members).length, 'seat')}`;
+}
+
+export function groupWords({ group, facilitator, facilitatorName }: RoomHeader): string {
+  if (!group) return '';
+  const who = facilitator ? 'You facilitate' : `${facilitatorName} facilitates`;
+  return `Group ${group.number} of ${group.groups}. ${who} it, until you are called back to room ${group.home}.`;
+}

@@ -1,0 +1,53 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import { parseCode } from '#signaling/messages.ts';
+  import Notice from '#lib/components/home/Notice.svelte';
+  import type { ChoiceId } from '#lib/components/home/notices.ts';
+  import { placeIn } from '#lib/view/page/addresses.ts';
+  import { getApp } from '#lib/view/page/context.ts';
+  import RoomPage from '../../RoomPage.svelte';
+  import TabMembers from '../../TabMembers.svelte';
+
+  /** Enters the room of the address, and shows it or says what is in the way. */
+  const app = getApp();
+  const typed = $derived(page.params.code ?? '');
+  const code = $derived(parseCode(typed) ?? typed);
+  $effect(() => {
+    const to = code;
+    // Only a new address may run this again, not a change in the room.
+    untrack(() => arrive(to));
+  });
+
+  function arrive(to: string): void {
+    void app.arrive(to, placeIn(page.url.hash));
+  }
+
+  function choose(choice: ChoiceId): void {
+    if (choice === 'newSeat') app.askName(code);
+    else if (choice === 'retry') arrive(code);
+    else if (choice === 'takeOver') void app.takeOver(code);
+    else if (choice === 'twin') void app.beTwin();
+    else void goto('#/');
+  }
+</script>
+
+{#if app.place.at === 'room' && app.screen}
+  <RoomPage
+    screen={app.screen}
+    onLeave={() => void goto('#/')}
+    onWipe={app.screens.chosen === 0 ? () => void app.wipe() : null}
+  >
+    <TabMembers screens={app.screens} />
+  </RoomPage>
+{:else if app.place.at === 'trouble'}
+  <Notice
+    kind={app.place.trouble}
+    detail={app.place.detail}
+    offers={app.seatOffers}
+    busy={app.busy}
+    onChoose={choose}
+    onResume={(offer) => void app.resume(offer)}
+  />
+{/if}

@@ -1,0 +1,33 @@
+/** What a page loads before a name can be typed, and what it loads in all. */
+import type { Page } from '@playwright/test';
+
+declare global {
+  interface Window {
+    /** When the first form appeared, and when it was drawn, in ms since this page began to load. */
+    stoodAt?: number;
+    drawnAt?: number;
+  }
+}
+
+export async function loadOf(page: Page, url: string) {
+  await page.addInitScript(() => {
+    const stands = (): void => {
+      if (window.stoodAt || !document.querySelector('form')) return;
+      window.stoodAt = performance.now();
+      requestAnimationFrame(() => setTimeout(() => (window.drawnAt = performance.now())));
+    };
+    new MutationObserver(stands).observe(document, { childList: true, subtree: true });
+  });
+  await page.goto(url, { waitUntil: 'networkidle' });
+  await page.waitForFunction(() => 'synod' in globalThis && window.drawnAt);
+  return page.evaluate(() => {
+    const loaded = ['navigation', 'resource'].flatMap(
+      (type) => performance.getEntriesByType(type) as PerformanceResourceTiming[],
+    );
+    const bytesUntil = (until = 0): number =>
+      loaded.reduce((sum, one) => sum + (one.startTime <= until ? one.transferSize : 0), 0);
+    const [firstBytes, allBytes] = [bytesUntil(window.stoodAt), bytesUntil(Infinity)];
+    const allMs = Math.max(...loaded.map(({ responseEnd }) => responseEnd));
+    return { firstBytes, firstMs: window.drawnAt ?? NaN, allBytes, allMs };
+  });
+}

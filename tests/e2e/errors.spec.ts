@@ -4,8 +4,18 @@ import { signalingLimits } from '#signaling/messages.ts';
 import { identity } from '../signaling/identity.ts';
 import { codeIn, Tab } from '../signaling/live.ts';
 import { epochsOf } from './epochs.ts';
+import { expectAccessible } from './axe.ts';
 import { expect, test } from './fixtures.ts';
-import { at, expectLinked, giveName, joinRoom, openLobby, openRoom, patienceMs } from './room.ts';
+import {
+  at,
+  expectLinked,
+  giveName,
+  joinRoom,
+  openLobby,
+  openRoom,
+  patienceMs,
+  unfold,
+} from './room.ts';
 import { press, startEpoch, waitCommitted, waitForLeader, without, write } from './room.ts';
 import { expectStanding, memberId } from './screen.ts';
 
@@ -16,6 +26,7 @@ const begin = epochsOf(3);
 test('an unknown room code', async ({ page }) => {
   await joinRoom(page, { code: 'ZZZZZZ', url: '' }, 'Ana');
   await expect(heading(page)).toHaveText('There is no room with this code');
+  await expectAccessible(page);
   await press(page.getByRole('button', { name: 'Back to the start' }));
   await expect(page.getByRole('button', { name: 'Start a room' })).toBeVisible();
 });
@@ -69,6 +80,7 @@ test('a browser without WebRTC takes its seat through the server', async ({
   const ana = at(room.tabs, 0);
   const ben = { name: 'Ben', page: await bare.newPage() };
   await joinRoom(ben.page, room, 'Ben');
+  await unfold(ben.page, 'Connection');
   const tabs = [ana, ben];
   for (const { page } of tabs) {
     await expectLinked(page, 2);
@@ -105,8 +117,8 @@ test('“Forget me” deletes every key and log of this browser', async ({ conte
   expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
   await page.goto(`/#/r/${room.code}`);
   // Chromium sometimes hangs if it is closed while the page still looks for the deleted databases.
-  await expect(page.getByLabel('Code')).toHaveValue(room.code);
-  for (const name of await page.getByLabel('Your name').all()) await expect(name).toHaveValue('');
+  await page.waitForFunction(() => globalThis.synod.place.at === 'name');
+  await expect(page.getByLabel('Your name')).toHaveValue('');
 });
 
 test('a disk that is lost under a running replica, and one that is lost while its tab is away', async () => {

@@ -3,6 +3,7 @@ import { replayWords } from '#lib/replay/words.ts';
 import { profiles } from '#protocols/contract/timing.ts';
 import type { Page } from '@playwright/test';
 import { epochsOf } from './epochs.ts';
+import { expectAccessible } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 import { handTimeOver, waiting } from './hand.ts';
 import {
@@ -140,6 +141,7 @@ test('a frozen room of three tabs in which each person delivers by hand until so
   await handTimeOver(page);
   await press(lever(next.page, 'Let it expire: Stand for election'));
   await press(lever(voter.page, 'Let it expire: Allow an election'));
+  await expectAccessible(voter.page);
   await press(waiting(voter.page, `${next.name} asks if you would vote`));
   await press(waiting(next.page, `${voter.name} would vote for you`));
   await press(waiting(voter.page, `${next.name} asks for your vote`));

@@ -1,4 +1,5 @@
 /** One draw splits a big room into groups. Each is a cluster, and all can be called back. */
+import { expectAccessible } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 import { at, expectEpoch, expectLinked, openLink, openLobby, patienceMs, press } from './room.ts';
 import { waitCommitted, write, type Tab } from './room.ts';
@@ -16,11 +17,13 @@ test('one draw makes two clusters of three, and one press calls everybody back',
   await press(sheet.getByRole('radio', { name: '3', exact: true }));
   await expect(sheet.getByRole('status')).toContainText('2 groups of 3.');
   await press(sheet.getByRole('button', { name: 'Draw again' }));
+  await expectAccessible(host);
   // One member is away during the draw.
   await away.page.goto('about:blank');
   await expect(sheet.getByText(`${away.name} left after this draw`)).toBeVisible();
   await press(sheet.getByRole('button', { name: 'Send everybody to their groups' }));
   await expect(host.getByRole('heading', { name: 'Split into 2 groups' })).toBeVisible();
+  await expectAccessible(host);
   await openLink(away.page, room);
 
   const groups = (await view(host)).split.groups ?? [];

@@ -6,8 +6,10 @@ import {
   at,
   patienceMs,
   startEpoch,
+  unfold,
   waitForLeader,
 } from './room.ts';
+import { expectAccessible } from './axe.ts';
 import { collectErrors, expect, test } from './fixtures.ts';
 
 test('the preflight of one device shows the result of every check', async ({ page }) => {
@@ -24,6 +26,7 @@ test('the preflight of one device shows the result of every check', async ({ pag
   await expect(check('TURN')).toContainText('None is set up');
   await expect(check('Clock')).toContainText(/at most \d+ ms late/);
   await expect(check('Storage')).toContainText(/A safe write takes/);
+  await expectAccessible(page);
   await page.getByRole('button', { name: 'Look again' }).press('Enter');
   await expect(page.getByRole('button', { name: 'Looking…' })).toBeVisible();
   await expect(page.getByRole('status')).toHaveText(/^Ready/, { timeout: patienceMs });
@@ -42,6 +45,7 @@ test('the lobby shows the round trip of every pair, and the facilitator uses the
   await expect(row.first().getByRole('cell').filter({ hasText: /^\d+$/ })).toHaveCount(2);
   await press(strip.getByText('What each device can do'));
   await expect(row.last()).toContainText(/yes\s*own/, { timeout: patienceMs });
+  await unfold(at(tabs, 1).page, 'Connection');
   const guest = at(tabs, 1).page.getByRole('region', { name: 'Network between these devices' });
   await expect(guest.getByRole('status')).toContainText('All pairs');
   await expect(guest.getByRole('button')).toHaveCount(0);

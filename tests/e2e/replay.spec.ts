@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { lie } from './forensics.ts';
 import { epochsOf } from './epochs.ts';
+import { expectAccessible } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 import { at, cutOff, lever, press, waitCommitted, write, type Tab } from './room.ts';
 import { playInPage, replayed, saveRun, watchRoom } from './saved.ts';
@@ -74,10 +75,12 @@ test('a run of five tabs with a crash, a cut and a lie is saved, and every step 
   await playInPage(page, file);
   await expect(page.getByText(/^Dan, start 2/)).toBeVisible();
 
+  await expectAccessible(page);
   await watchRoom(page);
   await press(page.getByRole('button', { name: 'Later election, fault or lie' }));
   await expect(events(page)).toContainText("Dan's replica crashed");
   await expectStanding(page, 'Dan', /crashed/);
+  await expectAccessible(page);
   await page.keyboard.press('End');
   await expectStanding(page, 'Dan', /backup/);
   await expect(page.getByRole('row', { name: /^at the end/ })).toBeVisible();
@@ -86,6 +89,7 @@ test('a run of five tabs with a crash, a cut and a lie is saved, and every step 
   await press(page.getByRole('button', { name: 'State before and after' }));
   await expect(page.getByRole('row', { name: 'Executed to slot 3 to slot 4' })).toBeVisible();
 
+  await expectAccessible(page);
   // The view change needs the real signatures of the past, and simulated new ones.
   await page.keyboard.press('Escape');
   await press(lever(page, 'Carry on from here'));

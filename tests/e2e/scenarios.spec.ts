@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { lightLaunch } from '../setup/chromium.ts';
+import { expectAccessible } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 import { lever, patienceMs, press } from './room.ts';
 
@@ -29,6 +30,7 @@ async function stateOf(page: Page): Promise<{ link: string; digest: string }> {
 test('Figure 8 stops at its letters, and its two endings are compared', async ({ page }) => {
   await page.goto('/');
   await page.getByText('Watch scenarios').evaluate((heading) => heading.scrollIntoView());
+  await expectAccessible(page);
   await press(page.getByRole('link', { name: /^Figure 8: on a majority/ }));
   await page.getByLabel(/^Speed/).press('End');
   for (const letter of ['(a)', '(b)', '(c)', '(d)']) {
@@ -41,6 +43,7 @@ test('Figure 8 stops at its letters, and its two endings are compared', async ({
   await press(lever(page, 'What decided it?'));
   const ending = page.getByRole('region', { name: 'Branch 2' });
   await expect(ending).toContainText('“put x = red” is command 1 in all', { timeout: patienceMs });
+  await expectAccessible(page);
   await press(ending.getByText('Show that event'));
   await expect(row(page, 'S1')).toContainText(/leader.*green committed/s);
 });
@@ -67,7 +70,9 @@ test('Figure 8 (d) by hand: the checker objects only without the rule, and a lin
   await byHand(page, 'S1 Crash', ...comesBack('S5'));
   await expect(alert).toContainText('leader of term 4 lacks committed entry 1');
 
+  await expectAccessible(page);
   await press(lever(page, 'Link to this run'));
+  await expectAccessible(page);
   const saved = page.waitForEvent('download');
   await press(lever(page, 'Save as a script'));
   const args = ['run', '--silent', 'simulate', '--', '--script', await (await saved).path()];

@@ -110,4 +110,5 @@ export const asked = (page: Page): Locator =>
   page.locator('section', { hasText: 'You asked' }).getByRole('status');
 
 /** The line at the top: how many seats are heard and needed. */
-export const vitals = (page: Page): Locator => page.getByText(/\d+ seats?, \d+ heard/).first();
+export const vitals = (page: Page): Locator =>
+  page.locator('p', { hasText: /\d+ seats?, \d+ heard/ }).first();

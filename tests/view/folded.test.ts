@@ -28,12 +28,12 @@ test('an election takes three lines once it is won, and shows its steps until th
 test('a command that its client sent again is told as a repeat; equal words alone are not', async () => {
   const run = async (delayMin: number, ...values: string[]) => {
     const world = { ...script.world, network: { ...script.world.network, delayMin } };
-    const steps = stepsAt(10_000, ...values.map((value, i) => put(i, value)));
+    const steps = stepsAt(10_000, ...values.map((value, i) => put(i + 1, value)));
     const { run, last } = await played({ ...script, world, steps, until: 16_000 });
     const twice = twiceIn(last.replicas.map(({ summary }, i) => seatOf(i, { summary })));
     return [twice, run.events.find(({ text }) => text.includes('repeats the one'))?.why?.lesson];
   };
-  expect(await run(400, 'tea')).toEqual(['put x=tea', 'no-answer-yet']);
+  expect(await run(600, 'tea')).toEqual(['put x=tea', 'no-answer-yet']);
   expect(await run(20, 'tea', 'tea')).toEqual(['put x=tea', undefined]);
   expect(await run(20, 'tea', 'rice')).toEqual([null, undefined]);
 });

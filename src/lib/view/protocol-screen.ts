@@ -27,4 +27,6 @@ export interface CloseUpProps {
   readonly seats: readonly SeatView[];
   /** The names of the epoch's switches that are on. */
   readonly switches: readonly string[];
+  /** Shows a sentence, and explains its words. */
+  readonly Explained: Component<{ readonly text: string }>;
 }

@@ -49,6 +49,5 @@
 
   .open {
     border-style: dashed;
-    opacity: 0.7;
   }
 </style>

@@ -24,8 +24,8 @@
         <strong>{member.name}</strong> <span class="small soft">{standings[member.standing]}</span>
       </p>
       <div class="acts">
-        {#each member.acts as act (act.label)}
-          {@const said = `${id}-${member.id}-${act.label}`}
+        {#each member.acts as act, i (act.label)}
+          {@const said = `${id}-${member.id}-${i}`}
           {#if act.label === 'Remove'}
             <ConfirmButton
               label="{act.label} {member.name}"

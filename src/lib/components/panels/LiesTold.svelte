@@ -11,7 +11,8 @@
 
 {#if lies.length > 0}
   <h3>Lies told</h3>
-  <ol class="small" aria-label="Lies told">
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (a region that scrolls must be reachable by keyboard) -->
+  <ol class="small" tabindex="0" aria-label="Lies told">
     {#each lies as lie (lie.number)}
       <li>
         <p class="soft">{lie.number}, {lie.what}</p>

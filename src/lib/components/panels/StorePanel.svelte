@@ -34,7 +34,8 @@
   };
 </script>
 
-<div class="store" {@attach settle}>
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (a region that scrolls must be reachable by keyboard) -->
+<div class="store" tabindex="0" role="group" aria-label="Stored data" {@attach settle}>
   {#if store.total + since.length === 0}
     <p class="soft small">
       Nothing is stored yet.

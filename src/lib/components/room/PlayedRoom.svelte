@@ -57,9 +57,9 @@
 {#if opening}
   <WorldPage {opening} onClose={() => (opening = null)} />
 {:else}
-  <div class="played" class:beside={hasEvidence}>
+  <main class="played" class:beside={hasEvidence}>
     <header>
-      <p class="title"><strong class="mono">{saved.code}</strong> <span>A saved run</span></p>
+      <h1 class="title"><strong class="mono">{saved.code}</strong> <span>A saved run</span></h1>
       <button type="button" onclick={carryOn}>Carry on from here</button>
       <button type="button" onclick={() => (sheet = 'steps')}>Steps and messages</button>
       <button class="icon" type="button" aria-label="Close" onclick={onClose}>
@@ -82,7 +82,7 @@
         </Panel>
       </aside>
     {/if}
-  </div>
+  </main>
 {/if}
 
 {#if sheet === 'steps' && steps}
@@ -131,6 +131,7 @@
   }
 
   .title {
+    font: inherit;
     flex: 1 1 12rem;
   }
 

@@ -33,6 +33,7 @@
 </script>
 
 <header>
+  <h1 class="unseen">Room {header.code}</h1>
   <button
     class="code mono"
     type="button"

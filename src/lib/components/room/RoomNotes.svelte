@@ -15,7 +15,8 @@
 
 {#if header.problem !== ''}<p class="note problem" role="alert">{header.problem}</p>{/if}
 {#each absences as absence (absence.home)}
-  <p class="note gone">
+  <!-- Not read aloud at each change: it counts the seconds. -->
+  <p class="note gone" role="status" aria-live="off">
     <Icon name="warning" size={18} />
     <span class="number">{absenceSentence(absence)}</span>
     {#if onTakeOver && absence.heirs.some(({ mine, inMs }) => mine && inMs === 0)}
@@ -26,10 +27,12 @@
   </p>
 {/each}
 {#if isBetweenEpochs}
-  <p class="note gone"><Icon name="epoch" size={18} /><span>{betweenSentence(header)}</span></p>
+  <p class="note gone" role="status">
+    <Icon name="epoch" size={18} /><span>{betweenSentence(header)}</span>
+  </p>
 {/if}
 {#if frozenUntil !== null}
-  <p class="note" class:hand={isByHand}>
+  <p class="note" class:hand={isByHand} role="status">
     <Icon name="snow" size={18} /><span class="number">{thawSentence(header)}</span>
   </p>
 {/if}

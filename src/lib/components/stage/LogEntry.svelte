@@ -122,7 +122,7 @@
 
   .noop {
     font-style: italic;
-    opacity: 0.75;
+    color: var(--ink-soft);
   }
 
   .older {

@@ -14,8 +14,10 @@
     /** In the past: the entries that were removed later. */
     readonly removed?: Removed | undefined;
     readonly rowsMax?: number;
+    /** For a screen with several such tables. */
+    readonly label?: string;
   }
-  const { seats, removed, rowsMax = 24 }: Props = $props();
+  const { seats, removed, rowsMax = 24, label }: Props = $props();
 
   const room = roomProtocol();
   const words = $derived(room.screen.terms);
@@ -40,7 +42,13 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (a region that scrolls must be reachable by keyboard) -->
-<div class="scroll" {@attach follow(newest)} tabindex="0" role="region" aria-label={words.logs}>
+<div
+  class="scroll"
+  {@attach follow(newest)}
+  tabindex="0"
+  role="region"
+  aria-label={label ?? words.logs}
+>
   <table style:--columns={seats.length}>
     <thead>
       <tr>
@@ -169,7 +177,10 @@
   }
 
   .stale {
-    opacity: 0.6;
+    --ink: var(--ink-faint);
+
+    color: var(--ink);
+    filter: saturate(0.3);
   }
 
   .empty {

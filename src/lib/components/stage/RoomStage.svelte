@@ -10,6 +10,7 @@
   import type { PastPicture, Picture } from '../../view/time/run.ts';
   import StorePanel from '../panels/StorePanel.svelte';
   import { storeSentence } from '../words.ts';
+  import Explained from '../parts/Explained.svelte';
 
   /** The pictures of the room: the ring with the events below it, and the logs with the state below them. */
   interface Props {
@@ -40,7 +41,7 @@
   </div>
   <div class="log" data-panel="log">
     <Panel title={words.logs} summary="{words.done} to {words.entry} {committed}" fill>
-      {#if CloseUp}<CloseUp seats={shown.seats} switches={shown.header.switches} />{/if}
+      {#if CloseUp}<CloseUp seats={shown.seats} switches={shown.header.switches} {Explained} />{/if}
       <LogTable seats={shown.seats} removed={past?.removed} />
       <LogNotes seats={shown.seats} />
     </Panel>

@@ -55,7 +55,9 @@
         <section aria-label="Branch {number}" style:order={number}>
           <h3>The end of branch {number}</h3>
           <p>{leaderSentence(seats, room.screen.terms)}</p>
-          <div><LogTable {seats} rowsMax={8} /></div>
+          <div>
+            <LogTable {seats} rowsMax={8} label="{room.screen.terms.logs}, ending {number}" />
+          </div>
           {#if isAsked}<Decided
               {world}
               branch={number}

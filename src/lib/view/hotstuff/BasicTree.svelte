@@ -3,7 +3,7 @@
   import BlockTree from './BlockTree.svelte';
   import { fourPhases } from './pipeline.ts';
 
-  const { seats, switches }: CloseUpProps = $props();
+  const props: CloseUpProps = $props();
 </script>
 
-<BlockTree {seats} {switches} variant={fourPhases} />
+<BlockTree {...props} variant={fourPhases} />

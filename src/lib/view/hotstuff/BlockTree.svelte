@@ -16,7 +16,7 @@
   interface Props extends CloseUpProps {
     readonly variant: Variant;
   }
-  const { seats, switches, variant }: Props = $props();
+  const { seats, switches, variant, Explained }: Props = $props();
 
   /** `null`: the newest block. */
   let pinned = $state<string | null>(null);
@@ -60,7 +60,9 @@
   <section aria-label="Block tree">
     <p class="leads number">{leadersWords(drawn)}</p>
     <PipelineStages {pipeline} />
-    <p class="status number" class:trouble={trouble !== ''}>{trouble || rest || said}</p>
+    <p class="status number" class:trouble={trouble !== ''}>
+      <Explained text={trouble || rest || said} />
+    </p>
     <div
       class="tree"
       style:--lanes="{layout.width}px"
@@ -82,7 +84,7 @@
         </ol>
       </div>
     </div>
-    <p class="detail">{chosen?.description ?? 'No block has been proposed.'}</p>
+    <p class="detail"><Explained text={chosen?.description ?? 'No block has been proposed.'} /></p>
     <Certificates
       n={drawn.names.length}
       quorum={drawn.foremost.tree.quorum}

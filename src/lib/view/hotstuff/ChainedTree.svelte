@@ -3,7 +3,7 @@
   import BlockTree from './BlockTree.svelte';
   import { threeChain } from './pipeline.ts';
 
-  const { seats, switches }: CloseUpProps = $props();
+  const props: CloseUpProps = $props();
 </script>
 
-<BlockTree {seats} {switches} variant={threeChain} />
+<BlockTree {...props} variant={threeChain} />

@@ -3,7 +3,7 @@
   import BlockTree from './BlockTree.svelte';
   import { twoChain } from './pipeline.ts';
 
-  const { seats, switches }: CloseUpProps = $props();
+  const props: CloseUpProps = $props();
 </script>
 
-<BlockTree {seats} {switches} variant={twoChain} />
+<BlockTree {...props} variant={twoChain} />

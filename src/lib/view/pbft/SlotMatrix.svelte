@@ -8,7 +8,7 @@
   import VoteTable from './VoteTable.svelte';
 
   /** One slot as one replica sees it: who voted, which votes count, and how many are missing. */
-  const { seats }: CloseUpProps = $props();
+  const { seats, Explained }: CloseUpProps = $props();
 
   const marks = ['none', 'early', 'counted', 'late', 'conflicting'] as const;
 
@@ -49,7 +49,7 @@
       onWitness={(id) => (chosenWitness = id)}
     />
     <VoteTable {matrix} {colour} />
-    <p class="says" role="status">{matrix.text}</p>
+    <p class="says" role="status"><Explained text={matrix.text} /></p>
     <div class="key">
       <ul aria-label="Marks">
         {#each marks as mark (mark)}

@@ -35,7 +35,7 @@
 
   .implied {
     border-color: var(--line-strong);
-    opacity: 0.75;
+    font-weight: 400;
   }
 
   .none {

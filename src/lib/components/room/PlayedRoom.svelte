@@ -65,9 +65,9 @@
 {#if opening}
   <WorldPage {opening} onClose={() => (opening = null)} />
 {:else}
-  <div class="played" class:beside={hasEvidence}>
+  <main class="played" class:beside={hasEvidence}>
     <header>
-      <p class="title"><strong class="mono">{saved.code}</strong> <span>A saved run</span></p>
+      <h1 class="title"><strong class="mono">{saved.code}</strong> <span>A saved run</span></h1>
       <button type="button" onclick={carryOn}>Carry on from here</button>
       <button type="button" onclick={() => (sheet = 'steps')}>Steps and messages</button>
       <button class="icon" type="button" aria-label="Close" onclick={onClose}>
@@ -90,7 +90,7 @@
         </Panel>
       </aside>
     {/if}
-  </div>
+  </main>
 {/if}
 
 {#if sheet === 'steps' && steps}
@@ -139,6 +139,7 @@
   }
 
   .title {
+    font: inherit;
     flex: 1 1 12rem;
   }
 

@@ -5,6 +5,7 @@
   import { keyAction } from '../keys.ts';
   import HandSeats from '../panels/HandSeats.svelte';
   import HandSteps from '../panels/HandSteps.svelte';
+  import HealedNote from './HealedNote.svelte';
   import RoomBar from './RoomBar.svelte';
   import RoomDock from './RoomDock.svelte';
   import RoomNotes from './RoomNotes.svelte';
@@ -14,6 +15,7 @@
   import TimeFrame from '../time/TimeFrame.svelte';
   import type { RoomView } from '../../view/types.ts';
   import RoomLayout from './RoomLayout.svelte';
+  import YouLead from './YouLead.svelte';
 
   /** The running room. */
   interface Props {
@@ -69,6 +71,10 @@
       onLeave={actions.leave}
     />
     <RoomNotes header={view.header} onTakeOver={actions.takeOver} />
+    {#key view.header.epoch}<HealedNote
+        seats={view.seats}
+        onCheck={() => (sheet = { kind: 'answers' })}
+      />{/key}
     {@render children?.()}
   {/snippet}
   <TimeFrame header={view.header}>
@@ -85,6 +91,7 @@
   </div>
 </RoomLayout>
 
+<YouLead seats={view.seats} quorum={view.header.quorum} />
 <RoomSheets {sheet} {view} seats={(past ?? view).seats} {actions} onClose={() => (sheet = null)} />
 
 <style>

@@ -3,6 +3,8 @@
   import type { Picture } from '../../view/time/run.ts';
   import Caught from '../panels/Caught.svelte';
   import { roomProtocol, setRoomProtocol } from '../protocol.ts';
+  import Explained from '../parts/Explained.svelte';
+  import LogNotes from './LogNotes.svelte';
   import LogTable from './LogTable.svelte';
   import Ring from './Ring.svelte';
 
@@ -30,9 +32,10 @@
     {#if look === 'evidence' && convictions.length > 0}
       <Caught {convictions} />
     {:else if CloseUp}
-      <CloseUp {seats} switches={header.switches} />
+      <CloseUp {seats} switches={header.switches} {Explained} />
     {:else}
       <LogTable {seats} rowsMax={8} />
+<LogNotes {seats} />
     {/if}
   </section>
 </div>

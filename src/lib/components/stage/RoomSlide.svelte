@@ -10,6 +10,7 @@
   import Icon from '../parts/Icon.svelte';
   import RoomNotes from '../room/RoomNotes.svelte';
   import RoomSheets, { type OpenSheet } from '../room/RoomSheets.svelte';
+  import YouLead from '../room/YouLead.svelte';
   import Wall from './Wall.svelte';
 
   /** A room without its many controls: the lesson that it plays, or the view for a wall. */
@@ -100,6 +101,9 @@
   </main>
 {/if}
 
+{#if lesson && !lesson.isHidden && lesson.phase !== 'setup' && !isWall}
+<YouLead seats={view.seats} quorum={header.quorum} />
+{/if}
 <RoomSheets {sheet} {view} seats={picture.seats} {actions} onClose={() => (sheet = null)} />
 
 <style>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/contract/ids.ts';
   import EventList from '../panels/EventList.svelte';
+  import LogNotes from './LogNotes.svelte';
   import LogTable from './LogTable.svelte';
   import Panel from '../parts/Panel.svelte';
   import { roomProtocol, setRoomProtocol } from '../protocol.ts';
@@ -9,6 +10,7 @@
   import type { PastPicture, Picture } from '../../view/time/run.ts';
   import StorePanel from '../panels/StorePanel.svelte';
   import { storeSentence } from '../words.ts';
+  import Explained from '../parts/Explained.svelte';
 
   /** The pictures of the room: the ring with the events below it, and the logs with the state below them. */
   interface Props {
@@ -39,8 +41,9 @@
   </div>
   <div class="log" data-panel="log">
     <Panel title={words.logs} summary="{words.done} to {words.entry} {committed}" fill>
-      {#if CloseUp}<CloseUp seats={shown.seats} switches={shown.header.switches} />{/if}
+      {#if CloseUp}<CloseUp seats={shown.seats} switches={shown.header.switches} {Explained} />{/if}
       <LogTable seats={shown.seats} removed={past?.removed} />
+      <LogNotes seats={shown.seats} />
     </Panel>
   </div>
   <div class="store" data-panel="state">

@@ -14,7 +14,7 @@ const noMajority: Why = {
 };
 
 const ruledOut: Why = {
-  lesson: 'find-the-liar',
+  lesson: 'one-liar',
   text: 'No correct Raft replica sends such a message. Its sender lies or has a bug, and Raft tolerates neither.',
 };
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lessonNamed } from '#lessons/index.ts';
 import { glossary, piecesOf } from '#lib/components/glossary.ts';
 
 const marked = (text: string): string =>
@@ -17,8 +18,9 @@ test('parts of other words and quotations are left alone', () => {
   expect(marked(text)).toBe(text);
 });
 
-test('each word has one sentence, which uses it', () => {
+test('each word has one sentence, which uses it, and a lesson', () => {
   for (const word of glossary) {
+    expect(lessonNamed(word.lesson), word.name).toBeDefined();
     expect(word.text).toMatch(/^[A-Z][^.]+\.$/);
     expect(piecesOf(word.text).map((piece) => piece.word)).toContain(word);
   }

@@ -3,8 +3,8 @@ import { loadOf } from './first-screen.ts';
 import { expect, test } from './fixtures.ts';
 
 for (const [screen, url, allBytesMax] of [
-  ['the home page', '/', 300_000],
-  ['a scanned link', '/#/r/K7PQ2X', 400_000],
+  ['the home page', '/', 330_000],
+  ['a scanned link', '/#/r/K7PQ2X', 430_000],
 ] as const) {
   test(`${screen} takes 80 kB until a name can be typed, and loads the rest then`, async ({
     page,

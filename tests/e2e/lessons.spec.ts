@@ -80,8 +80,9 @@ async function oneActsOneIsLateOneDoesNothing(room: Room, dan: Page): Promise<vo
   await expectAccessible(ben);
   await tap(wall, 'Close the vote');
   await tap(ben, 'Crash');
+  await expect(ben.getByRole('columnheader', { name: 'Ben crashed' })).toBeVisible();
   await tap(ben, 'Undo');
-  await expectStanding(ben, 'Ben', /follower/);
+  await expectStanding(wall, 'Ben', /follower/);
   await tap(ben, 'Crash');
   await joinRoom(dan, room, 'Dan');
   await says(dan, /Ben and Cleo|Cleo and Ben/);

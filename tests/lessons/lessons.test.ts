@@ -8,7 +8,7 @@ import { play } from './play.ts';
 
 const isFault = (action: Action): boolean => !('send' in action);
 
-/** Nobody crashes, cuts or lies. In the three lessons that have no fault, nobody writes. */
+/** Nobody crashes, cuts or lies. In the few lessons that have no fault, nobody writes. */
 function withoutFault(lesson: Lesson): Lesson {
   const hasFault = actionsOf(lesson).some(isFault);
   const steps = lesson.steps.map((step) => ({

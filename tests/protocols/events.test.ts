@@ -16,7 +16,7 @@ import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { hotStuffEvents } from '#protocols/hotstuff/events.ts';
 import { pbftEvents } from '#protocols/pbft/events.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { lessonTitles } from '#lib/components/glossary.ts';
+import { lessonNamed } from '#lessons/index.ts';
 import { r, roster } from './fixtures/ids.ts';
 
 const names = ['Ana', 'Ben', 'Cleo', 'Dan'];
@@ -168,7 +168,7 @@ test.each(['raft', 'pbft', 'hotstuff'] as const)(
     for (const note of eventsOf(events)) {
       const told = events.tell(note, scene);
       if (!told || !(told.why || needsReason.test(String(note['note'])))) continue;
-      expect(Object.keys(lessonTitles), told.text).toContain(told.why?.lesson);
+      expect(lessonNamed(told.why?.lesson), told.text).toBeDefined();
     }
   },
 );

@@ -1,34 +1,15 @@
 /** The words of the field that screens use, each with one plain sentence and the lesson that shows it. */
 
-/** The lessons to which words lead, by id. The lessons themselves are loaded only when somebody opens one. */
-export const lessonTitles = {
-  'who-counts': 'Who counts?',
-  'one-list': 'One list, many copies',
-  'no-answer-yet': 'No answer yet',
-  'keep-them-from-deciding': 'Keep them from deciding',
-  'both-sides': 'Both sides stay open',
-  'who-takes-over': 'Who takes over?',
-  'three-of-five': 'On three of five: safe?',
-  'two-are-left': 'Two are left',
-  'empty-disk': 'Back with an empty disk',
-  'find-the-liar': 'Find the liar',
-  'only-one-saw-it': 'Only one saw it happen',
-  'two-ledgers': 'Two ledgers',
-  'is-it-final': 'Is it final yet?',
-  'fresh-reads': 'How fresh is your read?',
-  'i-am-healthy': '“I am healthy”',
-  'find-it-in-the-paper': 'Find it in the paper',
-} as const;
-
 export interface Word {
   readonly name: string;
   /** Further forms of the word, besides its plural with an s. */
   readonly also: readonly string[];
   readonly text: string;
-  readonly lesson: keyof typeof lessonTitles;
+  /** The id of the lesson that shows it. */
+  readonly lesson: string;
 }
 
-function word(forms: string, lesson: Word['lesson'], text: string): Word {
+function word(forms: string, lesson: string, text: string): Word {
   const [name = '', ...also] = forms.split(', ');
   return { name, also, lesson, text };
 }

@@ -35,5 +35,5 @@ export function whyLiars(f: number): Why {
     f === 0
       ? 'These replicas and their clients believe what they are told, so one liar can cause wrong answers. To tolerate a liar, you need at least four seats and a protocol that checks every claim.'
       : `The letter f stands for the number of replicas that may fail or lie. Any two quorums share at least ${f + 1} replicas. If at most f lie, one of these is honest, and it never votes for both sides.`;
-  return { lesson: f === 0 ? 'find-the-liar' : 'two-ledgers', text };
+  return { lesson: f === 0 ? 'one-liar' : 'two-ledgers', text };
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Why } from '#protocols/contract/events.ts';
-  import { lessonTitles } from '../glossary.ts';
+  import { lessonNamed } from '#lessons/index.ts';
   import Icon from './Icon.svelte';
   import Sheet from './Sheet.svelte';
 
@@ -12,7 +12,6 @@
     readonly onClose: () => void;
   }
   const { title, about, text, lesson, onClose }: Props = $props();
-  const titles: Readonly<Record<string, string>> = lessonTitles;
 </script>
 
 <Sheet {title} {onClose}>
@@ -20,7 +19,9 @@
   <p class="answer">{text}</p>
   <!-- In a new tab, so that nobody loses a seat or a simulated run. -->
   <a class="button" href="#/lessons/{lesson}" target="_blank" rel="noopener">
-    <Icon name="open" />Lesson: {titles[lesson]}<span class="unseen">(in a new tab)</span>
+    <Icon name="open" />Lesson: {lessonNamed(lesson)?.title}<span class="unseen">
+      (in a new tab)
+    </span>
   </a>
 </Sheet>
 

@@ -35,7 +35,7 @@
       <CloseUp {seats} switches={header.switches} {Explained} />
     {:else}
       <LogTable {seats} rowsMax={8} />
-<LogNotes {seats} />
+      <LogNotes {seats} />
     {/if}
   </section>
 </div>

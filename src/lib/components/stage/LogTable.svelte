@@ -6,7 +6,7 @@
   import LogEntry from './LogEntry.svelte';
   import { logRows, type LogCell } from './logs.ts';
   import { roomProtocol } from '../protocol.ts';
-  import { duration, isLeading } from '../words.ts';
+  import { conditionWords, duration, isLeading } from '../words.ts';
 
   /** One column for each replica and one row for each index, newest at the bottom. Committed entries are solid. */
   interface Props {
@@ -62,6 +62,8 @@
             <span class="below number">
               {#if seat.heardLaterMs > 0}
                 <Icon name="clock" size={12} /> {duration(seat.heardLaterMs)} later
+              {:else if !seat.stale && ['crashed', 'paused', 'wiped'].includes(seat.condition)}
+                <b class="tone-unknown">{conditionWords[seat.condition]}</b>
               {:else}
                 {seat.stale ? (seat.slow ? 'slow, ' : 'stale, ') : ''}{words.done}
                 {seat.summary?.commitIndex ?? '–'}

@@ -102,7 +102,7 @@
 {/if}
 
 {#if lesson && !lesson.isHidden && lesson.phase !== 'setup' && !isWall}
-<YouLead seats={view.seats} quorum={header.quorum} />
+  <YouLead seats={view.seats} quorum={header.quorum} />
 {/if}
 <RoomSheets {sheet} {view} seats={picture.seats} {actions} onClose={() => (sheet = null)} />
 

@@ -174,5 +174,7 @@ test('a wall and three phones play three lessons, and take one file home', async
       .filter({ hasText: 'Three of five have committed soup' })
       .getByRole('link'),
   );
-  await expect((await opened).getByLabel('Cluster')).toContainText('Cut', slowly);
+  const moment = await opened;
+  await expect(moment.getByTitle(/\d, committed: put lunch=soup/)).toHaveCount(3, slowly);
+  await expect(moment.getByTitle(/\d, committed: put lunch=pizza/)).toHaveCount(0);
 });

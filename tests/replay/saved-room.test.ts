@@ -40,7 +40,7 @@ describe.each(protocolNames)('a saved run of %s', (name) => {
 
   test('has no message that arrives before it left', () => {
     const { replayed } = saved;
-    const lives = replayed.lives.map(({ head, marks }) => ({ member: head.member, marks }));
+    const { lives } = replayed;
     const taken = lives.map(() => 0);
     let receipts = 0;
     for (const { life } of inOrder(lives)) {
@@ -69,8 +69,8 @@ describe('the order of steps', () => {
       }));
     const turns = [
       ...inOrder([
-        { member: ana, marks: marks(0) },
-        { member: ben, marks: marks(1) },
+        { member: ana, epoch: 1, isLater: false, marks: marks(0) },
+        { member: ben, epoch: 1, isLater: false, marks: marks(1) },
       ]),
     ];
     expect(turns.map(({ life }) => life)).toEqual(Array.from({ length: 100 }, (_, i) => i % 2));
@@ -87,9 +87,9 @@ describe('the order of steps', () => {
     const after = Array.from({ length: 60 }, (_, i) => half(ben, 50 + i, 30_000 + 10 * i));
     const bens = Array.from({ length: 50 }, (_, i) => half(ana, i + 1, 10 * i + 6));
     const lives = [
-      { member: ana, marks: before },
-      { member: ben, marks: bens },
-      { member: ana, marks: after },
+      { member: ana, epoch: 1, isLater: false, marks: before },
+      { member: ben, epoch: 1, isLater: false, marks: bens },
+      { member: ana, epoch: 1, isLater: true, marks: after },
     ];
     const last = [...inOrder(lives)].findLast(({ life }) => life === 1);
     expect(Math.abs((last?.at ?? 0) - 496)).toBeLessThan(20);
@@ -98,9 +98,11 @@ describe('the order of steps', () => {
   test('hardly waits for steps that were not recorded', () => {
     const turns = [
       ...inOrder([
-        { member: ana, marks: [{ at: 0, heard: null }] },
+        { member: ana, epoch: 1, isLater: false, marks: [{ at: 0, heard: null }] },
         {
           member: ben,
+          epoch: 1,
+          isLater: false,
           marks: [
             { at: 1, heard: { from: ana, steps: 7 } },
             { at: 2, heard: null },

@@ -9,7 +9,7 @@ import { coresOf, type CreateCore } from '../tab/replica/cores.ts';
 import { turned } from '../tab/replica/lying.ts';
 import { eventOf, isRecordedAs, mapOf } from '../tab/replica/recorder.ts';
 import type { AnyReplica } from '../tab/replica/turnable.ts';
-import type { Mark } from './order.ts';
+import type { Mark, MarkedLife } from './order.ts';
 
 type Step = Extract<Line, { type: 'step' }>;
 
@@ -28,7 +28,7 @@ export interface Place {
   readonly lives: number;
 }
 
-export class ReplayedLife {
+export class ReplayedLife implements MarkedLife {
   readonly head: LifeLine;
   readonly place: Place;
   /** Of each step so far. */
@@ -72,6 +72,14 @@ export class ReplayedLife {
     const create = await coresOf({ self, epoch: settingOf(genesis), base });
     const unknown = `It has the bug “${genesis.bug}”, which this version does not know.`;
     return new ReplayedLife(head, place, { create, problem: create ? null : unknown });
+  }
+
+  get member(): MarkedLife['member'] {
+    return this.head.member;
+  }
+
+  get epoch(): number {
+    return this.head.genesis.epoch;
   }
 
   get steps(): number {

@@ -14,6 +14,9 @@ export interface Mark {
 
 export interface MarkedLife {
   readonly member: ReplicaId;
+  readonly epoch: number;
+  /** Whether its disk was not empty at its start. After a reload, the first life of an epoch is not in the file. */
+  readonly isLater: boolean;
   /** Of its steps, in order. */
   readonly marks: readonly Mark[];
 }
@@ -27,6 +30,8 @@ export interface Turn {
 
 /** A step waits this long for the one that caused it, in ms: longer than the error of the estimated clocks. */
 const patienceMs = 100;
+/** A round trip that seems longer than this, in ms, is probably wrong: messages in one direction tell more. */
+const tripMsMax = 1_500;
 
 /** @param lives the lives of each replica, oldest first */
 export function* inOrder(lives: readonly MarkedLife[]): Generator<Turn> {
@@ -59,38 +64,41 @@ export function* inOrder(lives: readonly MarkedLife[]): Generator<Turn> {
 /**
  * How far the clock of each machine is ahead of the first one's, in ms. The fastest messages in both directions took
  * about the same time, so half the difference of their apparent times is that of the clocks. If all messages went in
- * one direction, the fastest is taken to have needed no time.
+ * one direction, the fastest is taken to have needed no time. The pairs with the shortest round trips are used first.
  */
 function clocksOf(lives: readonly MarkedLife[]): ReadonlyMap<ReplicaId, number> {
   const quickest = quickestOf(lives);
-  const members = new Set(lives.map(({ member }) => member));
+  const pairs = [...quickest.values()].map(({ epoch, from, to, ms }) => {
+    const back = quickest.get(`${epoch} ${to} ${from}`)?.ms;
+    const errorMs = back === undefined ? tripMsMax : Math.abs(ms + back);
+    return { from, to, errorMs, difference: (ms - (back ?? -ms)) / 2 };
+  });
+  pairs.sort((a, b) => a.errorMs - b.errorMs || a.difference - b.difference);
   const ahead = new Map<ReplicaId, number>();
-  const [first] = members;
-  if (first !== undefined) ahead.set(first, 0);
-  for (const known of ahead.keys()) {
-    for (const other of members) {
-      const there = quickest.get(`${known} ${other}`);
-      const back = quickest.get(`${other} ${known}`);
-      if (ahead.has(other) || (there ?? back) === undefined) continue;
-      const difference = ((there ?? -(back ?? 0)) - (back ?? -(there ?? 0))) / 2;
-      ahead.set(other, (ahead.get(known) ?? 0) + difference);
+  for (const { member } of lives) {
+    if (!ahead.has(member)) ahead.set(member, 0);
+    for (let pair; (pair = pairs.find(({ from, to }) => ahead.has(from) !== ahead.has(to)));) {
+      const { from, to, difference } = pair;
+      if (ahead.has(from)) ahead.set(to, (ahead.get(from) ?? 0) + difference);
+      else ahead.set(from, (ahead.get(to) ?? 0) - difference);
     }
   }
   return ahead;
 }
 
-/** By `sender receiver`: the shortest time of a message, in ms, by the clocks of both. */
-function quickestOf(lives: readonly MarkedLife[]): ReadonlyMap<string, number> {
-  const quickest = new Map<string, number>();
-  for (const { member, marks } of lives) {
+/** By `epoch sender receiver`: the shortest time of a message, in ms, by the clocks of both. */
+function quickestOf(lives: readonly MarkedLife[]) {
+  const quickest = new Map<string, { epoch: number; from: ReplicaId; to: ReplicaId; ms: number }>();
+  for (const { member: to, epoch, marks } of lives) {
+    const firsts = lives.filter((life) => life.epoch === epoch && !life.isLater);
     for (const { at, heard } of marks) {
-      if (!heard || heard.from === member) continue;
+      if (!heard || heard.from === to) continue;
       const { from, steps } = heard;
       // If it sent the message in a later life, this step was earlier, and the message only seems slower.
-      const sent = lives.find((life) => life.member === from)?.marks[steps - 1];
+      const sent = firsts.find((life) => life.member === from)?.marks[steps - 1];
       if (!sent) continue;
-      const pair = `${from} ${member}`;
-      quickest.set(pair, Math.min(at - sent.at, quickest.get(pair) ?? Infinity));
+      const [pair, ms] = [`${epoch} ${from} ${to}`, at - sent.at];
+      if (ms < (quickest.get(pair)?.ms ?? Infinity)) quickest.set(pair, { epoch, from, to, ms });
     }
   }
   return quickest;

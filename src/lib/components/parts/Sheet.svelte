@@ -36,12 +36,12 @@
   }}
 >
   <div class="body">
-    <header>
+    <div class="head">
       <h2>{title}</h2>
       <button class="icon quiet" type="button" aria-label="Close" onclick={onClose}>
         <Icon name="close" />
       </button>
-    </header>
+    </div>
     {@render children()}
   </div>
 </dialog>
@@ -89,7 +89,7 @@
     padding: 0 var(--s5) var(--s5);
   }
 
-  header {
+  .head {
     position: sticky;
     top: 0;
     z-index: 1;
@@ -119,7 +119,7 @@
       padding: 0 var(--s4) calc(var(--s5) + env(safe-area-inset-bottom));
     }
 
-    header {
+    .head {
       margin: 0 calc(-1 * var(--s4));
       padding-left: var(--s4);
     }

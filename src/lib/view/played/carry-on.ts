@@ -71,9 +71,7 @@ export function carriedOn(file: Bytes, { run, lives }: Replayed, moment: number)
 
 function progressAt(lives: readonly ReplayedLife[], moment: number): readonly Progress[] {
   const all = lives.map((life) => ({ life, taken: 0, soon: 0 }));
-  for (const { life, at } of inOrder(
-    lives.map(({ head, marks }) => ({ member: head.member, marks })),
-  )) {
+  for (const { life, at } of inOrder(lives)) {
     const one = all[life] as Progress;
     // A replica that starts again counts its steps anew, so its messages would look like earlier ones.
     const isRestart = one.soon === 0 && one.life.isLater;

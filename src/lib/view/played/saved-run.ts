@@ -22,11 +22,10 @@ export async function savedRun(
     }),
   );
   const stage = new Stage();
-  const marked = lives.map(({ head, marks }) => ({ member: head.member, marks }));
   const steps = lives.reduce((sum, life) => sum + life.steps, 0);
   const origin = Date.now() - performance.now();
   let order = 0;
-  for (const { life, at } of inOrder(marked)) {
+  for (const { life, at } of inOrder(lives)) {
     const tracer = tracers[life] as Tracer;
     const { event, behaviours } = await tracer.step(at - origin, ++order);
     if (behaviours) stage.lie(tracer, behaviours);

@@ -59,7 +59,7 @@ export const bothSides: Lesson = {
     {
       title: 'Read',
       say: '{A} reads the lunch from its own copy, and asks nobody else.',
-      acts: [act('A', 'Read the own copy', get('lunch', 'local'))],
+      acts: [act('A', 'Read without asking', get('lunch', 'local'))],
       look: 'logs',
       waits: 'an answer',
       until: ({ A }) => A.answer !== null,

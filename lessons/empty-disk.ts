@@ -30,7 +30,7 @@ export const emptyDisk: Lesson = {
           'No. It must come back as a new member.',
         ],
         right: 2,
-        why: 'It could vote twice in one term. Or it could elect {B}, and pizza would be lost.',
+        why: '{A} could vote twice in one term. Or it could elect {B}, and pizza would be lost.',
       },
       say: '{A} loses its disk and its key. {B} starts again.',
       acts: [

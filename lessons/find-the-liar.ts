@@ -28,16 +28,20 @@ export const findTheLiar: Lesson = {
       },
       say: 'Everybody with a seat gets a secret card. The screens hide who the primary is.',
       acts: [
-        card(
-          'L',
-          'You are the liar. You tell one half pizza, and the other half soup. If anybody asks, say that you were told pizza.',
-          { lie: 'PB1' },
+        card('L', 'You are the liar. You tell some pizza, and some soup. Deny it.', { lie: 'PB1' }),
+        together(
+          card(
+            'A',
+            'You are honest. You write pizza. Say what you are told.',
+            put('lunch', 'pizza'),
+          ),
         ),
-        together(card('A', 'You are honest. You write lunch = pizza.', put('lunch', 'pizza'))),
-        together(card('B', 'You are honest. You write lunch = soup.', put('lunch', 'soup'))),
-        card('all', 'You are honest.'),
+        together(
+          card('B', 'You are honest. You write soup. Say what you are told.', put('lunch', 'soup')),
+        ),
+        card('all', 'You are honest. You only vote. Say what you are told.'),
       ],
-      clue: (entry) => `The first proposal that your replica had: ${entry}.`,
+      clue: (entry) => `“I was told ${/pizza|soup/.exec(entry)?.[0] ?? 'nothing'} first.”`,
       waits: 'both lunches',
       until: (seen) => atRest(seen) && allHave(seen.all.slice(1), seen.A.store['lunch']),
       settles: true,
@@ -46,8 +50,7 @@ export const findTheLiar: Lesson = {
     {
       title: 'Accuse',
       ask: {
-        given:
-          'Ask the others what their replicas were told. The liar will not tell you the truth.',
+        given: 'Everybody says what their replica was told. One of them only pretends.',
         text: 'Who is the liar?',
         suspects: 'all',
         right: 'L',

@@ -56,8 +56,8 @@ export const freshReads: Lesson = {
         },
       }) =>
         own?.value === '10' && !asked
-          ? `The own copy answered “10” in ${seconds(own.ms)}. That is the old price. The other read still waits.`
-          : unexpected('The own copy did not give the old price.'),
+          ? `The copy of {L} answered “10” in ${seconds(own.ms)}. That is the old price. The other read still waits.`
+          : unexpected('The copy of {L} did not give the old price.'),
     },
     {
       title: 'Heal',

@@ -16,8 +16,8 @@ export const isItFinal: Lesson = {
       ask: {
         given:
           '{A} orders pizza. A leader puts the order into a block, and three of four replicas vote for it. Their votes are a certificate.',
-        text: 'Is the order final now?',
-        answers: ['Yes. A quorum has voted.', 'Not yet.', 'Only for the leader.'],
+        text: 'Does one certificate make the order final?',
+        answers: ['Yes. A quorum has voted.', 'No. It takes more.', 'Only for the leader.'],
         right: 1,
         why: 'At first only one replica knows the certificate. Another block could still win, until a quorum holds a lock on this one.',
       },

@@ -18,7 +18,7 @@ export const oneList: Lesson = {
           'Each computer keeps a copy of one list of commands: the log. {A}, {B} and {C} will write three different lunches at the same moment.',
         text: 'Which lunch will the computers have?',
         answers: [
-          'That of whoever pressed first.',
+          'The one that was pressed first.',
           'Each keeps its own.',
           'The last one in the log.',
         ],

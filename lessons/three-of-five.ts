@@ -15,30 +15,30 @@ export const threeOfFive: Lesson = {
     {
       title: 'Two entries',
       cluster: { ...figure8, bug: 'old-term-committed-by-counting' },
-      say: '{L} copies “red” only to {A}, and crashes. {D} leads next, and writes “blue” at the same place.',
+      say: '{L} copies “pizza” only to {A}, and crashes. {D} leads next, and writes “soup” at the same place.',
       acts: [act('L', 'Write, and crash', { play: [0, 950] })],
       look: 'logs',
       waits: 'both entries',
-      until: ({ D }) => copies(D, 'blue') > 0,
+      until: ({ D }) => copies(D, 'soup') > 0,
     },
     {
       title: 'Copy',
-      say: '{D} crashes. {L} comes back, leads again, and copies “red” to {B}.',
+      say: '{D} crashes. {L} comes back, leads again, and copies “pizza” to {B}. It cannot reach {C}.',
       acts: [act('L', 'Come back', { play: [950, 1_950] })],
       look: 'logs',
       waits: 'a third copy',
-      until: ({ B }) => copies(B, 'red') > 0,
+      until: ({ B }) => copies(B, 'pizza') > 0,
       result: ({ L }) =>
         L.committed > 0
-          ? '“Red” is on three of five. This Raft lacks one rule, so {L} counts the copies and commits it.'
-          : unexpected('{L} has not committed “red”.'),
+          ? '“Pizza” is on three of five. This Raft lacks one rule, so {L} counts the copies and commits it.'
+          : unexpected('{L} has not committed “pizza”.'),
     },
     {
       title: 'Crash',
       ask: {
         given:
-          '“Red” is from term 1, and on three of five logs. “Blue” is from term 2, and only {D} has it. {L} will crash, and {D} will stand for election.',
-        text: 'Can “red” still be lost?',
+          '“Pizza” is from term 1, and on three of five logs. “Soup” is from term 2, and only {D} has it. {L} will crash, and {D} will stand for election.',
+        text: 'Can “pizza” still be lost?',
         answers: ['No. A majority has it.', 'Yes.', 'Only if a disk fails.'],
         right: 1,
         why: 'Voters compare the terms of the last entries, not the number of copies. So {D} gets their votes.',
@@ -46,11 +46,11 @@ export const threeOfFive: Lesson = {
       say: '{L} crashes, and {D} comes back.',
       acts: [act('D', 'Come back', { play: [1_950, 2_750] })],
       look: 'logs',
-      waits: '“blue” to spread',
-      until: ({ B }) => copies(B, 'blue') > 0,
+      waits: '“soup” to spread',
+      until: ({ B }) => copies(B, 'soup') > 0,
       settles: true,
       result: ({ D }) =>
-        `{D} leads term ${D.term}, and has overwritten “red”, which {L} had committed.`,
+        `{D} leads term ${D.term}, and has overwritten “pizza”, which {L} had committed.`,
     },
     {
       title: 'With the rule',
@@ -58,12 +58,12 @@ export const threeOfFive: Lesson = {
       say: 'The same steps with Raft’s rule: a leader counts copies only for entries of its own term.',
       acts: [act('L', 'Play it again', { play: [0, 2_750] })],
       look: 'logs',
-      waits: '“blue” to spread',
-      until: ({ B }) => copies(B, 'blue') > 0,
+      waits: '“soup” to spread',
+      until: ({ B }) => copies(B, 'soup') > 0,
       result: ({ L }) =>
         L.committed === 0
-          ? '“Red” is overwritten again. But {L} never committed it, so no client was told “written”.'
-          : unexpected('{L} has committed “red”.'),
+          ? '“Pizza” is overwritten again. But {L} never committed it, so no client was told “written”.'
+          : unexpected('{L} has committed “pizza”.'),
     },
   ],
   verdict:

@@ -45,7 +45,7 @@ export const twoAreLeft: Lesson = {
       result: ({ L, all, seconds }) =>
         L.answer
           ? unexpected(`Pizza is committed: ${all.filter(isUp).length} of 4 computers run.`)
-          : `Pizza has waited for ${seconds} s. ${all.filter(isUp).length} of 4 computers run, and a majority is 3.`,
+          : `Pizza has waited for ${seconds} s. Only ${all.filter(isUp).length} of 4 computers run, and a majority is 3.`,
     },
     {
       title: 'Come back',

@@ -46,7 +46,7 @@ export const twoLedgers: Lesson = {
     },
     {
       title: 'Compare',
-      say: '{B} and {C} reach each other again, and compare the signed votes.',
+      say: 'The liars had to sign all of this. {B} and {C} reach each other again, and put their evidence together.',
       acts: [act('B', 'Heal the links', heal)],
       look: 'evidence',
       waits: 'evidence',

@@ -42,7 +42,7 @@
   const seatless = $derived(
     view?.members.some(({ mine, wantsSeat }) => mine && !wantsSeat) && !view.header.seated,
   );
-  const wallNote = $derived(`synod/wall/${screen.session.id}`);
+  const wallNote = $derived(`synod-wall/${screen.session.id}`);
   /** A facilitator with a seat has asked for the wall. Lessons still show that person's own part. */
   let isWallChosen = $derived(tabNotes.get(wallNote) !== null);
   const isScreen = $derived(
@@ -125,20 +125,20 @@
   {:else if view.header.phase === 'running'}
     <Room {view} actions={room}>
       {#if app.life.askForScreen}<ScreenNote onRead={() => app.life.screenNoteRead()} />{/if}
-      {#if lessons.isOn || lessons.conducting || isScreen}
+      {#if lessons.isOn || lessons.conducting || isScreen || app.screens.all.length > 1}
         <nav aria-label="Other screens">
           {#if lessons.isOn}
             <button class="primary" type="button" onclick={() => showControls(false)}>
               Back to the lesson
             </button>
             <p>{lessons.view?.caption}</p>
-          {:else}
+          {:else if lessons.conducting || isScreen}
             {#if lessons.conducting}<LessonPicker {lessons} members={view.members} />{/if}
             <button type="button" onclick={() => showControls(false)}>Wall screen</button>
           {/if}
+          {@render children?.()}
         </nav>
       {/if}
-      {@render children?.()}
     </Room>
   {:else if !view.header.facilitator && !view.split.groups}
     <GuestLobby {view} actions={lobby} />

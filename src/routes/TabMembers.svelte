@@ -27,8 +27,6 @@
     flex-wrap: wrap;
     gap: 0 var(--s2);
     align-items: center;
-    padding: var(--s1) var(--s3);
-    background: var(--surface);
-    border-bottom: 1px solid var(--line);
+    margin-left: auto;
   }
 </style>

@@ -75,6 +75,8 @@ async function oneActsOneIsLateOneDoesNothing(room: Room, dan: Page): Promise<vo
   await choose(wall, twoAreLeft.title);
   await tap(ben, 'Yes. All who are left agree.');
   await tap(ben, 'No. Pizza has to wait.');
+  await ben.reload();
+  await says(ben, 'Your answer is sealed');
   await expect(wall.getByText('1 of 2 have answered.')).toBeVisible(slowly);
   await expectHidden(ben);
   await expectAccessible(ben);
@@ -102,6 +104,11 @@ async function oneActsOneIsLateOneDoesNothing(room: Room, dan: Page): Promise<vo
   await expect(wall.getByText('Right answers so far: Ben 1')).toBeVisible();
 }
 
+async function cardOf(page: Page): Promise<string> {
+  await page.getByText('Your secret card').press('Enter');
+  return page.locator('details').innerText();
+}
+
 async function findingTheLiar(wall: Page, phones: readonly Tab[]): Promise<void> {
   await choose(wall, findTheLiar.title);
   await tap(wall, 'Draw at random');
@@ -109,14 +116,13 @@ async function findingTheLiar(wall: Page, phones: readonly Tab[]): Promise<void>
   for (const { page } of phones) await tap(page, 'I have read my card');
   await tap(wall, 'Next step');
   await at(phones, 2).page.reload();
-  const cards = await Promise.all(
-    phones.map(({ page }) => page.getByLabel('Your secret card').innerText()),
-  );
+  const cards = await Promise.all(phones.map(({ page }) => cardOf(page)));
   const liars = phones.filter((_, i) => cards[i]?.includes('You are the liar'));
   expect(liars).toHaveLength(1);
-  await expect(wall.getByLabel('Your secret card')).toHaveCount(0);
+  await expect(wall.getByText('Your secret card')).toHaveCount(0);
   for (const page of [wall, ...phones.map(({ page }) => page)]) await expectHidden(page);
-  const { name } = at(liars, 0);
+  const { name, page: liar } = at(liars, 0);
+  await expect(liar.getByText('You are the liar')).toBeVisible();
   for (const { page } of phones) await tap(page, name);
   await says(wall, new RegExp(`It was ${name}.*3 ×\\s+${name}`, 's'));
   await expect(wall.getByLabel('Convictions')).toContainText(`signed by ${name}`);

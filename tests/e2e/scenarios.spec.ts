@@ -42,10 +42,12 @@ test('Figure 8 stops at its letters, and its two endings are compared', async ({
   await press(lever(page, 'Compare two branches'));
   await press(lever(page, 'What decided it?'));
   const ending = page.getByRole('region', { name: 'Branch 2' });
-  await expect(ending).toContainText('“put x = red” is command 1 in all', { timeout: patienceMs });
+  await expect(ending).toContainText('“put x = pizza” is command 1 in all', {
+    timeout: patienceMs,
+  });
   await expectAccessible(page);
   await press(ending.getByText('Show that event'));
-  await expect(row(page, 'S1')).toContainText(/leader.*green committed/s);
+  await expect(row(page, 'S1')).toContainText(/leader.*rice committed/s);
 });
 
 test('Figure 8 (d) by hand: the checker objects only without the rule, and a link and a script play it again', async ({
@@ -61,10 +63,10 @@ test('Figure 8 (d) by hand: the checker objects only without the rule, and a lin
     `${name} Send a heartbeat`,
     'Deliver all',
   ];
-  await byHand(page, ...stands('S1'), 'S1 Write red', 'S2 Deliver', 'S1 Crash', 'Drop all');
-  await byHand(page, ...stands('S5'), 'S5 Write blue', 'S5 Crash', 'Drop all', ...comesBack('S1'));
+  await byHand(page, ...stands('S1'), 'S1 Write pizza', 'S2 Deliver', 'S1 Crash', 'Drop all');
+  await byHand(page, ...stands('S5'), 'S5 Write soup', 'S5 Crash', 'Drop all', ...comesBack('S1'));
   const alert = page.getByRole('alert');
-  await expect(row(page, 'S1')).toContainText('red committed');
+  await expect(row(page, 'S1')).toContainText('pizza committed');
   await expect(caption(page)).toContainText('(d) Crash S1');
   await expect(alert).toBeHidden();
   await byHand(page, 'S1 Crash', ...comesBack('S5'));
@@ -81,7 +83,7 @@ test('Figure 8 (d) by hand: the checker objects only without the rule, and a lin
 
   await choose(page, 'With the rule');
   await expect(alert).toBeHidden();
-  await expect(row(page, 'S2')).toContainText('blue');
+  await expect(row(page, 'S2')).toContainText('soup');
   const state = await stateOf(page);
   const browser = await playwright.chromium.launch(lightLaunch);
   try {

@@ -6,7 +6,8 @@ import { findTheLiar } from '#lessons/find-the-liar.ts';
 import { twoAreLeft } from '#lessons/two-are-left.ts';
 import { whoTakesOver } from '#lessons/who-takes-over.ts';
 import { castOf, inTurn } from '#lib/lesson/cast.ts';
-import { Conductor, firstRun, patience } from '#lib/lesson/conductor.ts';
+import { Conductor, patience } from '#lib/lesson/conductor.ts';
+import { firstRun, runAgain } from '#lib/lesson/moves.ts';
 import type { Report } from '#lib/lesson/messages.ts';
 import type { Participant } from '#lib/lesson/participant.ts';
 import { recordOf, sealOf } from '#lib/lesson/run.ts';
@@ -53,7 +54,7 @@ describe('votes', () => {
         replica: null,
         actedBy: null,
         seal: sealOf(replicaNumbered(sealedBy), turn, opened),
-        opened,
+        opened: [opened],
       };
       conductor.take(replicaNumbered(i), report);
     };
@@ -66,11 +67,24 @@ describe('votes', () => {
     voter.answer(2);
     const { seal, opened } = voter.report;
     voter.answer(2);
-    expect(opened).toBeNull();
+    expect(opened).toEqual([]);
     expect(voter.report.seal).not.toBe(seal);
     played.next();
     voter.answer(1);
-    expect(voter.report.opened?.answer).toBe(2);
+    expect(voter.report.opened).toMatchObject([{ answer: 2 }, { answer: 2 }]);
+  });
+
+  test('a change that comes too late leaves the earlier vote, also if the step begins again', async () => {
+    const played = await SimulatedLesson.open(twoAreLeft, 1);
+    played.participants[0]?.answer(2);
+    played.tick();
+    played.conductor.next();
+    played.participants[0]?.answer(0);
+    played.tick();
+    expect(runAgain(twoAreLeft, played.run, played.run.cast)).toMatchObject({
+      phase: 'setup',
+      votes: [{ answer: 2 }],
+    });
   });
 
   test('a changed vote counts before the close; a later change, a late vote and a copied seal do not', () => {

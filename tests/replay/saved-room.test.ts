@@ -108,7 +108,7 @@ describe('the order of steps', () => {
             { at: 2, heard: null },
           ],
         },
-        { member: cleo, marks: [{ at: 500, heard: null }] },
+        { member: cleo, epoch: 1, isLater: false, marks: [{ at: 500, heard: null }] },
       ]),
     ];
     expect(turns.map(({ life }) => life)).toEqual([0, 1, 1, 2]);

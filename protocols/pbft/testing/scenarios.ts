@@ -1,4 +1,4 @@
-/** Moments of PBFT that people ask about. `tests/view/scenarios.test.ts` checks what the captions say. */
+/** Moments of PBFT that people ask about. `tests/view/world/scenarios.test.ts` checks what the captions say. */
 import type { Scenario } from '../../checking/scenario.ts';
 import {
   quietWorld,

@@ -1,4 +1,4 @@
-/** Moments of Raft that people ask about. `tests/view/scenarios.test.ts` checks what the captions say. */
+/** Moments of Raft that people ask about. `tests/view/world/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, Stop, Task } from '../../checking/scenario.ts';
 import {
   quietWorld,
@@ -62,13 +62,13 @@ const heartbeat = (machine: number): Action[] => [
 ];
 
 const toC: readonly Step[] = [
-  ...byHand(0, { type: 'freeze' }, stands(S1), deliverAll, write(S1, 'red'), {
+  ...byHand(0, { type: 'freeze' }, stands(S1), deliverAll, write(S1, 'pizza'), {
     type: 'deliver',
     from: S1,
     to: S2,
     nth: 0,
   }),
-  ...byHand(500, crash(S1), dropAll, stands(S5), deliverAll, write(S5, 'blue')),
+  ...byHand(500, crash(S1), dropAll, stands(S5), deliverAll, write(S5, 'soup')),
   ...byHand(
     1_000,
     crash(S5),
@@ -79,23 +79,23 @@ const toC: readonly Step[] = [
   ),
 ];
 const toD = [...toC, ...byHand(2_000, crash(S1), ...comesBack(S5), ...heartbeat(S5))];
-const toE = [...toC, ...byHand(2_000, write(S1, 'green'), deliverAll, crash(S1), ...comesBack(S5))];
+const toE = [...toC, ...byHand(2_000, write(S1, 'rice'), deliverAll, crash(S1), ...comesBack(S5))];
 
 const letters = (c: string, d: string): readonly Stop[] => [
   {
     at: 450,
     title: '(a)',
-    text: '(a) S1 leads term 1. Its entry “red” is on S1 and S2, two of five.',
+    text: '(a) S1 leads term 1. Its entry “pizza” is on S1 and S2, two of five.',
   },
   {
     at: 950,
     title: '(b)',
-    text: '(b) S1 has crashed. S5 leads term 2, and has “blue” at the same place of the log.',
+    text: '(b) S1 has crashed. S5 leads term 2, and has “soup” at the same place of the log.',
   },
   {
     at: 1_950,
     title: '(c)',
-    text: `(c) S5 has crashed. S1 leads term 3, and has copied “red” to S3: three of five. ${c}`,
+    text: `(c) S5 has crashed. S1 leads term 3, and has copied “pizza” to S3: three of five. ${c}`,
   },
   {
     at: 2_750,
@@ -104,7 +104,7 @@ const letters = (c: string, d: string): readonly Stop[] => [
   },
   {
     ...{ at: 2_750, title: '(e)', steps: toE },
-    text: '(e) Another ending after (c): S1 commits “green” of its own term before it crashes. Now S2 and S3 refuse to vote for S5, so “red” is safe.',
+    text: '(e) Another ending after (c): S1 commits “rice” of its own term before it crashes. Now S2 and S3 refuse to vote for S5, so “pizza” is safe.',
   },
 ];
 
@@ -115,7 +115,7 @@ const figureVersions: Scenario['versions'] = [
     bug: 'old-term-committed-by-counting',
     stops: letters(
       'S1 counts the copies, and commits this entry of an older term.',
-      'It overwrites “red”, which S1 had committed.',
+      'It overwrites “pizza”, which S1 had committed.',
     ),
   },
   {
@@ -123,7 +123,7 @@ const figureVersions: Scenario['versions'] = [
     bug: 'no-entry-of-its-own',
     stops: letters(
       'But S1 does not commit it: a leader counts the copies only for entries of its own term.',
-      'It overwrites “red”. Nothing is lost: “red” was never committed.',
+      'It overwrites “pizza”. Nothing is lost: “pizza” was never committed.',
     ),
   },
 ];
@@ -169,19 +169,19 @@ const tasks: readonly Task[] = [
 
 const minority = { from: [S1, S5], to: [S2, S3, S4] };
 
-/** S1 commits “grey”. Then S1 and S5 are cut off, and the others elect S2. */
+/** S1 commits “tea”. Then S1 and S5 are cut off, and the others elect S2. */
 const deposed = (meanwhile: readonly Step[]): Step[] => [
   ...stepsAt(10, ...stands(S1)),
-  ...stepsAt(50, write(S1, 'grey')),
+  ...stepsAt(50, write(S1, 'tea')),
   ...stepsAt(100, { type: 'cut', ...minority, bothWays: true }),
   ...meanwhile,
   ...stepsAt(380, ...stands(S2)),
-  ...stepsAt(410, write(S2, 'blue')),
+  ...stepsAt(410, write(S2, 'soup')),
 ];
 
 const lostWrite = scriptOf('a leader is cut off and takes a write that is lost', five, {
   steps: [
-    ...deposed(stepsAt(110, write(S1, 'red'))),
+    ...deposed(stepsAt(110, write(S1, 'pizza'))),
     ...stepsAt(500, { type: 'mend', ...minority }),
   ],
   until: 1_000,
@@ -246,12 +246,12 @@ export const scenarios: readonly Scenario[] = [
           {
             at: 440,
             title: 'Two leaders',
-            text: 'S1 and S5 are cut off. The others have elected S2, and changed x from “grey” to “blue”. S1 still believes it leads.',
+            text: 'S1 and S5 are cut off. The others have elected S2, and changed x from “tea” to “soup”. S1 still believes it leads.',
           },
           {
             at: 470,
             title: 'A local read',
-            text: 'A client reads x from S1’s own copy. It gets “grey” at once, although “blue” is committed.',
+            text: 'A client reads x from S1’s own copy. It gets “tea” at once, although “soup” is committed.',
           },
           {
             at: 550,
@@ -261,7 +261,7 @@ export const scenarios: readonly Scenario[] = [
           {
             at: 1_300,
             title: 'The answer',
-            text: 'The links work again, and the read gets “blue”.',
+            text: 'The links work again, and the read gets “soup”.',
           },
         ],
       },
@@ -279,17 +279,17 @@ export const scenarios: readonly Scenario[] = [
           {
             at: 130,
             title: 'Cut off',
-            text: 'S1 and S5 are cut off. S1 still leads, and takes the write “red”. Two of five are no majority, so its client gets no answer.',
+            text: 'S1 and S5 are cut off. S1 still leads, and takes the write “pizza”. Two of five are no majority, so its client gets no answer.',
           },
           {
             at: 440,
             title: 'Two leaders',
-            text: 'The other three have elected S2 in term 2. They commit “blue”.',
+            text: 'The other three have elected S2 in term 2. They commit “soup”.',
           },
           {
             at: 1_000,
             title: 'Healed',
-            text: 'The links work again. S1 and S5 follow S2, and “red” is removed from their logs. Its client asks again, so now “red” comes after “blue”.',
+            text: 'The links work again. S1 and S5 follow S2, and “pizza” is removed from their logs. Its client asks again, so now “pizza” comes after “soup”.',
           },
         ],
       },

@@ -12,14 +12,16 @@ import {
   type Report,
   type Role,
   type Run,
+  type Vote,
 } from './messages.ts';
+import { entered } from './moves.ts';
 import {
   actOf,
   clusterOf,
-  clusterStep,
   filled,
   isAsking,
   isElected,
+  isRunning,
   playersOf,
   sealOf,
   sorted,
@@ -30,6 +32,8 @@ import {
 /** All in ms. */
 export const patience = {
   vote: 60_000,
+  /** People talk before they accuse somebody. */
+  accusation: 180_000,
   /** What is left of it once four in five have voted, and once all have. */
   lastVotes: 15_000,
   change: 2_000,
@@ -65,34 +69,6 @@ export const noProgress: Progress = {
   isSlow: false,
 };
 
-/** The start of a lesson. `turn` must be higher than all before it in this room. */
-export function firstRun(lesson: Lesson, cast: Run['cast'], turn: number): Run {
-  const empty = { epoch: 0, replayTo: 0, isLate: false, votes: [], results: [] };
-  return entered(lesson, { lesson: lesson.id, turn, step: 0, phase: 'setup', cast, ...empty }, 0);
-}
-
-/**
- * The run one step earlier; after a result, before the same step; after the verdict, at the start. Nobody can take back
- * an election or a commit. So the cluster starts again, and bots play the steps up to there.
- */
-export function runBefore(lesson: Lesson, run: Run, cast: Run['cast']): Run {
-  const hasActed = run.phase === 'watch' || run.phase === 'result';
-  const replayTo =
-    run.phase === 'verdict' ? 0 : Math.max(0, Math.max(run.step, run.replayTo) - Number(!hasActed));
-  const first = clusterStep(lesson, replayTo);
-  const votes = run.votes.filter(({ step }) => step < replayTo);
-  const results = run.results.filter(({ step }) => step < first);
-  return entered(lesson, { ...run, cast, replayTo, votes, results }, first);
-}
-
-function entered(lesson: Lesson, run: Run, step: number): Run {
-  if (step >= lesson.steps.length) return { ...run, phase: 'verdict' };
-  const { ask, cluster } = stepOf(lesson, { step });
-  const isLate = step < run.replayTo;
-  const phase = ask && !isLate ? 'ask' : cluster ? 'setup' : 'act';
-  return { ...run, turn: run.turn + 1, step, phase, isLate, epoch: cluster ? 0 : run.epoch };
-}
-
 export class Conductor {
   readonly lesson: Lesson;
   /** Replaced at every change. While its `epoch` is 0, the driver must start the cluster and call {@link started}. */
@@ -104,12 +80,13 @@ export class Conductor {
   /** In ms: since the phase began, since a replica changed, and when the vote closes. */
   #elapsed = 0;
   #still = 0;
-  #closesAt: number = patience.vote;
+  #closesAt = 0;
 
   constructor(lesson: Lesson, run: Run, look: () => Surroundings) {
     this.lesson = lesson;
     this.run = run;
     this.#look = look;
+    this.#go(run);
   }
 
   get progress(): Progress {
@@ -128,7 +105,7 @@ export class Conductor {
         cast.filter(({ id, isBot }) => !isBot && this.#reports.get(id)?.actedBy === 'bot'),
       ),
       gone: names(cast.filter(({ id }) => !present.includes(id) && !wiped.includes(id))),
-      isSlow: ['setup', 'act', 'watch'].includes(phase) && this.#elapsed > patience.watch,
+      isSlow: isRunning(this.run) && this.#elapsed > patience.watch,
     };
   }
 
@@ -184,7 +161,9 @@ export class Conductor {
   #go(run: Run): void {
     if (run.turn !== this.run.turn) this.#reports.clear();
     this.run = run;
-    [this.#elapsed, this.#still, this.#closesAt] = [0, 0, patience.vote];
+    [this.#elapsed, this.#still] = [0, 0];
+    const { ask = {} } = stepOf(this.lesson, run);
+    this.#closesAt = 'suspects' in ask ? patience.accusation : patience.vote;
   }
 
   #isDue(): boolean {
@@ -211,10 +190,9 @@ export class Conductor {
   #opened(): Run['votes'] {
     const { step, turn } = this.run;
     return this.#look().voters.flatMap(({ id, name }) => {
-      const opened = this.#reports.get(id)?.opened;
-      return opened && sealOf(id, turn, opened) === this.#seals.get(id)
-        ? { step, id, name, answer: opened.answer }
-        : [];
+      const isSealed = (vote: Vote): boolean => sealOf(id, turn, vote) === this.#seals.get(id);
+      const opened = this.#reports.get(id)?.opened.find(isSealed);
+      return opened ? { step, id, name, answer: opened.answer } : [];
     });
   }
 

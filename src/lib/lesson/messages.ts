@@ -135,14 +135,26 @@ export type ReplicaReport = Omit<Of<typeof replicaSchema>, 'notes'> & {
   readonly notes: readonly Note[];
 };
 
+const voteSchema = v.strictObject({ answer: integerSchema, salt: textSchema(64) });
+export type Vote = Of<typeof voteSchema>;
+
+/** What a tab keeps of its part for a reload. */
+export const memorySchema = v.strictObject({
+  turn: integerSchema,
+  votes: list(voteSchema),
+  firstEntry: text,
+});
+export type Memory = Of<typeof memorySchema>;
+
 const reportSchema = v.strictObject({
   turn: integerSchema,
   /** `null` without a role, and until its replica runs in the lesson's epoch. */
   replica: v.nullable(replicaSchema),
   actedBy: v.nullable(v.picklist(['person', 'bot'])),
-  /** The digest of its vote, and once the vote is closed what that digest covers. */
+  /** The digest of its last vote. */
   seal: v.nullable(digestSchema),
-  opened: v.nullable(v.strictObject({ answer: integerSchema, salt: textSchema(64) })),
+  /** Once the vote is closed: its last few, since a change may have come too late. */
+  opened: list(voteSchema),
 });
 export type Report = Omit<Of<typeof reportSchema>, 'replica'> & {
   readonly replica: ReplicaReport | null;

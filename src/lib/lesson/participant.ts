@@ -3,14 +3,19 @@
  * that steps in take the same way.
  */
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
-import type { Behaviour } from '#protocols/checking/behaviour.ts';
-import type { Result } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import type { Operation } from '#protocols/contract/replica.ts';
-import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import type { Act, Action, Lesson, LessonCommand, Lever, Who } from './lesson.ts';
-import { listMax, type Note, type ReplicaReport, type Report, type Run } from './messages.ts';
+import type { Act, Action, Lesson, Who } from './lesson.ts';
+import { noFaults, type Machine, type MachineState } from './machine.ts';
+import {
+  listMax,
+  type Note,
+  type ReplicaReport,
+  type Report,
+  type Run,
+  type Vote,
+  type Memory,
+} from './messages.ts';
 import {
   actOf,
   clusterOf,
@@ -21,33 +26,6 @@ import {
   sealOf,
   stepOf,
 } from './run.ts';
-
-const sound = { delayMs: 0, jitterMs: 0, loss: 0, duplicate: 0, reorder: 0 };
-
-export interface MachineState {
-  readonly epoch: number;
-  readonly condition: ReplicaReport['condition'];
-  readonly summary: ReplicaSummary;
-  readonly store: readonly (readonly [string, string])[];
-  /** Its messages, by kind. */
-  readonly sent: Readonly<Record<string, number>>;
-  /** Whether its person has set a fault on a link, or a lie. */
-  readonly hasFaults: boolean;
-  readonly isLying: boolean;
-}
-
-/** The controls of one replica and its client, in a tab or in a simulated cluster. */
-export interface Machine {
-  /** `null` until the replica has started. */
-  state(): MachineState | null;
-  pull(lever: Lever): void;
-  setFault(fault: typeof sound & { peer: MemberId; cut: 'both' | 'in' | 'out' | null }): void;
-  send(command: LessonCommand, answered: (result: Result, ms: number) => void): void;
-  /** Adds a lie; `null` ends all. */
-  lie(behaviour: Behaviour | null): void;
-  operate(operation: Operation): void;
-  play?(after: number, until: number): void;
-}
 
 /** A bot waits this long with its act, so that people can read what it is going to do. In ms. */
 const readingMs = 3_000;
@@ -63,8 +41,8 @@ const conditionAfter = {
 
 export class Participant {
   readonly id: MemberId;
-  /** Its answer to the question of this step. */
-  vote: Report['opened'] = null;
+  /** Its last answers to the question of this step. */
+  votes: readonly Vote[] = [];
   actedBy: Report['actedBy'] = null;
   /** The first command that its replica had in its log. */
   firstEntry = '';
@@ -76,6 +54,8 @@ export class Participant {
   /** Its messages before this step; `null` until people may act. */
   #sentBefore: number | null = null;
   #isPerformed = false;
+  /** A reload has started its replica, and healed its links. */
+  #isReloaded = false;
   #waitedMs = 0;
   #restMs = 0;
 
@@ -93,10 +73,11 @@ export class Participant {
   }
 
   get report(): Report {
-    const { vote, actedBy } = this;
+    const { votes, actedBy } = this;
+    const vote = votes.at(-1);
     const { turn, phase } = this.#run;
-    const seal = vote && sealOf(this.id, turn, vote);
-    return { turn, replica: this.#replica(), actedBy, seal, opened: phase === 'ask' ? null : vote };
+    const seal = vote ? sealOf(this.id, turn, vote) : null;
+    return { turn, replica: this.#replica(), actedBy, seal, opened: phase === 'ask' ? [] : votes };
   }
 
   /** Whether its person has used other controls, so that the replica is not as the lesson needs it. */
@@ -122,12 +103,14 @@ export class Participant {
     this.#run = run;
     if (run.epoch !== before.epoch) [this.#answers, this.firstEntry] = [[], ''];
     if (run.turn !== before.turn) {
-      [this.vote, this.actedBy, this.#sentBefore] = [null, null, null];
+      [this.votes, this.actedBy, this.#sentBefore] = [[], null, null];
       [this.#isPerformed, this.#waitedMs, this.#notes] = [false, 0, []];
     }
     const state = this.#state;
     if (!state) return;
     this.firstEntry ||= state.summary.log.find(({ kind }) => kind === 'command')?.text ?? '';
+    if (this.#isReloaded && this.isAstray) this.#restore();
+    this.#isReloaded &&= state.condition === 'starting';
     this.#lead(state, ms);
     if (run.phase !== 'act' && run.phase !== 'watch') return;
     if (this.#sentBefore === null) {
@@ -140,6 +123,16 @@ export class Participant {
       this.press('bot');
   }
 
+  get memory(): Memory {
+    return { turn: this.#run.turn, votes: this.votes, firstEntry: this.firstEntry };
+  }
+
+  /** Goes on after a reload. */
+  remember({ turn, votes, firstEntry }: Memory): void {
+    if (turn === this.#run.turn)
+      [this.votes, this.firstEntry, this.#isReloaded] = [votes, firstEntry, true];
+  }
+
   /** Its replica has reported an event. */
   note(note: Note): void {
     this.#notes = [...this.#notes.slice(1 - listMax), note];
@@ -147,7 +140,8 @@ export class Participant {
 
   /** Gives or changes its answer, while the question is open. */
   answer(answer: number): void {
-    if (this.#run.phase === 'ask') this.vote = { answer, salt: bytesToHex(randomBytes(16)) };
+    const vote = { answer, salt: bytesToHex(randomBytes(16)) };
+    if (this.#run.phase === 'ask') this.votes = [...this.votes.slice(-7), vote];
   }
 
   press(by: 'person' | 'bot'): void {
@@ -217,7 +211,7 @@ export class Participant {
     if ('links' in action) {
       const { links, cut = null, delayMs = 0 } = action;
       for (const peer of this.#ids(links))
-        if (peer !== this.id) machine.setFault({ ...sound, peer, cut, delayMs });
+        if (peer !== this.id) machine.setFault({ ...noFaults, peer, cut, delayMs });
     }
     if ('lie' in action) {
       const places = (who: Who) => this.#ids(who).map((id) => this.#ids('all').indexOf(id));

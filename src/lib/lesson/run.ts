@@ -8,7 +8,7 @@ import {
   type LessonRecord,
   type Player,
   type Poll,
-  type Report,
+  type Vote,
   type Role,
   type Run,
 } from './messages.ts';
@@ -33,6 +33,8 @@ export const isSecret = (step: Step | undefined): boolean =>
   step?.acts?.some(({ card }) => card) ?? false;
 export const hasCards = ({ steps }: Lesson): boolean => steps.some(isSecret);
 export const isAsking = ({ phase }: Run): boolean => phase === 'ask' || phase === 'open';
+/** Whether the step waits for the cluster or for acts. */
+export const isRunning = ({ phase }: Run): boolean => ['setup', 'act', 'watch'].includes(phase);
 export const actionsOf = ({ steps }: Lesson) =>
   steps.flatMap(({ acts = [] }) => acts.flatMap(({ does }) => does));
 
@@ -88,11 +90,8 @@ export function choicesOf(
 }
 
 /** It covers the voter and the turn, so that nobody can copy a seal, and a salt, so that nobody can guess it. */
-export const sealOf = (
-  id: MemberId,
-  turn: number,
-  { answer, salt }: NonNullable<Report['opened']>,
-): string => sha256Hex(`${id} ${turn} ${answer} ${salt}`);
+export const sealOf = (id: MemberId, turn: number, { answer, salt }: Vote): string =>
+  sha256Hex(`${id} ${turn} ${answer} ${salt}`);
 
 /** The questions that a result has answered so far. */
 export function pollsOf(lesson: Lesson, run: Run): readonly Poll[] {

@@ -46,7 +46,8 @@ export class Attendance {
 
   /** How long the facilitator has been silent, in ms; `null` while it is heard. */
   get goneMs(): number | null {
-    return this.#missed && this.#options.clock.now() - this.#missed.since;
+    const { clock, facilitator } = this.#options;
+    return this.#missed?.id === facilitator() ? clock.now() - this.#missed.since : null;
   }
 
   /** Every person who is here, except the facilitator. */

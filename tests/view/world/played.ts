@@ -32,7 +32,7 @@ export const put = (client: number, value: string): Action => ({
   command: { op: 'put', key: 'x', value },
 });
 
-/** Each replica with the commands of its log, `!` after committed ones: `leads 3: red! | down: blue | red`. */
+/** Each replica with the commands of its log, `!` after committed ones: `leads 3: pizza! | down: soup | pizza`. */
 export function logsOf({ replicas }: Frame): string {
   const texts = replicas.map(({ condition, summary }) => {
     const { log = [], commitIndex = 0, role, term } = summary ?? {};

@@ -11,39 +11,39 @@ import { logsOf, played } from './played.ts';
 type Claim = readonly [logs: string, ...lines: RegExp[]];
 
 const ab: Claim[] = [
-  ['leads 1: red | red | - | - | -'],
-  ['down: red | red | - | - | leads 2: blue'],
+  ['leads 1: pizza | pizza | - | - | -'],
+  ['down: pizza | pizza | - | - | leads 2: soup'],
 ];
 const refusals = [/^S2 .*S5.*log/, /^S3 .*S5.*log/];
-const twoLeaders = 'leads 1: grey! | leads 2: grey! blue! | grey! blue! | grey! blue! | grey!';
+const twoLeaders = 'leads 1: tea! | leads 2: tea! soup! | tea! soup! | tea! soup! | tea!';
 
 const claims: Readonly<Record<string, readonly Claim[]>> = {
   'figure-8 Without the rule': [
     ...ab,
-    ['leads 3: red! | red | red | - | down: blue'],
-    ['down: red! | blue | blue | blue | leads 4: blue!', /^Violation: .*lacks committed entry 1/],
-    ['down: red! green! | red! green | red! green | - | blue', ...refusals],
+    ['leads 3: pizza! | pizza | pizza | - | down: soup'],
+    ['down: pizza! | soup | soup | soup | leads 4: soup!', /^Violation: .*lacks committed entry 1/],
+    ['down: pizza! rice! | pizza! rice | pizza! rice | - | soup', ...refusals],
   ],
   'figure-8 With the rule': [
     ...ab,
-    ['leads 3: red | red | red | - | down: blue'],
-    ['down: red | blue | blue | blue | leads 4: blue'],
-    ['down: red! green! | red green | red green | - | blue', ...refusals],
+    ['leads 3: pizza | pizza | pizza | - | down: soup'],
+    ['down: pizza | soup | soup | soup | leads 4: soup'],
+    ['down: pizza! rice! | pizza rice | pizza rice | - | soup', ...refusals],
   ],
   'stale-read': [
     [twoLeaders],
-    [twoLeaders, /“get x by local”: = grey/],
+    [twoLeaders, /“get x by local”: = tea/],
     [twoLeaders, /client reads x$(?!\n)/],
     [
-      'grey! blue! | leads 2: grey! blue! | grey! blue! | grey! blue! | grey! blue!',
-      /“get x by index”: = blue/,
+      'tea! soup! | leads 2: tea! soup! | tea! soup! | tea! soup! | tea! soup!',
+      /“get x by index”: = soup/,
     ],
   ],
   'lost-write': [
-    ['leads 1: grey! red | grey! | grey! | grey! | grey! red'],
-    ['leads 1: grey! red | leads 2: grey! blue! | grey! blue! | grey! blue! | grey! red'],
+    ['leads 1: tea! pizza | tea! | tea! | tea! | tea! pizza'],
+    ['leads 1: tea! pizza | leads 2: tea! soup! | tea! soup! | tea! soup! | tea! pizza'],
     [
-      'grey! blue! red! | leads 2: grey! blue! red! | grey! blue! red! | grey! blue! red! | grey! blue! red!',
+      'tea! soup! pizza! | leads 2: tea! soup! pizza! | tea! soup! pizza! | tea! soup! pizza! | tea! soup! pizza!',
     ],
   ],
   'split-vote': [

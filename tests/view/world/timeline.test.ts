@@ -33,9 +33,9 @@ test('a partition does what its forecast says, and replaces the one before', asy
   const ids = timeline.last.replicas.map(({ id }) => id);
   for (const at of [3, 2])
     act(timeline, ...partitioning(timeline.last, [ids.slice(0, at), ids.slice(at)]));
-  act(timeline, put(0, 'red'), put(4, 'blue'));
+  act(timeline, put(0, 'pizza'), put(4, 'soup'));
   timeline.advance(60_000);
-  expect(logsOf(timeline.last).replace(/leads \d+: /, '')).toBe('- | - | blue! | blue! | blue!');
+  expect(logsOf(timeline.last).replace(/leads \d+: /, '')).toBe('- | - | soup! | soup! | soup!');
   const forecast = () => {
     const seats = machinesOf(timeline.last, castOf(timeline));
     return partitionForecast([seats.slice(0, 2), seats.slice(2)], 3);
@@ -52,12 +52,12 @@ describe('by hand', () => {
 
   test('nothing happens by itself, not even the retry of a client', async () => {
     const timeline = await standing();
-    const frame = act(timeline, put(1, 'red'));
+    const frame = act(timeline, put(1, 'pizza'));
     timeline.advance(60_000);
     expect(timeline.last).toBe(frame);
     act(timeline, { type: 'unfreeze' });
     timeline.advance(70_000);
-    expect(logsOf(timeline.last)).toBe('leads 1: red! | red! | red!');
+    expect(logsOf(timeline.last)).toBe('leads 1: pizza! | pizza! | pizza!');
   });
 
   test.each([
@@ -153,7 +153,7 @@ test('a delay on a link delays what the machine sends there', async () => {
     { type: 'deliverAll' },
     { type: 'link', machine: 0, peers: [1], cut: null, faults },
   );
-  const { transit } = act(timeline, put(0, 'red'));
+  const { transit } = act(timeline, put(0, 'pizza'));
   expect(transit.map(({ to, ticks }) => [to, ticks > 300])).toEqual([
     [1, true],
     [2, false],
@@ -176,8 +176,8 @@ test('branches form a tree, and are named by what differs', () => {
   const crash = stepsAt(10, { type: 'crash', machine: 0, write: 'lost' });
   const ways = [
     [],
-    [...crash, ...stepsAt(20, put(1, 'red'))],
-    [...crash, ...stepsAt(30, put(1, 'blue'))],
+    [...crash, ...stepsAt(20, put(1, 'pizza'))],
+    [...crash, ...stepsAt(30, put(1, 'soup'))],
   ];
   const branches = ways.map((steps, i) => ({
     number: i + 1,
@@ -189,8 +189,8 @@ test('branches form a tree, and are named by what differs', () => {
     {
       name: 'Ana crashes',
       children: [
-        { name: 'Ben’s client sends put x = red', branch: 2 },
-        { name: 'Ben’s client sends put x = blue', branch: 3 },
+        { name: 'Ben’s client sends put x = pizza', branch: 2 },
+        { name: 'Ben’s client sends put x = soup', branch: 3 },
       ],
     },
   ]);
@@ -200,14 +200,14 @@ describe('what decided it?', async () => {
   const { script, versions } = (await scenarioNamed('raft', 'figure-8')).scenario;
   const ruled = { ...script, bug: versions[1]?.bug ?? null };
 
-  test('Figure 8 (e): “red” is safe when “green” reaches a majority, not when “red” does', async () => {
+  test('Figure 8 (e): “pizza” is safe when “rice” reaches a majority, not when “pizza” does', async () => {
     const e = await played({ ...ruled, steps: [...(versions[1]?.stops[4]?.steps ?? [])] });
     const { at, text } = finished(whatDecided(e, await played(ruled)));
-    expect(text).toContain('“put x = red” is command 1');
+    expect(text).toContain('“put x = pizza” is command 1');
     expect(logsOf(e.frameAt((at ?? 0) - 1))).toBe(
-      'leads 3: red green | red | red | - | down: blue',
+      'leads 3: pizza rice | pizza | pizza | - | down: soup',
     );
-    expect(logsOf(e.frameAt(at ?? 0))).toMatch(/^leads 3: red! green!/);
+    expect(logsOf(e.frameAt(at ?? 0))).toMatch(/^leads 3: pizza! rice!/);
   });
 
   test('Figure 8 (d): the violation is certain before a checker sees it', async () => {

@@ -116,6 +116,7 @@
 <style>
   main {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: var(--s5);
     width: min(1040px, 100%);
     min-height: 100dvh;

@@ -113,6 +113,7 @@
 <style>
   section {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: var(--s2);
   }
 
@@ -126,6 +127,7 @@
 
   input {
     width: auto;
+    max-width: 100%;
   }
 
   button {

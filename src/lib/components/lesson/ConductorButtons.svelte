@@ -34,7 +34,7 @@
       Read the sentence on the screen aloud. Stay silent while people vote, and explain nothing in
       advance. If the room needs time to talk, press <em>Freeze</em>: it also stops the countdown.
     </p>
-    <details open={view.record !== null}>
+    <details>
       <summary>About this lesson ({lesson.minutes} min; gives the answer away)</summary>
       <p><strong>Many people believe:</strong> {lesson.notes.belief}</p>
       <p><strong>The lesson shows:</strong> {lesson.verdict}</p>

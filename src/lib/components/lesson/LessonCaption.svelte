@@ -40,6 +40,7 @@
     {/if}
     <p class="soft note">
       {button === '' ? view.status : ''}
+      {#if progress.isSlow && (header?.facilitator ?? true)}“Back” tries again, and “Skip” goes on.{/if}
       {#if isOver && own && header && !header.facilitator}{header.facilitatorName} will start the next
         step.{/if}
     </p>
@@ -73,13 +74,14 @@
         {#if header}<strong>It is your turn.</strong>{/if}
         <button class="primary" type="button" onclick={() => actions.press()}>{button}</button>
         <p class="soft note number">
-          {header ? 'Your device itself is safe.' : ''} In {progress.secondsLeft} s, a bot does it for
-          you.
+          {header && /Crash|Wipe|Switch off/.test(button)
+            ? 'This hits only the replica in this page.'
+            : ''} In {progress.secondsLeft} s, a bot does it for you.
         </p>
       {/if}
       {#if own?.undo}
         <button type="button" onclick={() => actions.undo()}>
-          {own.undo === 'press' ? 'Undo' : 'Undo what I did outside the lesson'}
+          {own.undo === 'press' ? 'Undo' : 'Undo changes from outside the lesson'}
         </button>
       {/if}
     </div>
@@ -148,7 +150,7 @@
     min-height: 3.3em;
   }
 
-  @media (max-width: 760px) {
+  @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {
     .caption {
       flex-direction: column;
       align-items: stretch;

@@ -28,12 +28,18 @@
   const { question, record, progress } = $derived(view);
   const isWall = $derived(room?.isWall ?? false);
   const own = $derived(isWall ? null : view.own);
+  const turnInRoom = $derived(room && view.turn);
+  /** Each step covers the card again. */
+  let isCardOpen = $derived(turnInRoom === null);
 </script>
 
 {#snippet simulated()}<span class="soft">Simulated in this page</span>{/snippet}
 
 <Slide {isWall} {notes} {foot}>
-  {#snippet head()}<LessonSteps {view} />{@render corner?.()}{/snippet}
+  {#snippet head()}<LessonSteps
+      {view}
+      agenda={room?.workshop.agenda ?? 0}
+    />{@render corner?.()}{/snippet}
   {#if picture && !view.isHidden && !record}
     <TimeFrame header={room?.header ?? null} status={room ? undefined : simulated}>
       <Board {picture} look={view.look} large={isWall} />
@@ -41,10 +47,14 @@
   {:else}
     <div class="text" class:large={isWall}>
       {#if own?.secrets.length}
-        <section class="card" aria-label="Your secret card">
-          {#if room}<p class="soft"><Icon name="lock" size={16} /> Only you see this</p>{/if}
+        <details bind:open={isCardOpen}>
+          <summary>
+            <Icon name="lock" size={16} />{room
+              ? 'Your secret card. Hide your screen, then tap.'
+              : 'What they say'}
+          </summary>
           {#each own.secrets as text (text)}<p>{text}</p>{/each}
-        </section>
+        </details>
       {/if}
       {#if question}
         <p class="given"><Explained text={question.given} /></p>
@@ -107,20 +117,37 @@
     list-style: decimal;
   }
 
-  .card {
-    display: grid;
-    gap: var(--s1);
-    padding: var(--s3);
+  details {
+    padding: 0 var(--s3);
     font-weight: 600;
     background: var(--raised);
     border: 2px dashed var(--line-strong);
     border-radius: var(--radius-l);
   }
 
-  .card .soft {
+  /* All cards are equally large. */
+  details[open] {
+    min-height: 10em;
+  }
+
+  summary {
     display: flex;
-    gap: var(--s1);
+    gap: var(--s2);
     align-items: center;
-    font-size: var(--t-s);
+    min-height: 3em;
+    color: var(--ink-soft);
+    cursor: pointer;
+  }
+
+  @media (max-height: 640px) {
+    .text {
+      gap: 0.4em;
+    }
+    .given {
+      font-size: 1em;
+    }
+    h2 {
+      font-size: 1.3em;
+    }
   }
 </style>

@@ -1,16 +1,19 @@
 <script lang="ts">
-  import { chapters } from '#lessons/index.ts';
+  import { agendas, chapters } from '#lessons/index.ts';
   import type { LessonView } from '../../view/lesson/view.ts';
 
   /** The title of a lesson, its chapter of the book, and how far it is. */
-  const { view }: { view: LessonView } = $props();
+  const { view, agenda }: { view: LessonView; agenda: number } = $props();
+  const planned = $derived(agendas.get(agenda)?.map(({ id }) => id));
   const { title, chapter, steps, step, record } = $derived(view);
 </script>
 
 <div>
   <h1>{title}</h1>
   <p class="soft">
-    {chapter > 0 ? `Chapter ${chapter}: ` : ''}{chapters[chapter]} ·
+    {#if planned}Lesson {planned.indexOf(view.id) + 1} of {planned.length}{:else}{chapter > 0
+        ? `Chapter ${chapter}: `
+        : ''}{chapters[chapter]}{/if} ·
     {record ? 'done' : `step ${step + 1} of ${steps.length}`}
   </p>
 </div>

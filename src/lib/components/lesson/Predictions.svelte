@@ -58,7 +58,7 @@
     border-radius: 1em;
   }
 
-  @media (min-width: 761px) {
+  @media (min-width: 761px) and (min-height: 501px) {
     div {
       flex: 0 0 36%;
     }

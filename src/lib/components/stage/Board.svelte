@@ -18,14 +18,15 @@
   const { header, seats, flights, convictions } = $derived(picture);
   setRoomProtocol(() => header.protocol);
   const room = roomProtocol();
-  const CloseUp = $derived(look === 'logs' ? null : room.screen.closeUp);
+  const isEmpty = $derived(seats.every(({ summary }) => !summary?.lastIndex));
+  const CloseUp = $derived(look === 'logs' || isEmpty ? null : room.screen.closeUp);
   let width = $state(0);
   const zoom = $derived(Math.max(1, width / (large ? Math.max(1_000, 150 * seats.length) : 1_250)));
 </script>
 
 <div class="board" class:beside={look} bind:clientWidth={width}>
   <section class="ring" aria-label="Cluster">
-    <Ring {seats} {flights} quorum={header.quorum} large={large && width > 760} />
+    <Ring {seats} {flights} quorum={header.quorum} large={large && width > 900} />
   </section>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a region that scrolls must be reachable by keyboard) -->
   <section class="decides" aria-label="What decides" tabindex="0" style:zoom>
@@ -53,19 +54,31 @@
   }
 
   .decides {
+    --entry-container: board-entry / inline-size;
+
+    container: board / inline-size;
     display: flex;
     flex-direction: column;
     padding: var(--s2);
     overflow: auto;
   }
 
-  @media (max-width: 760px) {
+  @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {
+    .decides {
+      --column: 54px;
+      --index: 26px;
+      --cell-gap: 2px;
+
+      padding: 0;
+    }
+
     .board {
       grid-template-columns: minmax(0, 1fr);
+      min-height: 230px;
     }
 
     .beside {
-      min-height: 200px;
+      min-height: 150px;
     }
 
     .beside .ring,

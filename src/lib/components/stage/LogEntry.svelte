@@ -54,6 +54,7 @@
 
 <style>
   .entry {
+    container: var(--entry-container, none);
     display: flex;
     align-items: stretch;
     justify-content: flex-start;
@@ -118,6 +119,24 @@
 
   .value {
     flex: 0 1 auto;
+  }
+
+  /* On a board, all logs must fit side by side. */
+  @container board-entry (max-width: 125px) {
+    .lead {
+      display: none;
+    }
+  }
+
+  @container board-entry (max-width: 70px) {
+    .entry b {
+      min-width: 0;
+      padding: 0 2px;
+    }
+    .text {
+      padding: 0 2px;
+      font-family: inherit;
+    }
   }
 
   .noop {

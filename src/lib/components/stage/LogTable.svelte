@@ -2,11 +2,10 @@
   import type { Attachment } from 'svelte/attachments';
   import type { Removed } from '../../view/time/run.ts';
   import type { SeatView } from '../../view/types.ts';
-  import Icon from '../parts/Icon.svelte';
   import LogEntry from './LogEntry.svelte';
+  import LogOwner from './LogOwner.svelte';
   import { logRows, type LogCell } from './logs.ts';
   import { roomProtocol } from '../protocol.ts';
-  import { conditionWords, duration, isLeading } from '../words.ts';
 
   /** One column for each replica and one row for each index, newest at the bottom. Committed entries are solid. */
   interface Props {
@@ -54,21 +53,8 @@
       <tr>
         <th class="index" scope="col"><span class="unseen">{words.entry}</span>#</th>
         {#each seats as seat (seat.id)}
-          <th scope="col" class:mine={seat.mine} class:stale={seat.stale}>
-            <span class="who">
-              {#if isLeading(seat)}<Icon name="crown" size={14} />{/if}
-              <span class="name">{seat.name}</span>
-            </span>
-            <span class="below number">
-              {#if seat.heardLaterMs > 0}
-                <Icon name="clock" size={12} /> {duration(seat.heardLaterMs)} later
-              {:else if !seat.stale && ['crashed', 'paused', 'wiped'].includes(seat.condition)}
-                <b class="tone-unknown">{conditionWords[seat.condition]}</b>
-              {:else}
-                {seat.stale ? (seat.slow ? 'slow, ' : 'stale, ') : ''}{words.done}
-                {seat.summary?.commitIndex ?? '–'}
-              {/if}
-            </span>
+          <th scope="col" class:stale={seat.stale}>
+            <LogOwner {seat} done={words.done} />
           </th>
         {/each}
       </tr>
@@ -108,7 +94,7 @@
   }
 
   table {
-    width: max(100%, 40px + var(--columns) * var(--column, 86px));
+    width: max(100%, var(--index, 40px) + var(--columns) * var(--column, 86px));
     table-layout: fixed;
     border-collapse: separate;
     border-spacing: 0;
@@ -119,7 +105,7 @@
     position: sticky;
     top: 0;
     z-index: 2;
-    padding: var(--s1) var(--s2);
+    padding: var(--s1) var(--cell-gap, var(--s2));
     text-align: left;
     background: var(--raised);
     border-bottom: 1px solid var(--line-strong);
@@ -129,7 +115,7 @@
     position: sticky;
     left: 0;
     z-index: 1;
-    width: 40px;
+    width: var(--index, 40px);
     white-space: nowrap;
     padding: 0 var(--s2);
     text-align: right;
@@ -143,34 +129,8 @@
     z-index: 3;
   }
 
-  .who {
-    display: flex;
-    align-items: center;
-    gap: var(--s1);
-  }
-
-  .name {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-
-  .mine .name {
-    padding: 0 6px;
-    color: var(--surface);
-    background: var(--ink);
-    border-radius: 8px;
-  }
-
-  .below {
-    font-size: var(--t-xs);
-    font-weight: 400;
-    color: var(--ink-soft);
-    white-space: nowrap;
-  }
-
   td {
-    padding: 2px var(--s1);
+    padding: 2px var(--cell-gap, var(--s1));
     border-bottom: 2px solid transparent;
   }
 

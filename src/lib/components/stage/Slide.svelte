@@ -105,4 +105,29 @@
       padding-inline: var(--s2);
     }
   }
+
+  @media (max-height: 640px) {
+    .slide {
+      font-size: 0.95rem;
+    }
+    header {
+      padding-block: var(--s1);
+    }
+    footer {
+      padding-block: 0;
+    }
+  }
+
+  @media (max-height: 500px) and (orientation: landscape) {
+    main {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+    }
+    main > :global(.note) {
+      grid-column: 1 / -1;
+    }
+    section {
+      padding-block: var(--s1);
+    }
+  }
 </style>

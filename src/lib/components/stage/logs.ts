@@ -43,7 +43,8 @@ export function logRows(seats: readonly SeatView[], rowsMax: number): readonly L
 }
 
 function cellOf(seat: SeatView, entry: EntrySummary | undefined, index: number): LogCell {
-  if (seat.summary === null || index > seat.summary.lastIndex) return none;
+  if (seat.condition === 'wiped' || seat.summary === null || index > seat.summary.lastIndex)
+    return none;
   const committed = index <= seat.summary.commitIndex;
   return entry === undefined ? { kind: 'older', committed } : { kind: 'entry', entry, committed };
 }

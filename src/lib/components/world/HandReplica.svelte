@@ -34,8 +34,8 @@
     isCutOff(seat, world.machines) ? 'cut off' : faults.length > 0 && 'faulty links',
   ]);
 
-  const colours = ['red', 'blue', 'green', 'gold', 'pink', 'grey', 'teal', 'plum'];
-  const value = $derived(colours[(world.frame.commands.at(-1)?.id ?? 0) % colours.length] ?? '');
+  const foods = ['pizza', 'soup', 'rice', 'curry', 'salad', 'tea', 'cake', 'fish'];
+  const value = $derived(foods[(world.frame.commands.at(-1)?.id ?? 0) % foods.length] ?? '');
   const [lever, label]: [LeverId, string] = $derived(
     condition === 'running'
       ? ['crash', 'Crash']

@@ -117,7 +117,8 @@ export function versionProblem({ protocol, protocolVersion }: Genesis): string |
 /** Why an epoch with this roster cannot start, in words, or `null`. */
 export function rosterProblem(protocol: Genesis['protocol'], seats: number): string | null {
   const { title, votersMin, votersMax } = protocolNamed(protocol);
-  if (seats < votersMin) return `${title} needs at least ${votersMin} seats; there are ${seats}.`;
+  if (seats < votersMin)
+    return `${title} needs at least ${votersMin === 1 ? 'one seat' : `${votersMin} seats`}; there are ${seats}.`;
   if (seats > votersMax) return `${title} takes at most ${votersMax} seats; there are ${seats}.`;
   return null;
 }

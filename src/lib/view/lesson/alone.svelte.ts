@@ -1,4 +1,5 @@
 /** A lesson for one person. The page conducts it, and time stands still while the person reads a question or a result. */
+import { isRunning } from '../../lesson/run.ts';
 import { linkTo } from '../../simulator/script-link.ts';
 import { LookBack } from '../time/look-back.svelte.ts';
 import type { Picture } from '../time/run.ts';
@@ -77,17 +78,13 @@ export class LessonAlone implements LessonActions {
     this.#resume();
   }
 
-  get #isRunning(): boolean {
-    return ['setup', 'act', 'watch'].includes(this.#played.run.phase);
-  }
-
   /** Returns `false` if there is something new to read. */
   #goOn(to: number): boolean {
     const played = this.#played;
     const { timeline } = played;
-    const [wasRunning, end] = [this.#isRunning, Math.min(to, timeline.now + ticksMax)];
+    const [wasRunning, end] = [isRunning(played.run), Math.min(to, timeline.now + ticksMax)];
     const goesOn = (): boolean =>
-      this.#isRunning === wasRunning && timeline === played.timeline && !timeline.isFull;
+      isRunning(played.run) === wasRunning && timeline === played.timeline && !timeline.isFull;
     while (timeline.now < end && goesOn()) played.tick(end - timeline.now);
     this.#publish();
     return goesOn();
@@ -102,7 +99,7 @@ export class LessonAlone implements LessonActions {
     while (isDull() && !played.conductor.progress.isSlow) played.tick();
     this.#publish();
     this.lookBack.show(Infinity);
-    if (this.#isRunning) this.lookBack.toggle();
+    if (isRunning(played.run)) this.lookBack.toggle();
   }
 
   #publish(): void {

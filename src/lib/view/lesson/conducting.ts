@@ -2,13 +2,8 @@
 import { agendas, lessonNamed } from '#lessons/index.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { castOf, inTurn } from '../../lesson/cast.ts';
-import {
-  Conductor,
-  firstRun,
-  noProgress,
-  runBefore,
-  type Surroundings,
-} from '../../lesson/conductor.ts';
+import { Conductor, noProgress, type Surroundings } from '../../lesson/conductor.ts';
+import { firstRun, runAgain, runBefore } from '../../lesson/moves.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import {
   listMax,
@@ -21,6 +16,7 @@ import {
   actionsOf,
   clusterOf,
   hasCards,
+  isRunning,
   playersOf,
   recordOf,
   rolesOf,
@@ -31,6 +27,8 @@ import type { RoomScreen } from '../room-screen.svelte.ts';
 
 /** A member that has not reported for this long counts as gone, in ms. */
 const silentMs = 10_000;
+/** A step waits this long for somebody who is gone, and then begins again without them. */
+const goneMsMax = 20_000;
 
 export interface LessonPlan extends Pick<Workshop, 'agenda' | 'isScored'> {
   /** Who gets the first secret card; `null`: it is drawn. */
@@ -54,6 +52,7 @@ export class Conducting {
   /** Orders that take time are carried out one after the other. */
   #work: Promise<void> = Promise.resolve();
   #working = 0;
+  #goneMs = 0;
 
   /** @param workshop as this tab last knew it: before a reload, or from the previous facilitator */
   constructor(visit: Visit, screen: RoomScreen, workshop: Workshop) {
@@ -89,15 +88,19 @@ export class Conducting {
     else if (this.#working === 0) void this.start(lesson, { agenda, isScored, holder: null });
   }
 
-  /** People keep their roles, unless somebody is gone or the roles are secret. */
   back(): void {
+    this.#restart(runBefore);
+  }
+
+  /** People keep their roles, unless somebody is gone or the roles are secret. */
+  #restart(move: typeof runAgain): void {
     void this.#inTurn(async () => {
       if (!this.#conductor) return;
       const { lesson, run } = this.#conductor;
       const { present } = this.#surroundings();
       const isKept = run.cast.every(({ id }) => present.includes(id)) && !hasCards(lesson);
       this.#conduct(
-        runBefore(lesson, run, isKept ? run.cast : await this.#cast(lesson, this.#people, null)),
+        move(lesson, run, isKept ? run.cast : await this.#cast(lesson, this.#people, null)),
       );
     });
   }
@@ -107,11 +110,16 @@ export class Conducting {
     this.#conduct(null);
   }
 
-  /** Gives everybody a seat in a new epoch, and all controls. */
+  /** Gives everybody a seat in a new epoch of Raft, and all controls. */
   leave(): void {
     void this.#inTurn(async () => {
-      await this.#screen.orders.healAll();
-      await this.#screen.orders.start();
+      const { orders } = this.#screen;
+      await Promise.all([
+        orders.healAll(),
+        orders.chooseProtocol('raft'),
+        orders.chooseProfile('wifi'),
+      ]);
+      await orders.start();
       await this.#visit.facilitator.showLessons(false);
     });
   }
@@ -137,7 +145,10 @@ export class Conducting {
       this.workshop = { ...this.workshop, run, past: past.slice(-listMax) };
     }
     if (this.#working > 0) return;
-    if (run.epoch === 0) void this.#inTurn(() => this.#startCluster(conductor));
+    const isBlocked = isRunning(run) && !session.freeze.frozen && this.progress.gone.length > 0;
+    this.#goneMs = isBlocked ? this.#goneMs + ms : 0;
+    if (this.#goneMs >= goneMsMax) this.#restart(runAgain);
+    else if (run.epoch === 0) void this.#inTurn(() => this.#startCluster(conductor));
     else if (run.epoch < (session.run?.genesis.epoch ?? 0)) {
       // The facilitator has started an epoch of their own.
       this.finish();

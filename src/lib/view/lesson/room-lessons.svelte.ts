@@ -6,11 +6,13 @@ import * as v from 'valibot';
 import { lessonNamed } from '#lessons/index.ts';
 import type { Json } from '#protocols/contract/replica.ts';
 import { noProgress } from '../../lesson/conductor.ts';
-import { workshopSchema, type Report, type Workshop } from '../../lesson/messages.ts';
-import { Participant, type Machine } from '../../lesson/participant.ts';
+import { memorySchema, workshopSchema, type Report, type Workshop } from '../../lesson/messages.ts';
+import type { Machine } from '../../lesson/machine.ts';
+import { Participant } from '../../lesson/participant.ts';
 import type { Visit } from '../../room/entry/room-entry.ts';
 import type { SessionNews } from '../../room/session-news.ts';
 import type { TimerHandle } from '../../tab/clock.ts';
+import { tabNotes } from '../../tab/storage/site-data.ts';
 import type { RoomScreen } from '../room-screen.svelte.ts';
 import { Conducting } from './conducting.ts';
 import { tabMachine } from './tab-machine.ts';
@@ -21,7 +23,7 @@ const tickMs = 200;
 const repeatMs = 2_000;
 
 const noWorkshop: Workshop = { run: null, agenda: null, isScored: false, past: [] };
-const noReport: Report = { turn: 0, replica: null, actedBy: null, seal: null, opened: null };
+const noReport: Report = { turn: 0, replica: null, actedBy: null, seal: null, opened: [] };
 
 export class RoomLessons implements LessonActions {
   /** Whether the room shows lessons. */
@@ -83,7 +85,7 @@ export class RoomLessons implements LessonActions {
   }
 
   get #key(): string {
-    return `workshop/${this.#visit.code}`;
+    return `synod-lessons/${this.#visit.code}/${this.#visit.session.id}`;
   }
 
   #take(news: SessionNews): void {
@@ -105,6 +107,11 @@ export class RoomLessons implements LessonActions {
     if (run?.lesson !== this.workshop?.run?.lesson) {
       this.#participant =
         lesson && run ? new Participant(this.#visit.session.id, this.#machine, lesson, run) : null;
+      const memory = v.safeParse(
+        v.pipe(v.string(), v.parseJson(), memorySchema),
+        tabNotes.get(this.#key),
+      );
+      if (memory.success) this.#participant?.remember(memory.output);
     }
     [this.workshop, this.#kept, this.#version] = [workshop, workshop, version];
   }
@@ -162,7 +169,9 @@ export class RoomLessons implements LessonActions {
     const own =
       lesson && run && participant && gossip.wantsSeat ? ownPart(lesson, run, participant) : null;
     const view = lesson && run ? lessonView(lesson, run, this.#progress, own) : null;
-    if (JSON.stringify(view) !== JSON.stringify(this.view)) this.view = view;
+    if (JSON.stringify(view) === JSON.stringify(this.view)) return;
+    this.view = view;
+    if (participant) tabNotes.set(this.#key, JSON.stringify(participant.memory));
   }
 
   #isDue(message: object): boolean {

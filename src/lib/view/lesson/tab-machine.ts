@@ -2,7 +2,7 @@
 import type { Result } from '#protocols/contract/client.ts';
 import type { TraceBatch } from '../../host/trace-wire.ts';
 import type { Note } from '../../lesson/messages.ts';
-import type { Machine, MachineState } from '../../lesson/participant.ts';
+import type { Machine, MachineState } from '../../lesson/machine.ts';
 import type { RoomScreen } from '../room-screen.svelte.ts';
 
 interface Hooks {

@@ -1,5 +1,5 @@
 /** What one screen shows of a lesson. It contains nothing that this screen must not show yet. */
-import type { MemberId } from '#protocols/contract/ids.ts';
+
 import { list } from '#protocols/contract/words.ts';
 import type { Lesson, Step } from '../../lesson/lesson.ts';
 import type { LessonRecord, Poll, Progress, Run } from '../../lesson/messages.ts';
@@ -14,6 +14,7 @@ import {
   pollsOf,
   recordOf,
   secretStep,
+  sorted,
   stepOf,
 } from '../../lesson/run.ts';
 
@@ -121,41 +122,48 @@ export function partAlone(lesson: Lesson, run: Run, all: readonly Participant[])
     !act || act.who === 'all'
       ? 'All'
       : list(playersOf(lesson, run, act.who).map(({ name }) => name));
-  const isGuessing = secretStep(lesson, run) && !isSecret(stepOf(lesson, run));
+
   return {
     chosen: all[0] ? chosenBy(lesson, run, all[0]) : null,
-    button: !act ? '' : act.card ? 'Deal the cards' : `${who}: ${filled(run, act.label)}`,
-    secrets: isGuessing ? ['Alone, you can only guess. In a room, people hold the cards.'] : [],
+    button: !act ? '' : act.card ? 'Give the cards to bots' : `${who}: ${filled(run, act.label)}`,
+    secrets: testimonies(lesson, run, all),
     undo: all.some(({ mayUndo }) => mayUndo) ? 'press' : null,
   };
+}
+
+/** What the players say before an accusation. The guilty one repeats what another says. */
+function testimonies(lesson: Lesson, run: Run, all: readonly Participant[]): readonly string[] {
+  const { ask } = stepOf(lesson, run);
+  const clue = secretStep(lesson, run)?.clue;
+  if (!clue || !ask || !('suspects' in ask)) return [];
+  return sorted(run.cast).map(({ id, name, role }) => {
+    const source = all.find((one) => (one.id === id) !== (role === ask.right));
+    return `${name}: ${clue(source?.firstEntry ?? '')}`;
+  });
 }
 
 const pollOf = (lesson: Lesson, run: Run): Poll | null =>
   (run.phase === 'result' && stepOf(lesson, run).settles && pollsOf(lesson, run).at(-1)) || null;
 
-function chosenBy(
-  lesson: Lesson,
-  run: Run,
-  { id, vote }: { id: MemberId; vote: Participant['vote'] },
-): number | null {
+function chosenBy(lesson: Lesson, run: Run, { id, votes }: Participant): number | null {
   const step = pollOf(lesson, run)?.step;
   return (
-    (isAsking(run) ? vote : run.votes.find((one) => one.id === id && one.step === step))?.answer ??
-    null
+    (isAsking(run) ? votes.at(-1) : run.votes.find((one) => one.id === id && one.step === step))
+      ?.answer ?? null
   );
 }
 
 function statusOf(lesson: Lesson, run: Run, { waiting, helped, gone, isSlow }: Progress): string {
   if (run.phase === 'verdict') return '';
   if (gone.length > 0)
-    return `We do not hear from ${list(gone)}. “Back” gives the role to somebody else.`;
+    return `We do not hear from ${list(gone)}. If a step has to wait for them, somebody else gets the role.`;
   if (run.step < run.replayTo) return 'Bots play the earlier steps again.';
   return [
     run.phase === 'setup' && 'The computers are starting.',
     helped.length > 0 && `A bot did it for ${list(helped)}.`,
     run.phase === 'act' && waiting.length > 0 && `Waiting for ${list(waiting)}.`,
     run.phase === 'watch' && `Waiting for ${filled(run, stepOf(lesson, run).waits)}.`,
-    isSlow && 'This takes longer than usual. “Back” tries again, and “Skip” goes on.',
+    isSlow && 'This takes longer than usual.',
   ]
     .filter(Boolean)
     .join(' ');

@@ -1,0 +1,35 @@
+/** What a lesson needs of a replica. */
+import type { Behaviour } from '#protocols/checking/behaviour.ts';
+import type { Result } from '#protocols/contract/client.ts';
+import type { MemberId } from '#protocols/contract/ids.ts';
+import type { Operation } from '#protocols/contract/replica.ts';
+import type { ReplicaSummary } from '#protocols/contract/summary.ts';
+import type { LessonCommand, Lever } from './lesson.ts';
+import type { ReplicaReport } from './messages.ts';
+
+export const noFaults = { delayMs: 0, jitterMs: 0, loss: 0, duplicate: 0, reorder: 0 };
+
+export interface MachineState {
+  readonly epoch: number;
+  readonly condition: ReplicaReport['condition'];
+  readonly summary: ReplicaSummary;
+  readonly store: readonly (readonly [string, string])[];
+  /** Its messages, by kind. */
+  readonly sent: Readonly<Record<string, number>>;
+  /** Whether its person has set a fault on a link, or a lie. */
+  readonly hasFaults: boolean;
+  readonly isLying: boolean;
+}
+
+/** The controls of one replica and its client, in a tab or in a simulated cluster. */
+export interface Machine {
+  /** `null` until the replica has started. */
+  state(): MachineState | null;
+  pull(lever: Lever): void;
+  setFault(fault: typeof noFaults & { peer: MemberId; cut: 'both' | 'in' | 'out' | null }): void;
+  send(command: LessonCommand, answered: (result: Result, ms: number) => void): void;
+  /** Adds a lie; `null` ends all. */
+  lie(behaviour: Behaviour | null): void;
+  operate(operation: Operation): void;
+  play?(after: number, until: number): void;
+}

@@ -1,0 +1,40 @@
+/** How a run gets to the start of a step. */
+import type { Lesson } from './lesson.ts';
+import type { Run } from './messages.ts';
+import { clusterStep, hasCards, stepOf } from './run.ts';
+
+/** The start of a lesson. `turn` must be higher than all before it in this room. */
+export function firstRun(lesson: Lesson, cast: Run['cast'], turn: number): Run {
+  const empty = { epoch: 0, replayTo: 0, isLate: false, votes: [], results: [] };
+  return entered(lesson, { lesson: lesson.id, turn, step: 0, phase: 'setup', cast, ...empty }, 0);
+}
+
+/** The run one step earlier; once people have acted, before the same step; after the verdict, at the start. */
+export function runBefore(lesson: Lesson, run: Run, cast: Run['cast']): Run {
+  const hasActed = run.phase === 'watch' || run.phase === 'result';
+  const reached = Math.max(run.step, run.replayTo);
+  const step = run.phase === 'verdict' ? 0 : Math.max(0, reached - Number(!hasActed));
+  const votes = run.votes.filter((vote) => vote.step < step);
+  return runAgain(lesson, { ...run, step, replayTo: step, votes }, cast);
+}
+
+/**
+ * The same step again, with its votes. Nobody can take back an election or a commit. So the cluster starts again, and
+ * bots play the earlier steps. A lesson with secret cards begins anew.
+ */
+export function runAgain(lesson: Lesson, run: Run, cast: Run['cast']): Run {
+  const replayTo = hasCards(lesson) ? 0 : Math.max(run.step, run.replayTo);
+  const first = clusterStep(lesson, replayTo);
+  const votes = run.votes.filter(({ step }) => step <= replayTo);
+  const results = run.results.filter(({ step }) => step < first);
+  return entered(lesson, { ...run, cast, replayTo, votes, results }, first);
+}
+
+export function entered(lesson: Lesson, run: Run, step: number): Run {
+  if (step >= lesson.steps.length) return { ...run, phase: 'verdict' };
+  const { ask, cluster } = stepOf(lesson, { step });
+  const isLate = step < run.replayTo;
+  const isAsked = ask && !isLate && !run.votes.some((vote) => vote.step === step);
+  const phase = isAsked ? 'ask' : cluster ? 'setup' : 'act';
+  return { ...run, turn: run.turn + 1, step, phase, isLate, epoch: cluster ? 0 : run.epoch };
+}

@@ -114,7 +114,7 @@ describe('a genesis', () => {
 
   test('needs as many seats as its protocol takes', () => {
     expect(rosterProblem('raft', 5)).toBeNull();
-    expect(rosterProblem('raft', 0)).toContain('at least 1');
+    expect(rosterProblem('raft', 0)).toContain('at least one seat');
     expect(rosterProblem('raft', 32)).toContain('at most 31');
   });
 });

@@ -117,7 +117,7 @@ test('“Forget me” deletes every key and log of this browser', async ({ conte
   expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
   await page.goto(`/#/r/${room.code}`);
   // Chromium sometimes hangs if it is closed while the page still looks for the deleted databases.
-  await page.waitForFunction(() => globalThis.synod.place.at === 'name');
+  await page.waitForFunction(() => 'synod' in globalThis && synod.place.at === 'name');
   await expect(page.getByLabel('Your name')).toHaveValue('');
 });
 

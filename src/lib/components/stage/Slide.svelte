@@ -118,15 +118,20 @@
     }
   }
 
+  /* A phone held sideways: the picture takes the whole left half. */
   @media (max-height: 500px) and (orientation: landscape) {
-    main {
-      display: grid;
-      grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+    .slide {
+      padding-left: 50%;
     }
-    main > :global(.note) {
-      grid-column: 1 / -1;
+    .picture {
+      position: fixed;
+      inset: 0 50% 0 0;
+    }
+    .picture > :global(.frame) {
+      margin: 0;
     }
     section {
+      flex: 1;
       padding-block: var(--s1);
     }
   }

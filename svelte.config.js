@@ -14,8 +14,8 @@ const hashesOf = (html) =>
   );
 
 /**
- * One page that routes in the browser by the address's hash. SvelteKit has a fallback page look for its files at the
- * host's root; since this one is never served at another depth, it finds them beside itself, under any path.
+ * One page that routes in the browser by the address's hash. SvelteKit's fallback page looks for its files at the
+ * host's root. This adapter makes those addresses relative, so the page works under any path.
  */
 const anyPath = {
   name: toFiles.name,
@@ -30,7 +30,7 @@ const anyPath = {
       page,
       hashes.reduce((html, [before = '', after = '']) => html.replace(before, after), moved),
     );
-    // Beside each file its .gz and .br, for servers that send those.
+    // Writes a .gz and a .br beside each file, for servers that send compressed files.
     await builder.compress(dirname(page));
   },
 };
@@ -42,8 +42,8 @@ export default {
     adapter: anyPath,
     router: { type: 'hash' },
     paths: { relative: true },
-    // In a meta element, so that it holds on any static host. Names and traces of strangers are drawn as text; should one
-    // ever become markup, it runs nothing and sends nothing away but to servers of rooms.
+    // The policy is in a meta element, so it works on any static host. Names and traces of strangers are drawn as text.
+    // If one ever became markup, it could run no script, and could contact only signaling servers.
     csp: {
       mode: 'hash',
       directives: {
@@ -55,7 +55,7 @@ export default {
         'img-src': ['self', 'data:'],
         'font-src': ['self'],
         'manifest-src': ['self'],
-        // Any server may introduce the tabs of a page that lies on a static host.
+        // A page on a static host may use any signaling server.
         'connect-src': ['self', 'http:', 'https:', 'ws:', 'wss:'],
         'base-uri': ['none'],
         'form-action': ['none'],

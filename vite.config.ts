@@ -8,7 +8,7 @@ export default defineConfig({
   // simple-peer's main entry expects Node's globals; its own browser bundle does not.
   resolve: {
     alias: { 'simple-peer': 'simple-peer/simplepeer.min.js' },
-    // `synod-tests` brings the protocols that only tests have.
+    // The condition `synod-tests` adds the protocols that exist only for tests.
     conditions: [
       ...(process.env['SYNOD_CONDITIONS']?.split(',') ?? []),
       ...defaultClientConditions,
@@ -16,9 +16,9 @@ export default defineConfig({
   },
   worker: { format: 'es' },
   define: { __CODE_VERSION__: JSON.stringify(codeVersionNow()) },
-  // What every room needs is one chunk, which no screen waits for: splitting it would save nobody anything.
+  // The code of a room is one chunk. Every room needs all of it, so splitting it would save nothing.
   build: { chunkSizeWarningLimit: 700 },
-  // Named here, because those that only a worker imports are found too late, and finding one reloads the page.
+  // Listed here, because Vite finds the packages that only a worker imports too late, and then reloads the page.
   optimizeDeps: {
     include: [
       '@noble/ciphers/chacha.js',

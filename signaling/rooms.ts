@@ -31,7 +31,7 @@ type Entering = Extract<DirectoryEvent, { member: object }>;
 type Apart<E, Keys extends PropertyKey> = E extends unknown ? Omit<E, Keys> : never;
 /** What a guest asked for; `code` is empty when it opens a room. */
 export type Entry = Apart<Entering, 'at' | 'connection'>;
-/** What a member does who is in a room. */
+/** A request of a member that is already in a room. */
 type Order = Apart<Exclude<DirectoryEvent, Entering>, 'at' | 'code' | 'connection'>;
 
 /** A room whose topic this process listens to. */

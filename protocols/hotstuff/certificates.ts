@@ -18,7 +18,7 @@ import type {
 } from './messages.ts';
 import type { Setting } from './setting.ts';
 
-// The votes in a certificate, in either form (A.4.5): a list, or an aggregate.
+// The votes in a certificate, in either form: a list, or an aggregate.
 
 type Forming = Pick<Setting, 'voters' | 'certificates'>;
 
@@ -90,20 +90,22 @@ export function sayCountable(self: ReplicaId, vote: Vote, { certificates }: Form
   return certificates === 'aggregate' ? sayWithShare(self, vote) : say(self, vote);
 }
 
-// What certificates decide, judged by their votes alone, and which certificates contradict each other.
+// Reads from the votes alone what a certificate commits, and whether two certificates contradict each other.
 
 export type Votes = Statements<HotStuffStatement>;
 
 /** What a chain of certificates commits. */
 
 export interface Chain {
-  /** How many certificates of consecutive views commit; 1 where a view has phases, and the last commits by itself. */
+  /**
+   * How many certificates of consecutive views are needed to commit. 1 if views have phases: the last phase commits.
+   */
   readonly length: 1 | 2 | 3;
-  /** View of the block that a certificate of such votes commits, read from the vote alone; `null` if none. */
+  /** The view of the block that a quorum of such votes would commit; `null` if they commit nothing. */
   committedView(vote: Vote): number | null;
 }
 
-/** C6: the views of b'', b' and b. */
+/** C6: three certified blocks of consecutive views commit the lowest. */
 
 export const threeChain: Chain = {
   length: 3,
@@ -111,7 +113,7 @@ export const threeChain: Chain = {
     lockView > 0 && justifyView === view - 1 && lockView === view - 2 ? lockView : null,
 };
 
-/** C10. */
+/** C10: two certified blocks of consecutive views commit the lower one. */
 
 export const twoChain: Chain = {
   length: 2,
@@ -142,7 +144,10 @@ export function certificateProblem(votes: Votes, { voters }: VerificationContext
   return signers.size < needed ? `${signers.size} signers, and it takes ${needed}` : null;
 }
 
-/** CI2, HI2: one certified block a view and phase. CI7, HI3: what is certified later stands on what is committed. */
+/**
+ * CI2, HI2: each view and phase certifies at most one block. CI7, HI3: later certified blocks extend the committed
+ * ones.
+ */
 
 export function conflictOf(chain: Chain, first: Votes, second: Votes): string | null {
   const [a, b] = [voteOf(first), voteOf(second)];
@@ -157,9 +162,8 @@ export function conflictOf(chain: Chain, first: Votes, second: Votes): string | 
 
 /**
  * The certificates of the executed block and of the blocks above it, up to the first that commits it. If two replicas
- * executed different blocks at one height, a certificate of one contradicts a certificate of the other: let the earlier
- * commit be of view c. The other branch has a block of view c, or its first block of a later view stands on a view
- * below c.
+ * executed different blocks at one height, a certificate of one contradicts a certificate of the other: say that the
+ * earlier commit is of view c. Then the other branch has a different block of view c, or it skips view c.
  */
 export function decisionOf(
   chain: Chain,
@@ -182,13 +186,13 @@ export function decisionOf(
   return decision;
 }
 
-/** Equal for votes that count together. */
+/** A key that is equal for all votes that can form one certificate. */
 
 export function decidedBy({ phase, view, block, justifyView, lockView }: Vote): string {
   return `${phase} ${view} ${block} ${justifyView} ${lockView}`;
 }
 
-/** Whether {@link decidedBy} is the same of both. */
+/** Whether both votes have the same key ({@link decidedBy}). */
 
 export function countTogether(a: Vote, b: Vote): boolean {
   if (a.phase !== b.phase || a.view !== b.view || a.block !== b.block) return false;
@@ -212,7 +216,7 @@ export function digestOf(block: Block, roster: Roster): string {
   return naming.digestOf(block, roster);
 }
 
-/** Hundreds of blocks name one checkpoint, so it is part of the tag, which is hashed once. */
+/** Hundreds of blocks name the same checkpoint. So it is part of the digest's prefix, which is hashed only once. */
 let naming = digesterFor(null);
 
 function digesterFor(checkpoint: Checkpoint | null) {
@@ -249,13 +253,13 @@ export const genesisCertificate: Certificate = {
   votes: [],
 };
 
-// The block tree: every block whose ancestors are known, down to one that is committed (C12).
+// The block tree. It holds a block only if all its ancestors back to a committed block are known (C12).
 
 export interface Node {
   readonly digest: string;
   readonly view: number;
   readonly height: number;
-  /** `null` for genesis, and for the state that a snapshot brought. */
+  /** `null` for the genesis, and for a node that was restored from a snapshot. */
   readonly block: Block | null;
   /** `null` for the lowest one that is kept. */
   parent: Node | null;

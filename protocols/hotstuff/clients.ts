@@ -66,7 +66,9 @@ function handOn(hotStuff: HotStuff, requests: readonly SignedRequest[]): void {
   }
 }
 
-/** Sends the oldest waiting requests to everybody again: whoever missed them does not know that there is work. */
+/**
+ * Sends the oldest waiting requests to everybody again: a replica that missed them does not know that there is work.
+ */
 export function handOnAgain(hotStuff: HotStuff): void {
   const oldest = firstBatch(hotStuff.state.requests.without([]));
   if (oldest.length === 0) return;

@@ -85,7 +85,7 @@ const events = {
     '{who} counts the votes: a quorum {phase} the block of view {view}',
     { once: ['phase', 'view'], decision: ['view'], rule: 'H2' },
   ),
-  /** `leader` is `null` if it depends on a missing block. Beginning with a certificate is normal and needs no words. */
+  /** `leader` is `null` if it depends on a missing block. Most views begin with a certificate, and get no sentence. */
   viewEntered: event(
     'election',
     {

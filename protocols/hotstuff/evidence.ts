@@ -154,7 +154,7 @@ function hiddenBy(shown: HotStuffStatement, timeout: HotStuffStatement): number 
   return shown.view <= timeout.view && timeout.highView < knew ? knew : null;
 }
 
-/** HI4: whoever votes in a later phase has the certificate of the first. */
+/** HI4: a replica that votes in a later phase has the certificate of the first. */
 function knownTo({ phase, view, justifyView }: Vote): number {
   return phase === 'generic' || phase === 'prepare' ? justifyView : view;
 }
@@ -191,7 +191,7 @@ const proposalByOther: Kind = {
 };
 
 /**
- * A.4.5: an honest host makes the share from the secret whose key is in the genesis, with a proof of possession and the
+ * E17: an honest host makes the share from the secret whose key is in the genesis, with a proof of possession and the
  * seat's own signature. The vote's signature covers the share, so nobody else can have added a false one. Where
  * certificates are lists, a share means nothing and convicts nobody.
  */

@@ -85,7 +85,7 @@ export interface Block {
 
 /** Brings a replica to the sender's view in one step (C23). */
 export interface SyncInfo {
-  /** Of the phase that blocks stand on. */
+  /** The highest certificate of the first phase: new blocks extend its block. */
   readonly highQC: Certificate;
   /** The highest commit certificate, where there are phases; `null` before the first. */
   readonly decided: Certificate | null;
@@ -131,7 +131,7 @@ export type HotStuffMessage =
   | {
       readonly type: 'BLOCKS';
       readonly blocks: readonly Block[];
-      /** `null` if the last is the one that was asked for: whoever asked has its certificate. */
+      /** `null` if the last is the one that was asked for: the receiver already has its certificate. */
       readonly lastQC: Certificate | null;
     }
   /** The requested blocks are deleted: instead, the state that `block` names, for which a quorum vouched (C15). */

@@ -84,7 +84,7 @@ export function sayProposal(hotStuff: HotStuff, body: Proposal, block: Block): v
   send(hotStuff, setting.voters, { type: 'PROPOSAL', statement, block, tc, decided });
 }
 
-/** C8, C12. Whoever delivers it, the leader of the view signed it. */
+/** C8, C12. The sender does not matter: the leader of the view signed it. */
 export function onProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   const { state } = hotStuff;
   const { statement, block, tc, decided } = message;
@@ -182,7 +182,7 @@ function announce(hotStuff: HotStuff, certificate: Certificate): void {
 
 // Basic HotStuff: votes of the later phases, and what a leader waits for before it proposes (Algorithm 2).
 
-/** H2: type and phase must agree. Whoever delivers it, a quorum signed it. */
+/** H2: type and phase must agree. The sender does not matter: a quorum signed it. */
 export function onPhase(
   hotStuff: HotStuff,
   from: ReplicaId,

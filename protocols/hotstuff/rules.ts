@@ -182,7 +182,7 @@ export function countingView({ phase, view }: Pick<Vote, 'phase' | 'view'>): num
 
 // ── Proposals ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** What comes with a block to show that the view before it has ended. */
+/** The proof, sent with a block, that the previous view has ended. */
 export interface ViewProof {
   readonly tc: TimeoutCertificate | null;
   readonly decided: Certificate | null;

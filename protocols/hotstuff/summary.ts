@@ -334,7 +334,7 @@ function timeoutsOf(timeouts: readonly Signed<Timeout>[], state: State): Timeout
 // What fault-free HotStuff sends, as theory has it: messages between distinct replicas, by kind. Clients' requests and
 // their way to all replicas are counted apart, and nothing is sent twice. Measured figures must equal these exactly.
 
-/** What a count is of. */
+/** The occasions for which messages are counted. */
 type Occasion =
   /** One block of the chain, whatever its batch: 2(n - 1). The next leader counts its own vote without a message. */
   | 'block'

@@ -223,8 +223,7 @@ export function learnProof(pbft: Pbft, proof: CheckpointProof): void {
 }
 
 /**
- * P11: "a checkpoint with a proof becomes stable and the replica discards all pre-prepare, prepare, and commit messages
- * with sequence number less than or equal to n …; it also discards all earlier checkpoints".
+ * P11, §4.3: the proven checkpoint becomes h. The replica deletes the slots up to it, and all older checkpoints.
  */
 function makeStable(pbft: Pbft, proof: CheckpointProof, snapshot: Snapshot): void {
   const { state, effects } = pbft;

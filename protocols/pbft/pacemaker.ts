@@ -50,8 +50,8 @@ export function disarmRequest({ state, effects }: Pbft): void {
 }
 
 /**
- * P14, after every step: "the timer is stopped when [the backup] is no longer waiting to execute the request but is
- * restarted if at that point it is waiting to execute some other request".
+ * P14, after every step: once the awaited request has executed, the timer stops. If another request is waiting, the
+ * timer starts again for that one (§4.4).
  */
 
 export function updateRequestTimer(pbft: Pbft): void {

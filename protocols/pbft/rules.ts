@@ -121,9 +121,8 @@ export function replacesVote(
 }
 
 /**
- * P7, §4.2: "prepared(m, v, n, i) is true if and only if replica i has inserted in its log: the request m, a
- * pre-prepare for m in view v with sequence number n, and 2f prepares from different backups that match the
- * pre-prepare".
+ * P7, §4.2: a batch is prepared once this replica has the batch, its pre-prepare, and PREPAREs of 2f distinct backups
+ * for the same view, slot and digest.
  */
 export function isPrepared(slot: Slot, state: PbftState): boolean {
   const needed = quorumOf(state.setting) - 1;
@@ -138,8 +137,8 @@ export function matchingPrepares(slot: Slot, { setting }: PbftState): Signed<Pre
 }
 
 /**
- * P9, §4.2: "committed-local(m, v, n, i) is true if and only if prepared(m, v, n, i) is true and i has accepted 2f + 1
- * commits (possibly including its own) from different replicas that match the pre-prepare for m".
+ * P9, §4.2: a batch is committed once it is prepared here, and 2f + 1 distinct replicas sent a COMMIT for the same
+ * view, slot and digest. This replica may be one of them.
  */
 export function isCommittedLocal(slot: Slot, state: PbftState): boolean {
   const { prePrepare, prepared, commits } = slot;
@@ -271,8 +270,8 @@ export function replacesViewChange(
 }
 
 /**
- * P20, §4.5.2: "if a replica receives a set of f + 1 valid view-change messages from other replicas for views greater
- * than its current view, it sends a view-change message for the smallest view in the set". `null`: there is none.
+ * P20, §4.5.2: once f + 1 other replicas ask for later views, this replica joins the lowest of these views. Returns
+ * that view, or `null`.
  */
 export function viewToJoin(
   viewChanges: Iterable<Signed<ViewChange>>,
@@ -284,7 +283,7 @@ export function viewToJoin(
 }
 
 /**
- * P19, §4.5.2: a replica "starts its timer" once 2f + 1 ask for its view. Replicas that ask for a later view count too:
+ * P19, §4.5.2: a replica starts its timer once 2f + 1 ask for its view. Replicas that ask for a later view count too:
  * they repeat only their latest view change, so otherwise two thirds could wait for ever.
  */
 export function mustAwaitNewView(
@@ -353,9 +352,8 @@ export function isValidNewView(newView: Signed<NewView>, setting: Setting): bool
 }
 
 /**
- * The first condition of P18 that does not hold, or `null`; §4.4: "a backup accepts a new-view message for view v + 1
- * if it is signed properly, if the view-change messages it contains are valid for view v + 1, and if the set O is
- * correct; it verifies the correctness of O by performing a computation similar to the one used by the primary".
+ * The first condition of P18 that does not hold, or `null`; §4.4: a NEW-VIEW needs its primary's signature and a quorum
+ * of valid view changes for its view. A backup computes the proposals (O) from these again, and must get the same.
  */
 export function reasonToRefuseNewView(
   { body: { view, viewChanges, prePrepares }, signer }: Signed<NewView>,
@@ -440,10 +438,9 @@ export function fruitlessAfterProgress(_state: PbftState): number {
 // may answer. A client accepts a quorum of answers from the same state.
 
 /**
- * "A replica sends back a reply only after all requests reflected in the tentative state in which the request was
- * executed have committed". A client may have accepted a result that was rolled back here, or executed before a crash.
- * So a read waits for the last such slot. The certificates show which slots were executed tentatively, since they are
- * kept (P15).
+ * TOCS 2002, §5.1.3: the answer to a read must not depend on uncommitted requests. A client may have accepted a result
+ * that was rolled back here, or executed before a crash. So a read waits for the last such slot. The certificates show
+ * which slots were executed tentatively, since they are kept (P15).
  */
 export function readableFrom({ setting, slots, executedBefore }: PbftState): number {
   if (!setting.tentative) return executedBefore;
@@ -472,9 +469,8 @@ export function mayPassOn(_signer: ReplicaId, _state: Pick<PbftState, 'self'>): 
 // committed, how it is answered, and when it must be rolled back. At most one slot at a time is executed tentatively.
 
 /**
- * "Replicas execute requests tentatively … as soon as: it is prepared; its state reflects the execution of all requests
- * with lower sequence number; and these are all known to be committed." Never the end of an epoch: others act on it at
- * once, and cannot take that back.
+ * TOCS 2002, §5.1.2: a prepared slot may execute tentatively once all slots below it are committed and executed. The
+ * end of an epoch never does: others act on it at once, and cannot take that back.
  */
 export function mayExecuteTentatively(slot: Slot, batch: Batch, state: PbftState): boolean {
   const { setting, active, view, executed, tentative } = state;

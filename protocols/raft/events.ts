@@ -331,7 +331,7 @@ export type OperationRefusal = ReasonOf<RaftNote, 'operationRefused'>;
 
 type Turns = Readonly<Record<Operation['type'], Partial<Record<RaftNote['note'], Turn>>>>;
 
-/** Noted by whoever leads. */
+/** The leader notes this. */
 const byLeader: Turns = {
   changeMembership: {
     becameLeader: 'goes on',

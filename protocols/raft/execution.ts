@@ -68,7 +68,7 @@ function takerOf(taken: Taken | undefined, index: number): ReplicaId | null {
   return taken && taken.first <= index ? taken.by : null;
 }
 
-/** To this replica's own clients, or through the replica that took their requests. */
+/** Answers this replica's own clients directly, and other clients through the replica that forwarded their requests. */
 
 export function answer(
   { state, effects }: Raft,

@@ -128,14 +128,14 @@ const clientMessageSchemas = [
 // needed to use it.
 
 /**
- * Invoked by candidates to gather votes (Fig. 2, §5.2).
+ * A candidate asks for a vote (Fig. 2, §5.2).
  *
  * | paper | here | meaning |
  * |---|---|---|
- * | term | `term` | candidate's term |
- * | candidateId | the sender | candidate requesting vote |
- * | lastLogIndex | `lastLogIndex` | index of candidate's last log entry (§5.4) |
- * | lastLogTerm | `lastLogTerm` | term of candidate's last log entry (§5.4) |
+ * | term | `term` | the term of the election |
+ * | candidateId | the sender | the candidate |
+ * | lastLogIndex | `lastLogIndex` | the index at which its log ends (§5.4) |
+ * | lastLogTerm | `lastLogTerm` | the term of the entry at that index (§5.4) |
  * | – | `preVote` | only asks: `term` is the term the sender would stand in; no replica changes its state (R23) |
  * | – | `transfer` | the leader told it to stand: followers of that leader may vote for it (dissertation §4.2.3, R24) |
  */
@@ -151,8 +151,8 @@ export interface RequestVote {
 /**
  * | paper | here | meaning |
  * |---|---|---|
- * | term | `term` | the voter's current term, for the candidate to update itself; for a granted pre-vote, the term asked for |
- * | voteGranted | `voteGranted` | true means the candidate received the vote |
+ * | term | `term` | the voter's term, so that a stale candidate learns it; for a granted pre-vote, the term asked for |
+ * | voteGranted | `voteGranted` | whether the voter votes for this candidate |
  * | – | `preVote` | as in the request: the two kinds of answer never mix (R9) |
  */
 export interface RequestVoteResponse {

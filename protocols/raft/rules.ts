@@ -64,8 +64,8 @@ export function isUpToDate(candidate: LogPosition, mine: LogPosition): boolean {
 }
 
 /**
- * R4, Fig. 2 "RequestVote RPC": grant if "votedFor is null or candidateId, and candidate's log is at least as
- * up-to-date as receiver's log". Once the term has a leader, a vote not yet given can only do harm.
+ * R4, Fig. 2 "RequestVote RPC": a replica gives one vote per term, and only to a candidate whose log is not behind its
+ * own. Once the term has a leader, a vote not yet given can only do harm.
  */
 export function mayGrantVote(from: ReplicaId, request: RequestVote, voter: RaftState): boolean {
   return reasonToRefuseVote(from, request, voter) === null;
@@ -89,9 +89,9 @@ export function reasonToRefuseVote(
 }
 
 /**
- * R23, R24, dissertation §4.2.3 and §9.6: "if a server receives a RequestVote request within the minimum election
- * timeout of hearing from a current leader, it does not update its term or grant its vote". The same holds for a
- * leader. `transfer` means that the leader itself asked the candidate to stand.
+ * R23, R24, dissertation §4.2.3 and §9.6: a replica that heard its leader less than the shortest election timeout ago
+ * ignores a RequestVote, and keeps its term. The same holds for a leader. `transfer` means that the leader itself asked
+ * the candidate to stand.
  */
 export function mustKeepLeader(
   { term, preVote, transfer }: RequestVote,
@@ -145,8 +145,8 @@ export function isStale(term: number, currentTerm: number): boolean {
 }
 
 /**
- * R12, Fig. 2 "AppendEntries RPC" 2: "reply false if log doesn't contain an entry at prevLogIndex whose term matches
- * prevLogTerm". Below the base everything is committed, and so the same everywhere.
+ * R12, Fig. 2 "AppendEntries RPC" 2: a follower accepts entries only if its log has the entry before them, with the
+ * same term. Below the base everything is committed, and so the same everywhere.
  */
 export function matches(log: Log, prevLogIndex: number, prevLogTerm: number): boolean {
   if (prevLogIndex < log.baseIndex) return true;
@@ -282,8 +282,8 @@ export function mayLeadOn(elapsedTicks: number, electionTicksMin: number): boole
 // Membership changes (dissertation, chapter 4).
 
 /**
- * R8, R31, §5.2: "a candidate wins an election if it receives votes from a majority of the servers in the full
- * cluster"; of each half of a joint configuration (§4.3).
+ * R8, R31, §5.2: a candidate needs the votes of a majority of all voters. In a joint configuration, it needs a majority
+ * of each half (§4.3).
  */
 export function hasWon(granted: ReadonlySet<ReplicaId>, configuration: Configuration): boolean {
   return isQuorum(granted, configuration);

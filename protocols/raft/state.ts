@@ -391,9 +391,9 @@ export function followTerm(raft: Raft, term: number): void {
 }
 
 /**
- * §5.1, §5.2: "if a candidate or leader discovers that its term is out of date, it immediately reverts to follower
- * state". A candidate also does so when it hears the leader of its own term. Requests that a leader has accepted get no
- * answer: another leader may still commit them, so "failed" could be wrong.
+ * §5.1, §5.2: a candidate or leader that sees a higher term becomes a follower at once. A candidate also does so when
+ * it hears the leader of its own term. Requests that a leader has accepted get no answer: another leader may still
+ * commit them, so "failed" could be wrong.
  */
 
 export function becomeFollower(raft: Raft, term: number, reason: StepDownReason): void {

@@ -99,7 +99,7 @@ function textOf(entry: LogEntry): string {
 // What fault-free Raft sends in theory: messages between distinct replicas, by kind. Heartbeats and clients' messages
 // are counted separately, and nothing is sent twice. Measured figures must equal these exactly.
 
-/** What the messages are counted for. */
+/** The occasions for which messages are counted. */
 type Occasion =
   /** One command of a stream: the next append carries the news of its commit (§5.3). */
   | 'streamed command'

@@ -88,7 +88,7 @@ export function meshContract(name: string, newWorld: () => World | Promise<World
       expect(b.link(a)?.badFrames).toBe(0);
     });
 
-    test('what one call sends travels in one frame if it fits', async () => {
+    test('the messages of one call travel in one frame if they fit', async () => {
       const [a, b] = await pair();
       const before = a.link(b)?.sentFrames ?? 0;
       const kinds = ['consensus', 'request', 'reply', 'consensus'] as const;

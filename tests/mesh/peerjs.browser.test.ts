@@ -178,7 +178,7 @@ describe('an id at a PeerServer', () => {
     const socket = rawSocket(one.id, 'one');
     await until('it is open', () => socket.readyState === WebSocket.OPEN);
     socket.send(JSON.stringify({ type: 'LEAVE', dst: other.id }));
-    // What it says next comes after it.
+    // Messages arrive in order: once the OFFER is here, the LEAVE was handled.
     socket.send(JSON.stringify({ type: 'OFFER', dst: other.id, payload: {} }));
     await until('it has come', () => other.badMessages === 1);
     socket.close();

@@ -275,7 +275,7 @@ describe('inside', () => {
     expect(events.at(-2)).toEqual({ type: 'arrived', member: guest });
   });
 
-  test('what is no message of the server is dropped and counted', async () => {
+  test('invalid messages from the server are dropped and counted', async () => {
     await comeIn();
     const before = events.length;
     for (const text of [

@@ -74,7 +74,7 @@ function contract(open: () => RoomBus): void {
     expect(first.reached).toEqual(Array.from({ length: 200 }, () => 3));
   });
 
-  test('what is published while a message is handled comes after it for everybody', async () => {
+  test('if a handler publishes a message, everybody gets it after the one being handled', async () => {
     const [one, two] = (await meet(2)) as [End, End];
     await new Promise<void>((resolve) => {
       const answer = (text: string): void => {

@@ -108,7 +108,7 @@ describe('entering', () => {
     expect(directory.rooms.get(code)?.seats.get('2')).toBe(cy.id);
   });
 
-  test('what a full server gives up is the room that has been empty longest', () => {
+  test('a full server gives up the room that has been empty longest', () => {
     const directory = open();
     expect(leastMissed(directory)).toBeNull();
     act(directory, { type: 'create', connection: 2, member: ben, code: '222222' }, 0);

@@ -265,7 +265,7 @@ describe('rates', () => {
     const answers = await Promise.all(
       people.map(async (person) => (await connect()).join(code, person)),
     );
-    // Whoever comes last: handshakes overtake each other.
+    // Any of them may be the last, because handshakes can overtake each other.
     expect(answers.filter(({ type }) => type === 'joined')).toHaveLength(63);
     expect(answers.filter(({ type }) => type !== 'joined')).toEqual([error('room-full')]);
   });

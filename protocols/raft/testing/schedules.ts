@@ -28,8 +28,8 @@ function neverStand(...machines: readonly number[]): Step[] {
 // Schedules for mistakes about votes.
 
 /**
- * 0 stands in term 1, and the vote of 1 is long on its way. It stands again in term 2, which nobody hears; there 1
- * votes for 2. Then the vote of term 1 arrives.
+ * Replica 0 is a candidate in term 1, and the vote of replica 1 is delayed. Replica 0 tries again in term 2, but nobody
+ * hears it. In that term, replica 1 votes for replica 2. Then the vote of term 1 arrives.
  */
 export const voteComesLate: Script = {
   title: 'a vote arrives when its candidate already stands in a later term',

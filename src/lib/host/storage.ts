@@ -22,7 +22,9 @@ export type LoadOutcome =
 export interface Storage {
   /** The state after the last write, sorted by key in code unit order. */
   load(): Promise<LoadOutcome>;
-  /** `done` gets `ok` only when the writes survive a crash of this process and, if requested, of the machine. */
+  /**
+   * `done` gets `ok` only once the writes would survive a crash of this process (and of the machine, if so configured).
+   */
   persist(writes: readonly Write[], done: (outcome: PersistOutcome) => void): void;
   /** Later calls are refused; pending ones still get their answer. */
   close(): void;
@@ -49,7 +51,7 @@ export function inKeyOrder(state: ReadonlyMap<string, Json>): Map<string, Json> 
 /** The data of a {@link MemoryStorage}, which survives a crash of the replica: pass it to the next one. */
 export type MemoryDisk = Map<string, Json>;
 
-/** Keeps the state in memory: for the simulator, for tests, and for a tab without storage. */
+/** Keeps the state in memory only. */
 export class MemoryStorage implements Storage {
   readonly #disk: MemoryDisk;
   readonly #later: (run: () => void) => void;

@@ -98,7 +98,7 @@ export type Action =
   | { readonly links: Who; readonly cut?: 'both' | 'in' | 'out'; readonly delayMs?: number }
   /** `lie`: its id on the menu. */
   | { readonly lie: string; readonly to?: Who; readonly with?: Who }
-  /** Whoever leads asks its replica for this membership change, until the step ends. */
+  /** The leader's participant asks its replica for this membership change, until the step ends. */
   | { readonly voters: Who }
   /** The steps of the scenario after the first tick, up to the second. */
   | { readonly play: readonly [number, number] };
@@ -170,7 +170,7 @@ export const order = (who: Who, food: string): Act =>
 
 export const unexpected = (text: string): Outcome => ({ text, isExpected: false });
 export const isUp = ({ condition }: Replica): boolean => condition === 'running';
-/** How often `word` stands in its log, committed or not. */
+/** How often `word` occurs in its log, committed or not. */
 export const copies = ({ log }: Replica, word: string): number =>
   log.filter((text) => text.includes(word)).length;
 /** Whether all have executed `lunch = food` last. */

@@ -1,6 +1,6 @@
 /**
- * One member's part in a lesson: its vote, its act, and the report about its own replica. A press of a person and a bot
- * that steps in take the same way.
+ * One member's part in a lesson: its vote, its act, and the report about its own replica. People and bots act through
+ * the same methods.
  */
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
@@ -29,7 +29,7 @@ import {
 
 /** A bot waits this long with its act, so that people can read what it is going to do. In ms. */
 const readingMs = 3_000;
-/** Between two requests to a leading replica, in ms. */
+/** The pause before it repeats a request to the leader, in ms. */
 const againMs = 3_000;
 const conditionAfter = {
   crash: 'crashed',
@@ -51,10 +51,10 @@ export class Participant {
   #run: Run;
   #answers: ReplicaReport['answers'][number][] = [];
   #notes: Note[] = [];
-  /** Its messages before this step; `null` until people may act. */
+  /** How many messages its replica had sent before this step; `null` until people may act. */
   #sentBefore: number | null = null;
   #isPerformed = false;
-  /** A reload has started its replica, and healed its links. */
+  /** Whether the page was reloaded. A reload restarts the replica and heals its links. */
   #isReloaded = false;
   #waitedMs = 0;
   #restMs = 0;
@@ -154,7 +154,7 @@ export class Participant {
     this.#perform(act.does);
   }
 
-  /** Takes back what its person did with other controls, or else the press of this step. */
+  /** Undoes the faults that the person set outside the lesson. If there are none, undoes the press of this step. */
   undo(): void {
     if (!this.isAstray && this.mayUndo) [this.actedBy, this.#isPerformed] = [null, false];
     this.#restore();
@@ -170,7 +170,7 @@ export class Participant {
     return playersOf(this.#lesson, this.#run, who).map(({ id }) => id);
   }
 
-  /** What only a leader can do: make L the first leader, or change the voters. */
+  /** If its replica leads: transfers leadership to the role L at the start, or changes the voters. */
   #lead({ summary }: MachineState, ms: number): void {
     const run = this.#run;
     const { cluster, acts = [] } = stepOf(this.#lesson, run);
@@ -221,7 +221,7 @@ export class Participant {
     this.#perform(rest);
   }
 
-  /** The faults that its acts in this cluster have left. */
+  /** The faults that should be in force after its acts in this cluster. */
   #wanted() {
     const [lesson, run] = [this.#lesson, this.#run];
     const steps = lesson.steps.slice(

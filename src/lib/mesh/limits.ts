@@ -20,7 +20,7 @@ export const meshLimits = {
   highWaterBytes: 1_048_576,
   /** Waiting frames of one link. Otherwise a peer that never reads would fill this page's memory. */
   queueBytesMax: 8_388_608,
-  /** Waiting traces of one link. Whoever sends traces has to queue the rest. */
+  /** Waiting traces of one link. The sender has to queue the rest. */
   traceQueueBytesMax: 262_144,
 
   /** Messages kept until there is a receiver: an honest side sends one hello and waits for ours. */

@@ -161,7 +161,9 @@ export type ForensicsMessage = Extract<
   }
 >;
 
-/** What counts by its author. Everything else is valid whoever sends it, and everybody who learns it forwards it. */
+/**
+ * The messages for which the author matters. All others are valid from any sender, and every receiver forwards them.
+ */
 export const subjectOf: Partial<Record<RoomMessage['type'], Subject>> = {
   member: 'member',
   device: 'device',

@@ -1,4 +1,6 @@
-/** The first line of a transcript: the genesis, which all signatures cover, signed by the facilitator. */
+/**
+ * The first line of a transcript: the genesis with the facilitator's signature. All other signatures cover the genesis.
+ */
 import { hexToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';

@@ -1,4 +1,4 @@
-/** Which replicas keep to the protocol, for the screen. What is declared and what is proved stay separate. */
+/** Which replicas keep to the protocol, for the screen. Declared lies and proved lies are kept apart. */
 import type { Evidence } from '#protocols/kit/evidence.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';

@@ -8,7 +8,7 @@ export interface StoreView {
   readonly entries: readonly { readonly key: string; readonly value: string }[];
   /** How many there are. */
   readonly total: number;
-  /** `your replica`, `Ana`: whose copy it is. */
+  /** Whose copy it is: `your replica`, or a name such as `Ana`. */
   readonly holder: string;
 }
 

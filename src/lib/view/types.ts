@@ -47,7 +47,7 @@ export type CutDirection = 'both' | 'out' | 'in';
 /** A learner gets the log and has no vote. A replica that is leaving counts until the change is done. */
 export type Standing = 'voter' | 'learner' | 'leaving';
 
-/** One member of the cluster, as this screen knows it. What is known of others comes from their traces. */
+/** One member of the cluster, as this screen knows it. Facts about other members come from their traces. */
 export interface SeatView {
   readonly id: ReplicaId;
   readonly name: string;

@@ -45,7 +45,7 @@ function timers(it: Client, count: number): ClientEffect[] {
 }
 
 describe('submitting', () => {
-  test('what one turn submits travels in one send, numbered from 1, to the client’s own replica', () => {
+  test('the commands of one turn travel in one send, numbered from 1, to the client’s own replica', () => {
     const it = client();
     expect(it.nextSeq).toBe(1);
     const effects = it.submit([put('x', '1'), put('x', '2')]);

@@ -169,7 +169,7 @@ describe('follower', () => {
     expect(bench.state).toMatchObject({ lastApplied: 0, snapshot: null, incoming: null });
   });
 
-  test('[K11] what a liar sends is kept up to a bound', () => {
+  test('[K11] a replica keeps a liar’s pieces only up to a bound', () => {
     const bench = new Bench({ term: 2 });
     const data = '.'.repeat(limits.chunkCharactersMax);
     const count = limits.snapshotCharactersMax / data.length;

@@ -37,7 +37,7 @@ describe('restart', () => {
     expect(sentTo(bench.receive(eva, ask(4, [9, 3])), eva)).toMatchObject([{ voteGranted: false }]);
   });
 
-  test('what a replica wrote is what it recovers', () => {
+  test('a replica recovers exactly what it wrote', () => {
     const world = new RaftWorld({ seed: 7, ...writes(0, 3) });
     world.run(2_000);
     world.write(0, 20);

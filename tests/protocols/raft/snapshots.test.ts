@@ -16,7 +16,7 @@ import { command } from './arbitrary.ts';
 const [ana, ben] = [r(0), r(1)];
 
 describe('own snapshots', () => {
-  test('[§7] what is applied is replaced by a snapshot, and a tail is kept', () => {
+  test('[§7] a snapshot replaces the applied entries, and a tail is kept', () => {
     const bench = new Bench({ rules: compacting(rules, { every: 4, kept: 1 }) });
     const effects = bench.receive(ben, append(1, [0, 0], [1, 1, 1, 1, 1, 1], 5));
     expect(bench.state).toMatchObject({

@@ -5,7 +5,7 @@
   import { roomProtocol } from '../protocol.ts';
   import { reach } from '../words.ts';
 
-  /** What a step by hand may change in the own replica: the end of its log, and its vote. */
+  /** What a step by hand may change in this tab's replica: the end of its log, and its vote. */
   interface Props {
     readonly summary: ReplicaSummary;
     readonly seats: readonly SeatView[];

@@ -9,7 +9,7 @@
   import { latency } from '../words.ts';
   import HandState from './HandState.svelte';
 
-  /** The messages and timers that wait for the own replica, each with the button that lets it happen. */
+  /** The messages and timers that wait for this tab's replica. Each has a button that delivers it or lets it expire. */
   interface Props {
     readonly hand: HandView;
     readonly view: Pick<RoomView, 'seats' | 'commands'>;
@@ -23,7 +23,7 @@
   let list = $state<HTMLElement>();
 
   function take(step: HandStep) {
-    // The button may disappear. From the list, Tab reaches the next one.
+    // The pressed button may disappear. So the list takes the focus, and Tab goes to the next button.
     list?.focus({ preventScroll: true });
     onStep(step);
   }
@@ -65,7 +65,7 @@
       <li class="none small soft">
         {#if !seat}You have no seat, but you can send a command.
         {:else if seat.condition !== 'frozen'}Your replica does not run.
-        {:else}No message waits. Send a command, or see who has a number: messages wait there.{/if}
+        {:else}No message waits. Send a command, or look at the ring: a number at a replica counts its waiting messages.{/if}
       </li>
     {/each}
     {#if hand.messages.length > 1}

@@ -14,7 +14,7 @@ export interface Signer {
   /**
    * Signs `body` as a statement of `self`. Nested statements must be signed already.
    *
-   * @param share a share of an aggregate, to be signed too; `notYetSigned`: made here; `undefined`: none
+   * @param share a signature share that the signature also covers. With `notYetSigned`, the signer makes the share.
    */
   sign<B extends Statement>(body: B, share?: string): Eventually<Signed<B>>;
   signRequest(request: ClientRequest): Eventually<SignedRequest>;
@@ -23,12 +23,12 @@ export interface Signer {
 /** Knows the keys of the epoch. Neither function throws or rejects, whatever it is given. */
 export interface Verifier {
   /**
-   * Whether a member of the epoch, the named signer, signed this body. Nested statements are asked about one by one.
+   * Whether the named signer is a member of the epoch and signed this body. Verify each nested statement separately.
    */
   verify(statement: Signed): Eventually<boolean>;
-  /** Whether the member whose client asks signed this request, with an acceptable key. */
+  /** Whether the member that runs the client signed this request with an acceptable key. */
   verifyRequest(request: SignedRequest): Eventually<boolean>;
-  /** Only in protocols with signature shares; in others no aggregate is good. */
+  /** Absent if the protocol has no signature shares: every aggregate is then invalid. */
   readonly aggregates?: Aggregates;
 }
 

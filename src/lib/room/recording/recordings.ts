@@ -79,7 +79,7 @@ export class Recordings {
       const part = await read(next);
       // A member that has dropped much begins far from 0, but never has more than this.
       if (!part || part.first < next || part.total - part.first > recordedBytesMax) return null;
-      // What is recorded from now on is not wanted.
+      // Ignores steps that are recorded after the first answer.
       until = Math.min(until, part.total);
       // If lives were dropped meanwhile, the first life that is left begins here.
       if (part.first > next) parts = [];

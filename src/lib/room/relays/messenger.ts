@@ -119,7 +119,7 @@ export class Messenger {
     for (const section of sections) void this.#write(section, { to, subject: 'other' });
   }
 
-  /** Sends to all linked members. Whoever learns something new from it forwards it. */
+  /** Sends to all linked members. A receiver forwards it if it is new to that receiver. */
   tellLinked(section: Section): void {
     for (const peer of this.linked()) this.#options.mesh.send(peer, [section]);
   }

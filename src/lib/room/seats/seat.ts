@@ -77,7 +77,7 @@ export class Seat {
     return this.#facts.role;
   }
 
-  /** Grows with every page load that takes this seat. Durable before it can be read here. */
+  /** Grows with every page load that takes this seat. It is stored before this getter returns it. */
   get pageIncarnation(): number {
     return this.#facts.pageIncarnation;
   }
@@ -86,7 +86,7 @@ export class Seat {
     return this.#update((facts) => ({ ...facts, name }));
   }
 
-  /** Sets the room that this seat's person has just opened: its code was not known when the seat was made. */
+  /** Stores the code of a newly opened room. The code was not yet known when the seat was made. */
   async settleIn(room: string): Promise<UpdateOutcome> {
     const updated = await this.#update((facts) => ({ ...facts, room }));
     if (!updated.ok) return updated;

@@ -1,4 +1,7 @@
-/** Convictions and forks, told by values. They name only the values and receivers that replicas have reported. */
+/**
+ * Describes convictions and forks by their commands, not digests. Names only commands and receivers that replicas
+ * reported.
+ */
 import { list } from '#protocols/contract/words.ts';
 import type { Evidence } from '#protocols/kit/evidence.ts';
 import type { Signed } from '#protocols/kit/signed.ts';

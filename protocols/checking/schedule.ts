@@ -41,7 +41,7 @@ export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
  * - `jump`: the machine's clock jumps forward (F14)
  * - `drift`: its clock runs faster by this many millionths, or slower if negative (F14)
  * - `turn`: the machine starts a lie in addition to its current ones; `null`: it stops lying
- * - `cut`: nothing passes from any of `from` to any of `to`, nor back if `bothWays` (F7, F8, F25)
+ * - `cut`: nothing passes from any of `from` to any of `to`, nor back if `bothWays` (F7, F8)
  * - `mend`: undoes `cut`
  * - `clog`: messages from one machine to the other wait for `ticks` (F5, F10)
  * - `filter`: drops messages of one name between two machines; `null` stands for all (F9)

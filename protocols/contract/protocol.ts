@@ -43,7 +43,7 @@ export interface ExecutedSlot {
  * - `needed`: it can, whatever else has arrived
  * - `settled`: everything it could affect is already decided for good
  */
-export type Use = 'needed' | 'settled' | Vote;
+export type Relevance = 'needed' | 'settled' | Vote;
 
 /** The message is a vote, and only needed for counting. */
 export interface Vote {
@@ -112,7 +112,7 @@ export interface Protocol<M, S, N> {
    * How `message` can affect `state` if its signatures are valid. If it cannot, a host need not verify a single
    * statement sent by its own signer. Without this method the host verifies everything.
    */
-  useOf?(state: Readonly<S>, message: M): Use;
+  relevanceOf?(state: Readonly<S>, message: M): Relevance;
   /** The schema of `detail` in its summaries, which the protocol's own picture shows; absent: no such picture. */
   readonly detail?: GenericSchema;
   summarize(state: Readonly<S>): ReplicaSummary;

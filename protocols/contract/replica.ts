@@ -42,8 +42,8 @@ export type Event<M> =
   /** A message that passed all checks. `from` is what the link proved, never a field of the message (K9). */
   | { readonly type: 'receive'; readonly from: ReplicaId; readonly message: M }
   /**
-   * A message sent by its own signer that can no longer affect any decision (`Protocol.useOf`). Nobody has checked its
-   * signature, so it must not count for anything.
+   * A message that comes from its signer and can no longer affect any decision (`Protocol.relevanceOf`). Nobody has
+   * checked its signature, so it must not count for anything.
    */
   | { readonly type: 'unverified'; readonly from: ReplicaId; readonly message: M }
   | { readonly type: 'timeout'; readonly timer: string }

@@ -45,7 +45,6 @@ export function sayStable(hotStuff: HotStuff, to: ReplicaId, above: number): voi
 }
 
 /** Accepts only a state that a quorum voted for and that is ahead of this replica. */
-
 export function onStable(
   hotStuff: HotStuff,
   from: ReplicaId,
@@ -98,7 +97,6 @@ function ask(
 }
 
 /** Sends what is asked for, or offers the state that it has instead. */
-
 export function onFetchState(
   hotStuff: HotStuff,
   from: ReplicaId,
@@ -119,7 +117,6 @@ export function onFetchState(
 }
 
 /** The list must have the digest that a quorum vouched for. */
-
 export function onStatePieces(
   hotStuff: HotStuff,
   from: ReplicaId,
@@ -175,7 +172,6 @@ function install(hotStuff: HotStuff, incoming: Incoming, pieces: readonly string
 }
 
 /** Continues from `snapshot`, whose block becomes the lowest one kept. `false` if no replica can have written it. */
-
 export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
   const { state, rules, context, effects } = hotStuff;
   const read = parseState(snapshot);
@@ -212,7 +208,6 @@ export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
  * Called after every step. Only the blocks of the highest certificates and their ancestors can be missing. One request
  * is in flight at a time, whatever becomes certified meanwhile.
  */
-
 export function updateFetch(hotStuff: HotStuff): void {
   const { state } = hotStuff;
   if (missingIn(state) && state.stopped === null) {
@@ -241,7 +236,6 @@ function askForBlocks(hotStuff: HotStuff, above: number, failures = 0): void {
  * No useful answer came: asks another replica. The missing block may be on another branch, so each further failure asks
  * from a lower height.
  */
-
 export function onFetchTimeout(hotStuff: HotStuff): void {
   const { incoming, fetching, committed } = hotStuff.state;
   if (incoming) return turnToAnother(hotStuff, incoming);
@@ -252,7 +246,6 @@ export function onFetchTimeout(hotStuff: HotStuff): void {
 }
 
 /** Sends the requested blocks, lowest first, as many as fit one message. Offers a state if the lowest are deleted. */
-
 export function onFetch(
   hotStuff: HotStuff,
   from: ReplicaId,
@@ -286,7 +279,6 @@ export function onFetch(
  * C13: each block is certified by the next one, and the last by `lastQC`, unless it is the requested block. So a quorum
  * voted for each. After a useless answer it waits for its timer: otherwise a liar could make it ask for ever.
  */
-
 export function onBlocks(
   hotStuff: HotStuff,
   from: ReplicaId,

@@ -95,7 +95,6 @@ export function sayCountable(self: ReplicaId, vote: Vote, { certificates }: Form
 export type Votes = Statements<HotStuffStatement>;
 
 /** What a chain of certificates commits. */
-
 export interface Chain {
   /**
    * How many certificates of consecutive views are needed to commit. 1 if views have phases: the last phase commits.
@@ -106,7 +105,6 @@ export interface Chain {
 }
 
 /** C6: three certified blocks of consecutive views commit the lowest. */
-
 export const threeChain: Chain = {
   length: 3,
   committedView: ({ view, justifyView, lockView }) =>
@@ -114,7 +112,6 @@ export const threeChain: Chain = {
 };
 
 /** C10: two certified blocks of consecutive views commit the lower one. */
-
 export const twoChain: Chain = {
   length: 2,
   committedView: ({ view, justifyView }) =>
@@ -122,14 +119,12 @@ export const twoChain: Chain = {
 };
 
 /** Algorithm 2, decide phase. */
-
 export const phased: Chain = {
   length: 1,
   committedView: ({ phase, view }) => (phase === 'commit' ? view : null),
 };
 
 /** H2, CI6: a quorum of distinct voters, and their votes are equal. */
-
 export function certificateProblem(votes: Votes, { voters }: VerificationContext): string | null {
   const [first] = votes;
   if (first?.body.kind !== 'VOTE') return 'it holds no VOTE';
@@ -148,7 +143,6 @@ export function certificateProblem(votes: Votes, { voters }: VerificationContext
  * CI2, HI2: each view and phase certifies at most one block. CI7, HI3: later certified blocks extend the committed
  * ones.
  */
-
 export function conflictOf(chain: Chain, first: Votes, second: Votes): string | null {
   const [a, b] = [voteOf(first), voteOf(second)];
   if (!a || !b) return null;
@@ -187,13 +181,11 @@ export function decisionOf(
 }
 
 /** A key that is equal for all votes that can form one certificate. */
-
 export function decidedBy({ phase, view, block, justifyView, lockView }: Vote): string {
   return `${phase} ${view} ${block} ${justifyView} ${lockView}`;
 }
 
 /** Whether both votes have the same key ({@link decidedBy}). */
-
 export function countTogether(a: Vote, b: Vote): boolean {
   if (a.phase !== b.phase || a.view !== b.view || a.block !== b.block) return false;
   return a.justifyView === b.justifyView && a.lockView === b.lockView;
@@ -209,7 +201,6 @@ type Roster = Pick<Setting, 'places'>;
  * C1: covers everything in the block except the signatures of its requests and of its certificate. It covers who signed
  * the certificate, by their places in the roster, since leaders by reputation depend on that.
  */
-
 export function digestOf(block: Block, roster: Roster): string {
   const { checkpoint } = block;
   if (!isSame(checkpoint, naming.checkpoint)) naming = digesterFor(checkpoint);
@@ -241,11 +232,9 @@ function writeBlock(out: Writer, block: Block, roster: Roster): void {
 }
 
 /** The block of view 0, which nobody proposed. */
-
 export const genesisDigest = sha256Hex('synod/hotstuff/genesis/1');
 
 /** H2: a constant, valid for genesis only. */
-
 export const genesisCertificate: Certificate = {
   phase: 'generic',
   view: 0,
@@ -285,7 +274,6 @@ export const genesisNode: Node = {
 };
 
 /** The node of `block` on `parent`. `committed` is the block that the parent's certificate commits, `null` if none. */
-
 export function nodeOf(
   block: Block,
   digest: string,
@@ -305,7 +293,6 @@ export function nodeOf(
 }
 
 /** The ancestor of `node` at `height`, itself included; `null` if it is not kept. */
-
 export function ancestorAt(node: Node, height: number): Node | null {
   let at: Node | null = node;
   while (at && at.height > height) at = at.parent;
@@ -313,7 +300,6 @@ export function ancestorAt(node: Node, height: number): Node | null {
 }
 
 /** The nodes above `ancestor` up to `node`, ascending; `null` if it is no ancestor. */
-
 export function pathFrom(ancestor: Node, node: Node): Node[] | null {
   const path: Node[] = [];
   let at: Node | null = node;

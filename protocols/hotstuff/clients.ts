@@ -16,12 +16,12 @@ export function onRequest(hotStuff: HotStuff, messages: readonly ClientMessage[]
     note(hotStuff, { note: 'requestsRefused', reason: 'unsigned', count });
   }
   if (hotStuff.state.stopped !== null) return refuse(hotStuff, requests, 'stopped-voting');
-  handOn(hotStuff, takeIn(hotStuff, requests));
+  forward(hotStuff, enqueue(hotStuff, requests));
 }
 
 /** Requests that another replica accepted and sent to everybody. */
 export function onForwarded(hotStuff: HotStuff, requests: Batch): void {
-  takeIn(hotStuff, requests);
+  enqueue(hotStuff, requests);
 }
 
 function isSigned(message: ClientMessage): message is SignedRequest {
@@ -29,7 +29,7 @@ function isSigned(message: ClientMessage): message is SignedRequest {
 }
 
 /** Answers executed requests again, and queues the rest. Returns those that were not queued before. */
-function takeIn(hotStuff: HotStuff, requests: readonly SignedRequest[]): SignedRequest[] {
+function enqueue(hotStuff: HotStuff, requests: readonly SignedRequest[]): SignedRequest[] {
   const { context, state } = hotStuff;
   const fresh: SignedRequest[] = [];
   const tooMany: SignedRequest[] = [];
@@ -57,7 +57,7 @@ export function waitForBatch({ state, context }: HotStuff, batch: Batch): void {
   }
 }
 
-function handOn(hotStuff: HotStuff, requests: readonly SignedRequest[]): void {
+function forward(hotStuff: HotStuff, requests: readonly SignedRequest[]): void {
   let rest = requests;
   while (rest.length > 0) {
     const batch = firstBatch(rest);
@@ -69,7 +69,7 @@ function handOn(hotStuff: HotStuff, requests: readonly SignedRequest[]): void {
 /**
  * Sends the oldest waiting requests to everybody again: a replica that missed them does not know that there is work.
  */
-export function handOnAgain(hotStuff: HotStuff): void {
+export function forwardAgain(hotStuff: HotStuff): void {
   const oldest = firstBatch(hotStuff.state.requests.without([]));
   if (oldest.length === 0) return;
   send(hotStuff, othersThan(hotStuff.state), { type: 'REQUEST', requests: oldest });

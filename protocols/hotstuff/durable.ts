@@ -1,7 +1,10 @@
 /**
- * What HotStuff keeps on the disk: `safety`, all that a vote or a timeout depends on in one record (C3); its last
- * `proposal`; `stable`, the last stable checkpoint with its proof, and `stable/<16 digits>`, its state in pieces; and
- * under `block/<16 digits of the height>/<digest>` every block above it that it took in. These show what is committed.
+ * The records that HotStuff keeps on the disk:
+ *
+ * - `safety`: everything that a vote or a timeout depends on, in one record (C3)
+ * - `proposal`: the replica's last proposal
+ * - `stable`: the last stable checkpoint with its proof; `stable/<16 digits>`: its state in pieces
+ * - `block/<16 digits of the height>/<digest>`: each accepted block above it. These blocks show what is committed.
  */
 import * as v from 'valibot';
 import { integerSchema } from '../contract/client.ts';
@@ -26,7 +29,7 @@ const zeros = '0'.repeat(16);
 const blockPrefix = 'block/';
 const stablePrefix = 'stable/';
 
-/** 16 digits hold every height, and the order of the keys is their order. */
+/** Every height fits into 16 digits. With leading zeros, the keys sort by height. */
 function digits(n: number): string {
   const text = String(n);
   return zeros.slice(text.length) + text;
@@ -48,7 +51,10 @@ export function blockWrite(block: Block, digest: string): Write {
   return put(`${blockPrefix}${digits(block.height)}/${digest}`, block);
 }
 
-/** Replaces the last checkpoint and all blocks up to the new one. Must be one `persist`: the disk always has one. */
+/**
+ * Replaces the last checkpoint and all blocks up to the new one. Use one `persist`, so that the disk always has a
+ * checkpoint.
+ */
 export function stableWrites(stable: StableCheckpoint): Write[] {
   return withBlocksFrom(stable, digits(stable.height + 1));
 }

@@ -1,7 +1,7 @@
 /** How a block is ordered: proposed, voted for, certified, committed and executed. */
 import type { Aggregate } from '../kit/aggregate.ts';
 import type { ReplicaId } from '../contract/ids.ts';
-import type { Use } from '../contract/protocol.ts';
+import type { Relevance } from '../contract/protocol.ts';
 import type { Answer } from '../contract/replica.ts';
 import { say, sayTheSame, type Signed } from '../kit/signed.ts';
 import {
@@ -96,7 +96,7 @@ export function onProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   if (tc) learnTimeouts(hotStuff, tc, ended);
   // A block of a view that is over matters only if it is the certified one, and missing here.
   const isMissing = missingIn(state)?.block === statement.body.block;
-  if (block.view === state.view || isMissing) takeIn(hotStuff, message);
+  if (block.view === state.view || isMissing) processProposal(hotStuff, message);
 }
 
 function reasonToRefuse(hotStuff: HotStuff, message: ProposalMessage): ProposalRefusal | null {
@@ -110,7 +110,7 @@ function reasonToRefuse(hotStuff: HotStuff, message: ProposalMessage): ProposalR
   return rules.reasonToRefuseProposal(statement, { block, digest }, message, state);
 }
 
-function takeIn(hotStuff: HotStuff, message: ProposalMessage): void {
+function processProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   const { state, rules } = hotStuff;
   const { statement, block, tc } = message;
   // The leader's string, not the equal one that this replica computed: a string compares fastest with itself.
@@ -328,7 +328,7 @@ function isCounted({ phase, view }: Vote, { highQC, lock }: HotStuff['state']): 
   return phase === 'pre-commit' ? lock.view >= view : phase !== 'commit' && highQC.view >= view;
 }
 
-// B.4, E1: a lying leader sends different blocks to different replicas, and none of them has both signed proposals. A
+// V1, E1: a lying leader sends different blocks to different replicas, and none of them has both signed proposals. A
 // replica that sees votes for another block than the one it received shows the others the proposal that it received.
 
 /** `voted` is a certificate or a vote. Sent at most once a view. */
@@ -347,12 +347,12 @@ export function tellIfOtherwise(
 // Whether a vote can still matter (H2). A quorum of equal votes is a certificate, and further equal votes change
 // nothing. Votes that contradict it are always checked, and so are timeouts, since they carry certificates.
 
-export function useOf(state: Readonly<HotStuffState>, message: HotStuffMessage): Use {
+export function relevanceOf(state: Readonly<HotStuffState>, message: HotStuffMessage): Relevance {
   if (state.stopped !== null || message.type !== 'VOTE') return 'needed';
-  return useOfVote(state, message.statement);
+  return relevanceOfVote(state, message.statement);
 }
 
-function useOfVote(state: Readonly<HotStuffState>, vote: Signed<Vote>): Use {
+function relevanceOfVote(state: Readonly<HotStuffState>, vote: Signed<Vote>): Relevance {
   const { body, signer } = vote;
   const { setting, view } = state;
   if (!setting.voters.includes(signer)) return 'needed';
@@ -382,7 +382,6 @@ function knownCertificate(
 // The effects of a certificate: a new view, a lock, a commit (C4 to C6, C16, C20).
 
 /** C4, C24. `qc` has been checked. It moves the view even if its block is not here (C16). */
-
 export function learnCertificate(hotStuff: HotStuff, qc: Certificate): void {
   const { state, rules } = hotStuff;
   // Also for a known certificate: the leader's other block may have arrived after it.
@@ -406,7 +405,6 @@ export function learnCertificate(hotStuff: HotStuff, qc: Certificate): void {
 }
 
 /** C20. `tc` has been checked, and ends `view`. */
-
 export function learnTimeouts(hotStuff: HotStuff, tc: TimeoutCertificate, view: number): void {
   const { state } = hotStuff;
   if (view < state.view) return;
@@ -417,7 +415,6 @@ export function learnTimeouts(hotStuff: HotStuff, tc: TimeoutCertificate, view: 
 }
 
 /** C23: adopts the certificates of another replica. `false` if one is invalid. */
-
 export function learnSync(hotStuff: HotStuff, { highQC, decided, highTC }: SyncInfo): boolean {
   const { rules, state } = hotStuff;
   if (!isOfPhase(hotStuff, highQC, rules.phases[0])) return false;
@@ -435,7 +432,6 @@ export function learnSync(hotStuff: HotStuff, { highQC, decided, highTC }: SyncI
 }
 
 /** Whether `qc` is a valid certificate of this phase, or that of genesis. */
-
 export function isOfPhase({ rules, state }: HotStuff, qc: Certificate, phase: Phase): boolean {
   return (qc.phase === phase || qc.view === 0) && rules.isCertificate(qc, state.setting);
 }
@@ -449,7 +445,6 @@ function enterView(hotStuff: HotStuff, view: number, by: 'certificate' | 'timeou
 }
 
 /** Of the current view; `null` where that depends on a block that is not here yet. */
-
 export function leaderKnown(state: Readonly<HotStuffState>): ReplicaId | null {
   const { view, setting } = state;
   const beginning = beginningOf(state);
@@ -458,7 +453,6 @@ export function leaderKnown(state: Readonly<HotStuffState>): ReplicaId | null {
 }
 
 /** Called after every step. Basic HotStuff: on entering a view, sends its highest certificates to the leader (H5). */
-
 export function sayNewView(hotStuff: HotStuff): void {
   const { state, rules } = hotStuff;
   const { view, setting } = state;
@@ -469,7 +463,6 @@ export function sayNewView(hotStuff: HotStuff): void {
 }
 
 /** C5 and C6, for every block that is found to be certified, whatever the order. */
-
 export function onCertified(hotStuff: HotStuff, certified: Node, qc: Certificate): void {
   const { rules, state } = hotStuff;
   const { phase } = qc;
@@ -481,7 +474,6 @@ export function onCertified(hotStuff: HotStuff, certified: Node, qc: Certificate
 }
 
 /** Puts a block on its parent, which must be the one its certificate is for (C12). */
-
 export function addBlock(
   hotStuff: HotStuff,
   block: Block,

@@ -4,7 +4,7 @@ import type { ReplicaId } from '../contract/ids.ts';
 import { say } from '../kit/signed.ts';
 import { sayCountable } from './certificates.ts';
 import { leaderKnown, learnSync, learnTimeouts, onVote } from './ordering.ts';
-import { handOnAgain, hasWaiting } from './clients.ts';
+import { forwardAgain, hasWaiting } from './clients.ts';
 import { safetyWrite } from './durable.ts';
 import type { HotStuffMessage, SyncInfo, Timeout } from './messages.ts';
 import {
@@ -99,7 +99,7 @@ export function disarmFetch({ effects }: HotStuff): void {
 export function onViewTimeout(hotStuff: HotStuff): void {
   if (hotStuff.state.timeout?.view !== hotStuff.state.view) return giveUp(hotStuff, 'late');
   sayTimeout(hotStuff, hotStuff.state.timeout);
-  handOnAgain(hotStuff);
+  forwardAgain(hotStuff);
 }
 
 /** C9: no vote is given in this view any more. */
@@ -113,7 +113,7 @@ function giveUp(hotStuff: HotStuff, reason: 'late' | 'others'): void {
   effects.push({ type: 'persist', writes: [safetyWrite(state)] });
   note(hotStuff, { note: 'timedOut', view, leader: leaderKnown(state), reason });
   sayTimeout(hotStuff, timeout);
-  if (reason === 'late') handOnAgain(hotStuff);
+  if (reason === 'late') forwardAgain(hotStuff);
 }
 
 /** Includes the last vote, since the leader that received it may be down (C27), and sync info (C23). */
@@ -147,7 +147,7 @@ export function onTimeoutMessage(
 }
 
 /** Called after every step: C20 as often as it applies, then C22. */
-export function settleTimeouts(hotStuff: HotStuff): void {
+export function updateTimeouts(hotStuff: HotStuff): void {
   const { state, rules } = hotStuff;
   if (state.stopped !== null) return;
   for (;;) {

@@ -14,7 +14,7 @@ import { hotStuffEvents, type HotStuffNote } from './events.ts';
 import { accountabilityOf } from './evidence.ts';
 import { type Chain, phased, threeChain, twoChain } from './certificates.ts';
 import { type HotStuffMessage, messageSchema } from './messages.ts';
-import { useOf } from './ordering.ts';
+import { relevanceOf } from './ordering.ts';
 import { timers } from './pacemaker.ts';
 import { createReplica } from './replica.ts';
 import type { Rules } from './rules.ts';
@@ -209,7 +209,7 @@ function protocolOf(
     operations: [],
     create: (context) => createReplica(context, rules),
     harness: async () => (await import('./testing/index.ts'))[harness],
-    useOf,
+    relevanceOf,
     detail: detailSchema,
     summarize,
     executedAbove,

@@ -39,7 +39,7 @@ import {
   onTimeoutMessage,
   onViewTimeout,
   sayTimeout,
-  settleTimeouts,
+  updateTimeouts,
   updateLaggardTimer,
   updateViewTimer,
   timers,
@@ -76,7 +76,7 @@ export function createReplica(
       }
       handle(hotStuff, event);
       resume(hotStuff);
-      settleTimeouts(hotStuff);
+      updateTimeouts(hotStuff);
       updateFetch(hotStuff);
       sayNewView(hotStuff);
       proposeIfDue(hotStuff);

@@ -12,7 +12,7 @@ import { serviceCheckpointSchema, type Service } from '../contract/service.ts';
 import { slicesOf, parseSlices } from '../kit/slices.ts';
 import type { Node } from './certificates.ts';
 
-// What an epoch of HotStuff may turn on: who leads which view (C28), and the form of certificates (A.4.5).
+// What an epoch of HotStuff may turn on: who leads which view (C28), and the form of certificates.
 
 /** Views in a row that a steady leader has. */
 const viewsKept = 4;
@@ -47,13 +47,11 @@ const aggregates: Switch = {
 export const switches: readonly Switch[] = [steady, reputation, aggregates];
 
 /** Lists, unless a switch says otherwise: they name who signed, one by one. */
-
 export function certificatesOf(on: readonly string[] = []): CertificateForm {
   return on.includes(aggregates.name) ? 'aggregate' : 'list';
 }
 
 /** Another leader in each view, unless a switch says otherwise. */
-
 export function rotationOf(on: readonly string[] = []): Rotation {
   if (on.includes(reputation.name)) return { type: 'reputation' };
   return { type: 'round-robin', views: on.includes(steady.name) ? viewsKept : 1 };
@@ -72,8 +70,7 @@ export interface Setting {
   readonly checkpointEvery: number;
 }
 
-/** The form of certificates (A.4.5): a list of the votes, or an aggregate of their shares. */
-
+/** The form of certificates: a list of the votes, or an aggregate of their shares. */
 export type CertificateForm = 'list' | 'aggregate';
 
 export type HotStuffOptions = Omit<Setting, 'voters' | 'places'>;
@@ -91,19 +88,16 @@ export function settingOf(
 }
 
 /** Takes checkpoints as often as the test world asks for snapshots, so that short runs have many. 0: the default. */
-
 export function checkpointing({ every }: World['snapshots']): Partial<HotStuffOptions> {
   return every === 0 ? {} : { checkpointEvery: every };
 }
 
 /** n − f: any two quorums share an honest replica. */
-
 export function quorumOf({ voters }: Pick<Setting, 'voters'>): number {
   return byzantineQuorum(voters.length);
 }
 
 /** f + 1: at least one of them is honest. */
-
 export function weakQuorumOf({ voters }: Pick<Setting, 'voters'>): number {
   return faultsTolerated(voters.length) + 1;
 }
@@ -124,7 +118,6 @@ const stateSchema = v.strictObject({
 type CheckpointState = v.InferOutput<typeof stateSchema>;
 
 /** A state in pieces, each of which fits a message and a record. */
-
 export interface Snapshot {
   readonly height: number;
   /** What blocks name: {@link stateDigest} of the pieces' digests. */

@@ -22,8 +22,8 @@ import type {
 } from './messages.ts';
 import { endsView, type LockedBlock, type Rules } from './rules.ts';
 
-// Known requests that have not executed, oldest first. Found by client and number: one string for both would be built
-// and hashed several times for each request.
+// Known requests that have not executed, oldest first. They are indexed by client, then by number: a combined string
+// key would be built and hashed several times for each request.
 
 type Name = Pick<ClientRequest, 'client' | 'seq'>;
 
@@ -56,7 +56,7 @@ export class RequestPool {
     return this.#find(name) !== undefined;
   }
 
-  /** Must not be here yet. */
+  /** The request must not be in the pool yet. */
   add(request: SignedRequest): void {
     const { client, seq } = request;
     const waiting: Waiting = { request, leftOutBy: 0, older: this.#newest, newer: null };
@@ -85,7 +85,7 @@ export class RequestPool {
     this.#size--;
   }
 
-  /** All that are in none of `batches`. Requests already yielded may be deleted meanwhile. */
+  /** Yields the requests that are in none of `batches`. Requests already yielded may be deleted meanwhile. */
   *without(batches: readonly (readonly Name[])[]): Generator<SignedRequest> {
     const asked = ++this.#asked;
     for (const batch of batches) {
@@ -157,7 +157,7 @@ export interface HotStuffState {
   head: Node | null;
   /** Durable. The highest commit certificate, where there are phases: it ended its view. */
   decided: Certificate | null;
-  /** Durable. Of the view before this one, `null` if a certificate ended that view or a later one. */
+  /** Durable. The timeout certificate of the previous view; `null` if a certificate ended that view or a later one. */
   highTC: TimeoutCertificate | null;
   /** Durable. No vote is given in this view or below any more (C3, C9). */
   lastVoted: number;

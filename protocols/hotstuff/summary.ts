@@ -44,9 +44,9 @@ const stepSchema = v.strictObject(step);
 /** A block, by where it is proposed. */
 export type StepSummary = Frozen<v.InferOutput<typeof stepSchema>>;
 
-const ballotSchema = v.strictObject({ phase, ...step, signers: placesSchema });
+const votesSummarySchema = v.strictObject({ phase, ...step, signers: placesSchema });
 /** Equal votes of several signers: a certificate, or what may become one. */
-export type BallotSummary = Frozen<v.InferOutput<typeof ballotSchema>>;
+export type VotesSummary = Frozen<v.InferOutput<typeof votesSummarySchema>>;
 
 const blockSchema = v.strictObject({
   digest: shortDigestSchema,
@@ -89,14 +89,14 @@ export const detailSchema = v.strictObject({
   leaders: v.pipe(v.array(integerSchema), v.maxLength(leadersMax)),
   /** Those that came last, oldest first. */
   blocks: v.pipe(v.array(blockSchema), v.maxLength(blocksMax)),
-  highQC: ballotSchema,
+  highQC: votesSummarySchema,
   lock: stepSchema,
   /** The last block that it committed. */
   committed: stepSchema,
   /** Its last vote; `null` before the first. */
   vote: v.nullable(v.strictObject({ phase, ...step })),
   /** The votes of the highest view that are no certificate yet, if it collects any. */
-  collected: v.nullable(ballotSchema),
+  collected: v.nullable(votesSummarySchema),
   /** Of the highest view in which it holds any: that view may be over. */
   timeouts: v.nullable(timeoutsSchema),
   /** The last certificates of timeouts that moved it to another view, oldest first. */
@@ -232,7 +232,7 @@ function ballotOf(
   { phase, view, block }: Pick<Vote, 'phase' | 'view' | 'block'>,
   signers: readonly ReplicaId[],
   state: State,
-): BallotSummary {
+): VotesSummary {
   return { phase, ...stepOf({ view, block }), signers: placesOf(signers, state) };
 }
 
@@ -290,7 +290,7 @@ function blockOf(
 
 // ── Votes and timeouts ──────────────────────────────────────────────────────────────────────────────────────────────
 
-function collectedIn(state: State): BallotSummary | null {
+function collectedIn(state: State): VotesSummary | null {
   let highest: Signed<Vote> | null = null;
   for (const vote of state.votes.values()) {
     if (isCertified(vote.body, state)) continue;

@@ -18,13 +18,13 @@ export function onRequest(pbft: Pbft, messages: readonly ClientMessage[]): void 
   const { state } = pbft;
   onQueries(pbft, messages.filter(isQuery));
   if (state.stopped !== null) return refuse(pbft, requests, 'stopped-voting');
-  const fresh = takeIn(pbft, requests);
-  if (!leads(state)) handOn(pbft, fresh);
+  const fresh = enqueue(pbft, requests);
+  if (!leads(state)) forward(pbft, fresh);
 }
 
 /** Requests that another replica forwarded: this replica waits for them, but does not forward them again. */
 export function onForwarded(pbft: Pbft, requests: readonly SignedRequest[]): void {
-  if (pbft.state.stopped === null) takeIn(pbft, requests);
+  if (pbft.state.stopped === null) enqueue(pbft, requests);
 }
 
 function isSigned(message: ClientMessage): message is SignedRequest {
@@ -32,7 +32,7 @@ function isSigned(message: ClientMessage): message is SignedRequest {
 }
 
 /** P2, P3: answers executed requests again and keeps the rest waiting. Returns those that wait. */
-function takeIn(pbft: Pbft, requests: readonly SignedRequest[]): SignedRequest[] {
+function enqueue(pbft: Pbft, requests: readonly SignedRequest[]): SignedRequest[] {
   const { context, rules, state } = pbft;
   const fresh: SignedRequest[] = [];
   const tooMany: SignedRequest[] = [];
@@ -70,7 +70,7 @@ export function waitForBatch(pbft: Pbft, batch: Batch): void {
 }
 
 /** P3: a backup forwards requests to the primary. */
-export function handOn({ state, effects }: Pbft, requests: readonly SignedRequest[]): void {
+export function forward({ state, effects }: Pbft, requests: readonly SignedRequest[]): void {
   const primary = primaryOf(state.view, state.setting);
   if (primary === state.self || !state.active) return;
   let rest = requests;

@@ -127,7 +127,7 @@ export function takeCheckpoint(pbft: Pbft, n: number): void {
   effects.push({ type: 'persist', writes: [checkpointWrite(body)] });
   sayCheckpoint(pbft, body);
   if (state.proven && state.proven.n <= n) learnProof(pbft, state.proven);
-  else settleCheckpoint(pbft, n);
+  else tryProveCheckpoint(pbft, n);
 }
 
 export function sayCheckpoint({ state, effects }: Pbft, body: Checkpoint): void {
@@ -150,7 +150,7 @@ export function onCheckpoint(pbft: Pbft, checkpoint: Signed<Checkpoint>): void {
     return;
   }
   noteReached(state, signer, n);
-  if (keep(state, checkpoint)) settleCheckpoint(pbft, n);
+  if (keep(state, checkpoint)) tryProveCheckpoint(pbft, n);
 }
 
 /** A replica that claims a later checkpoint than it has only loses help from others. */
@@ -176,7 +176,7 @@ function keep(state: PbftState, checkpoint: Signed<Checkpoint>): boolean {
 }
 
 /** Checks whether a quorum signed the same checkpoint for slot `n`. */
-function settleCheckpoint(pbft: Pbft, n: number): void {
+function tryProveCheckpoint(pbft: Pbft, n: number): void {
   const { state, rules } = pbft;
   const byDigest = new Map<string, Signed<Checkpoint>[]>();
   for (const voter of state.setting.voters) {
@@ -442,7 +442,6 @@ export function restoreState({ state, context, effects }: Pbft, snapshot: Snapsh
 }
 
 /** P10, §4.2: executes committed slots once, in the order of sequence numbers, and answers the clients. */
-
 export function executeReady(pbft: Pbft): void {
   const { state, rules } = pbft;
   for (;;) {
@@ -490,7 +489,6 @@ function executeBatch(pbft: Pbft, batch: Batch, outcomes: readonly Outcome[] | n
 }
 
 /** Handles a decision with its proof, from any replica. Returns `false` if the proof is invalid. */
-
 export function onDecided(pbft: Pbft, commits: readonly Signed<Commit>[], batch: Batch): boolean {
   const { state, rules } = pbft;
   const [first] = commits;
@@ -507,7 +505,6 @@ export function onDecided(pbft: Pbft, commits: readonly Signed<Commit>[], batch:
 }
 
 /** More than f liars can commit two batches in one slot. A replica that decided one of them stops signing. */
-
 export function contradicts(pbft: Pbft, slot: Slot, digest: string): boolean {
   if (!slot.decision || slot.decision.digest === digest) return false;
   stopSigning(pbft, `another batch than the committed one is proposed for slot ${slot.n}`);
@@ -517,7 +514,6 @@ export function contradicts(pbft: Pbft, slot: Slot, digest: string): boolean {
 // Tentative execution (TOCS 2002, §5.1.2): one slot ahead of the committed ones, rolled back if necessary.
 
 /** Executes the next slot if it is prepared, and answers its clients before it is committed. */
-
 export function executeTentatively(pbft: Pbft): void {
   const { state, rules, context } = pbft;
   const n = state.executed + 1;
@@ -536,13 +532,11 @@ export function executeTentatively(pbft: Pbft): void {
  * The batch with the digest `committed` is committed in the next slot. Returns its results if it was executed
  * tentatively; `null` if it must still be executed.
  */
-
 export function confirm(pbft: Pbft, committed: string): readonly Outcome[] | null {
   return endTentative(pbft, committed);
 }
 
 /** This replica leaves its view, so it undoes tentative execution. */
-
 export function rollBack(pbft: Pbft): void {
   endTentative(pbft, null);
 }

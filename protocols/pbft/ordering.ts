@@ -1,6 +1,6 @@
 /** The normal case (§4.2): pre-prepare, prepare, commit. */
 import type { ReplicaId } from '../contract/ids.ts';
-import type { Use } from '../contract/protocol.ts';
+import type { Relevance } from '../contract/protocol.ts';
 import { say, type Signed } from '../kit/signed.ts';
 import { executeReady, executeTentatively, onDecided } from './execution.ts';
 import { waitForBatch } from './clients.ts';
@@ -304,25 +304,25 @@ export function advance(pbft: Pbft, slot: Slot): void {
 // Whether a vote can still affect this replica (§4.2, §4.3). A quorum of equal votes settles a slot or a checkpoint.
 // Further matching votes change nothing. Contradicting votes are always verified.
 
-export function useOf(state: Readonly<PbftState>, message: PbftMessage): Use {
+export function relevanceOf(state: Readonly<PbftState>, message: PbftMessage): Relevance {
   if (state.stopped !== null) return 'needed';
   switch (message.type) {
     case 'PREPARE':
-      return useOfPrepare(state, message.statement);
+      return relevanceOfPrepare(state, message.statement);
     case 'COMMIT':
-      return useOfCommit(state, message.statement);
+      return relevanceOfCommit(state, message.statement);
     case 'CHECKPOINT':
-      return useOfCheckpoint(state, message.statement);
+      return relevanceOfCheckpoint(state, message.statement);
     default:
       return 'needed';
   }
 }
 
 /** P6, P7: needs a quorum less one beside the pre-prepare, a backup's own PREPARE included. */
-function useOfPrepare(state: PbftState, { body, signer }: Signed<Prepare>): Use {
+function relevanceOfPrepare(state: PbftState, { body, signer }: Signed<Prepare>): Relevance {
   const { view, n, digest } = body;
   if (signer === primaryOf(view, state.setting)) return 'needed';
-  const general = useOfVote(state, body, signer);
+  const general = relevanceOfVote(state, body, signer);
   if (general !== null) return general;
   const slot = state.slots.get(n);
   const prepared = slot?.prepared?.prePrepare.body;
@@ -333,10 +333,10 @@ function useOfPrepare(state: PbftState, { body, signer }: Signed<Prepare>): Use 
 }
 
 /** P9: needs a quorum. Its own COMMIT is included, since it is sent before the slot can commit here. */
-function useOfCommit(state: PbftState, { body, signer }: Signed<Commit>): Use {
+function relevanceOfCommit(state: PbftState, { body, signer }: Signed<Commit>): Relevance {
   const slot = state.slots.get(body.n);
   if (isOverheard(body, state) && isNear(body.n, state) && !slot?.decision) return 'needed';
-  const general = useOfVote(state, body, signer);
+  const general = relevanceOfVote(state, body, signer);
   if (general !== null) return general;
   if (slot?.decision) return slot.decision.digest === body.digest ? 'settled' : 'needed';
   const held = slot ? equalVotes(slot.commits, body, state.self) : 0;
@@ -344,7 +344,7 @@ function useOfCommit(state: PbftState, { body, signer }: Signed<Commit>): Use {
 }
 
 /** P11: needs a quorum, its own included once it has executed slot `n`. P12 handles checkpoints further ahead. */
-function useOfCheckpoint(state: PbftState, { body, signer }: Signed<Checkpoint>): Use {
+function relevanceOfCheckpoint(state: PbftState, { body, signer }: Signed<Checkpoint>): Relevance {
   const { setting, stable, executed, checkpoints, self } = state;
   const { n, digest } = body;
   if (!setting.voters.includes(signer)) return 'needed';
@@ -358,7 +358,11 @@ function useOfCheckpoint(state: PbftState, { body, signer }: Signed<Checkpoint>)
 }
 
 /** The rules for both kinds of vote; `null` if the vote may count. P13: votes of earlier views do not count. */
-function useOfVote(state: PbftState, { view, n }: Prepare | Commit, signer: ReplicaId): Use | null {
+function relevanceOfVote(
+  state: PbftState,
+  { view, n }: Prepare | Commit,
+  signer: ReplicaId,
+): Relevance | null {
   if (!state.setting.voters.includes(signer)) return 'needed';
   if (view < state.view || n <= state.stable.n) return 'settled';
   const counts = view === state.view && state.active && isNear(n, state);

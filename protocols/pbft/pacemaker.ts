@@ -53,7 +53,6 @@ export function disarmRequest({ state, effects }: Pbft): void {
  * P14, after every step: once the awaited request has executed, the timer stops. If another request is waiting, the
  * timer starts again for that one (§4.4).
  */
-
 export function updateRequestTimer(pbft: Pbft): void {
   const { state, rules } = pbft;
   if (rules.isAwaitedDone(state)) disarmRequest(pbft);
@@ -67,7 +66,6 @@ export function updateRequestTimer(pbft: Pbft): void {
 }
 
 /** The oldest request without a committed outcome, or `null`. Older ones are dropped. */
-
 export function oldestWaiting(pbft: Pbft): string | null {
   const { state } = pbft;
   for (const [key, request] of state.requests) {
@@ -79,7 +77,6 @@ export function oldestWaiting(pbft: Pbft): string | null {
 }
 
 /** Called after every step: starts the status timer if something is outstanding. */
-
 export function updateStatusTimer(pbft: Pbft): void {
   const { state, effects, context } = pbft;
   if (state.watched !== null || state.stopped !== null || !isOutstanding(state)) return;
@@ -89,7 +86,6 @@ export function updateStatusTimer(pbft: Pbft): void {
 }
 
 /** The status timer has ended. Returns whether there was no progress since it was set: a message may be lost. */
-
 export function noteStillness({ state }: Pbft): boolean {
   const still = state.watched === progressOf(state);
   state.watched = null;
@@ -102,7 +98,6 @@ function isOutstanding(state: PbftState): boolean {
 }
 
 /** Whether this replica waits for something from the others. */
-
 export function needsHelp(state: PbftState): boolean {
   if (!state.active || state.requests.size > 0 || state.proven) return true;
   if (state.snapshots.size > 0 || hasFallenBehind(state)) return true;
@@ -129,7 +124,6 @@ function hasFallenBehind({ checkpoints, stable, setting, executed }: PbftState):
 }
 
 /** The replicas that may be behind this one, judging by their messages. */
-
 export function laggards({ self, setting, positions, view, active, executed }: PbftState) {
   if (!active) return [];
   return setting.voters.filter((id) => {
@@ -149,7 +143,6 @@ function progressOf(state: PbftState): string {
 }
 
 /** The fault model is broken: from now on this replica signs and executes nothing, even after a restart. */
-
 export function stopSigning(pbft: Pbft, reason: string): void {
   const { state, effects } = pbft;
   state.stopped = reason;

@@ -10,7 +10,7 @@ import { executedAbove } from './execution.ts';
 import { pbftEvents, type PbftNote } from './events.ts';
 import { pbftAccountability } from './evidence.ts';
 import { messageSchema, type PbftMessage } from './messages.ts';
-import { useOf } from './ordering.ts';
+import { relevanceOf } from './ordering.ts';
 import { timers } from './pacemaker.ts';
 import { createReplica } from './replica.ts';
 import { reads, repliesNeeded, switches } from './setting.ts';
@@ -143,7 +143,7 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   operations: [],
   create: (context) => createReplica(context),
   harness: async () => (await import('./testing/index.ts')).pbftHarness,
-  useOf,
+  relevanceOf,
   detail: detailSchema,
   summarize,
   executedAbove,

@@ -341,7 +341,6 @@ export function onStatusTimeout(pbft: Pbft): void {
 }
 
 /** Sends STATUS to the others after a restart or a sleep, since this replica may have missed messages. */
-
 export function askAround({ state, effects }: Pbft): void {
   effects.push({ type: 'send', to: othersThan(state), message: statusOf(state, 'ask') });
 }
@@ -364,7 +363,6 @@ function statusOf(state: PbftState, purpose: 'ask' | 'reply'): Status {
 }
 
 /** Sends `from` what it lacks, with proofs. Its unsigned numbers have no other effect. */
-
 export function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   const { state, effects } = pbft;
   if (!mayAnswer(pbft, from, 'status', limits.statusesAnsweredMax)) return;
@@ -425,7 +423,6 @@ function missingOf(slot: Slot, status: Status, pbft: Pbft): PbftMessage[] {
 }
 
 /** Notes how far another replica is, by its statements or its STATUS. */
-
 export function notePosition({ state }: Pbft, id: ReplicaId, view: number, n: number): void {
   if (id === state.self || !state.setting.voters.includes(id)) return;
   const held = state.positions.get(id);

@@ -64,11 +64,9 @@ export interface PbftOptions {
 }
 
 /** Upper bound for one signed statement about a slot as JSON text, in bytes. */
-
 export const statementBytesMax = 400;
 
 /** OSDI '99 has K = 100 and L = 200. Here they are smaller: a NEW-VIEW with a full window must fit one message. */
-
 export function settingOf(voters: readonly ReplicaId[], options: Partial<PbftOptions>): Setting {
   const quorum = byzantineQuorum(voters.length);
   const slots = Math.floor(limits.messageBytesMax / (quorum * quorum * statementBytesMax));
@@ -79,25 +77,21 @@ export function settingOf(voters: readonly ReplicaId[], options: Partial<PbftOpt
 }
 
 /** v mod n (§4): the primary of a view. */
-
 export function primaryOf(view: number, { voters }: Pick<Setting, 'voters'>): ReplicaId {
   return voters[view % voters.length] as ReplicaId;
 }
 
 /** 2f + 1 of 3f + 1: any two quorums share an honest replica. */
-
 export function quorumOf({ voters }: Pick<Setting, 'voters'>): number {
   return byzantineQuorum(voters.length);
 }
 
 /** f + 1: at least one of them is honest. */
-
 export function weakQuorumOf({ voters }: Pick<Setting, 'voters'>): number {
   return faultsTolerated(voters.length) + 1;
 }
 
 /** A checkpoint every `every` slots, so that short runs have many. 0: the default. */
-
 export function checkpointing({ every }: World['snapshots']): Partial<PbftOptions> {
   return every === 0 ? {} : { checkpointEvery: every };
 }

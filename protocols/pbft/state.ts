@@ -294,7 +294,6 @@ export function slotsInOrder({ slots }: Readonly<PbftState>): Slot[] {
 type Decided = Extract<PbftMessage, { type: 'DECIDED' }>;
 
 /** One old state and the decisions after it. */
-
 export interface Stretch {
   readonly start: CheckpointProof;
   /** The state there; `null` for 0. */
@@ -340,7 +339,6 @@ export function forgetPast(state: PbftState): void {
 }
 
 /** The decision of a slot with its proof; `null` if it is not decided, or may not be passed on. */
-
 export function decidedIn(slot: Slot, { state, rules }: Pbft): Decided | null {
   const { decision } = slot;
   const batch = decision && batchOf(slot, decision.digest);
@@ -350,7 +348,6 @@ export function decidedIn(slot: Slot, { state, rules }: Pbft): Decided | null {
 }
 
 /** Sends the decisions after `executed` within the window of `from`, or offers a state if they are deleted. */
-
 export function onFetchDecided(
   pbft: Pbft,
   from: ReplicaId,
@@ -385,7 +382,6 @@ function offerState(pbft: Pbft, to: ReplicaId): void {
 }
 
 /** Sends pieces of a state, or offers another state if that one is deleted. */
-
 export function onFetch(pbft: Pbft, from: ReplicaId, { n, pieces }: Fetch): void {
   const { state, effects } = pbft;
   const snapshot = state.past.find(({ start }) => start.n === n)?.snapshot;

@@ -3,7 +3,7 @@ import { mayAnswer } from '../kit/answers.ts';
 import { limits } from '../contract/limits.ts';
 import { say, type Signed } from '../kit/signed.ts';
 import { contradicts, learnProof, rollBack } from './execution.ts';
-import { handOn, waitForBatch } from './clients.ts';
+import { forward, waitForBatch } from './clients.ts';
 import {
   newViewSaidWrite,
   newViewWrite,
@@ -244,7 +244,7 @@ export function regroup(pbft: Pbft): void {
   if (primaryOf(state.view, state.setting) === state.self) {
     for (const [key, request] of free) state.queue.set(key, request);
   } else {
-    handOn(
+    forward(
       pbft,
       free.map(([, request]) => request),
     );

@@ -37,7 +37,7 @@ export function onRequest(raft: Raft, messages: readonly ClientMessage[]): void 
   const requests = mixed ? messages.filter(isRequest) : (messages as readonly ClientRequest[]);
   const { role, leaderId, self } = state;
   if (requests.length === 0) return;
-  if (role.name === 'leader') return takeIn(raft, role, self, requests);
+  if (role.name === 'leader') return acceptRequests(raft, role, self, requests);
   if (role.name === 'stopped') return refuse(raft, self, requests, 'stopped-voting');
   if (leaderId === null) return refuse(raft, self, requests, 'no-leader');
   for (const batch of cutIntoBatches(requests, requestBytes, limits.requestsPerMessageMax)) {
@@ -58,7 +58,7 @@ export function onForwardRequests(
 ): void {
   const { role } = raft.state;
   if (requests.length === 0) return;
-  if (role.name === 'leader') return takeIn(raft, role, from, requests);
+  if (role.name === 'leader') return acceptRequests(raft, role, from, requests);
   refuse(raft, from, requests, role.name === 'stopped' ? 'stopped-voting' : 'not-leader');
 }
 
@@ -67,7 +67,7 @@ export function onForwardReplies({ effects }: Raft, { replies }: ForwardReplies)
 }
 
 /** All requests of one event become one append (§5.3). Those beyond the limit are refused (R21). */
-function takeIn(
+function acceptRequests(
   raft: Raft,
   leader: Leader,
   by: ReplicaId,
@@ -146,9 +146,9 @@ export function onReadIndexResponse(
 }
 
 /** After every step: answers the queries whose index is applied, and refuses those that will get no read index. */
-export function settleReads(raft: Raft): void {
+export function updateReads(raft: Raft): void {
   const { state } = raft;
-  for (const response of settleReadIndices(raft)) onReadIndexResponse(raft, state.self, response);
+  for (const response of updateReadIndices(raft)) onReadIndexResponse(raft, state.self, response);
   if (state.queries.size === 0) return;
   const stranded: ClientQuery[] = [];
   for (const [key, waiting] of state.queries) {
@@ -241,7 +241,7 @@ function owe(leader: Leader, asked: Pick<OwedReadIndex, 'to' | 'context' | 'read
 }
 
 /** After every step: sends confirmed read indices and begins a round for the rest. Returns the leader's own. */
-function settleReadIndices(raft: Raft): ReadIndexResponse[] {
+function updateReadIndices(raft: Raft): ReadIndexResponse[] {
   const { state, rules } = raft;
   const leader = state.role;
   if (leader.name !== 'leader' || leader.owed.length === 0) return [];

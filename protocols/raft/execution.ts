@@ -12,7 +12,6 @@ import type { Raft, Taken } from './state.ts';
 const nothing: Result = { ok: true, value: null };
 
 /** Fig. 2 (all servers): applies each entry that is committed but not yet applied, one after the other. */
-
 export function applyCommitted(raft: Raft): void {
   const { state, context, rules, effects } = raft;
   const { service } = context;
@@ -69,7 +68,6 @@ function takerOf(taken: Taken | undefined, index: number): ReplicaId | null {
 }
 
 /** Answers this replica's own clients directly, and other clients through the replica that forwarded their requests. */
-
 export function answer(
   { state, effects }: Raft,
   taker: ReplicaId,

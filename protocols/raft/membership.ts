@@ -86,10 +86,8 @@ function isSameSet(a: readonly ReplicaId[], b: readonly ReplicaId[]): boolean {
 }
 
 /** After every event: continues a change as far as possible. A new leader finishes a change that it finds (R31). */
-export function updateMembership(raft: Raft): void {
+export function updateMembership(raft: Raft, leader: Leader): void {
   const { state, rules } = raft;
-  const leader = state.role;
-  if (leader.name !== 'leader') return;
   const { index, configuration } = latestConfiguration(state.log);
   const { next } = configuration;
   // An earlier leader may have begun it.
@@ -100,7 +98,7 @@ export function updateMembership(raft: Raft): void {
   }
   if (leader.change) catchUp(raft, leader, leader.change);
   if (index > state.commitIndex) return;
-  settleMembers(raft, leader, index, configuration);
+  onConfigurationCommitted(raft, leader, index, configuration);
   if (!rules.hasCommittedInTerm(state)) return;
   if (isJoint(configuration)) {
     appendConfiguration(raft, leader, { ...configuration, votersOld: [] });
@@ -174,7 +172,7 @@ function abandon(
 }
 
 /** `configuration` is committed: notes what it changed, and tells removed members of the commit. */
-function settleMembers(
+function onConfigurationCommitted(
   raft: Raft,
   leader: Leader,
   index: number,
@@ -224,10 +222,9 @@ function startTransfer(raft: Raft, to: ReplicaId): OperationRefusal | null {
 }
 
 /** After every step: tells the target to stand once its log equals the leader's. Its election deposes this leader. */
-export function settleTransfer(raft: Raft): void {
+export function updateTransfer(raft: Raft, leader: Leader): void {
   const { state, effects } = raft;
-  const leader = state.role;
-  if (leader.name !== 'leader' || !leader.transfer) return;
+  if (!leader.transfer) return;
   const { to, told } = leader.transfer;
   if (!isVoter(to, configurationOf(state))) return abortTransfer(raft, 'not-a-voter');
   if (told || leader.progress.get(to)?.matchIndex !== lastIndexOf(state.log)) return;

@@ -72,7 +72,7 @@ interface ForwardRequests {
   readonly requests: readonly ClientRequest[];
 }
 
-/** The answers, back to the replica that took the requests. */
+/** The leader returns the answers to the replica that forwarded the requests. */
 export interface ForwardReplies {
   readonly type: 'ForwardReplies';
   readonly replies: readonly AddressedReply[];
@@ -163,16 +163,16 @@ export interface RequestVoteResponse {
 }
 
 /**
- * Invoked by the leader to replicate log entries (§5.3). Without entries it is a heartbeat (§5.2) or the news of a
+ * The leader sends entries of its log (§5.3). Without entries it is a heartbeat (§5.2) or the news of a
  * commit.
  *
  * | paper | here | meaning |
  * |---|---|---|
  * | term | `term` | leader's term |
- * | leaderId | the sender | so followers can redirect clients |
- * | prevLogIndex | `prevLogIndex` | index of log entry immediately preceding new ones |
+ * | leaderId | the sender | followers forward requests to it |
+ * | prevLogIndex | `prevLogIndex` | the index before the first of `entries` |
  * | prevLogTerm | `prevLogTerm` | term of `prevLogIndex` entry |
- * | entries[] | `entries` | log entries to store; entry i has index `prevLogIndex + 1 + i` |
+ * | entries[] | `entries` | the new entries; entry i has index `prevLogIndex + 1 + i` |
  * | leaderCommit | `leaderCommit` | leader's commitIndex, or less (R19) |
  * | – | `round` | how many rounds of heartbeats the leader has begun in this term; the answer returns it, which shows whether a follower answered after a read arrived (R36) |
  */
@@ -189,7 +189,7 @@ export interface AppendEntries {
 /**
  * | paper | here | meaning |
  * |---|---|---|
- * | term | `term` | the follower's current term, for the leader to update itself |
+ * | term | `term` | the follower's term, so that a stale leader learns it |
  * | success | `success` | true if the follower held the entry at `prevLogIndex` and `prevLogTerm` |
  * | – | `matchIndex` | last index that the request proved equal: `prevLogIndex + entries.length`. Durable. A leader sends itself the same answer once its own write is durable (K4) |
  * | – | `prevLogIndex` | of the refused message |
@@ -214,13 +214,13 @@ export type AppendEntriesResponse =
     };
 
 /**
- * Invoked by the leader to send a snapshot in pieces to a follower that is too far behind (§7).
+ * The leader sends a snapshot in pieces to a follower that is too far behind (§7).
  *
  * | paper | here | meaning |
  * |---|---|---|
  * | term | `term` | leader's term |
- * | leaderId | the sender | so followers can redirect clients |
- * | lastIncludedIndex | `lastIncludedIndex` | the snapshot replaces all entries up through this index |
+ * | leaderId | the sender | followers forward requests to it |
+ * | lastIncludedIndex | `lastIncludedIndex` | the last index that the snapshot covers |
  * | lastIncludedTerm | `lastIncludedTerm` | term of `lastIncludedIndex` |
  * | lastConfig | `configuration` | in force at `lastIncludedIndex` (dissertation, Fig. 5.3) |
  * | offset | `offset` | where the piece begins in the snapshot, in characters |
@@ -241,7 +241,7 @@ export interface InstallSnapshot {
 /**
  * | paper | here | meaning |
  * |---|---|---|
- * | term | `term` | the follower's current term, for the leader to update itself |
+ * | term | `term` | the follower's term, so that a stale leader learns it |
  * | – | `lastIncludedIndex` | of the answered message |
  * | – | `offset` | how many characters of that snapshot the follower holds, without a gap |
  * | – | `installed` | true if everything up to `lastIncludedIndex` is committed and durable at the follower, from this snapshot or not |

@@ -9,9 +9,9 @@ import {
   onReadIndex,
   onReadIndexResponse,
   onRequest,
-  settleReads,
+  updateReads,
 } from './clients.ts';
-import { compactIfDue, onInstallSnapshot, restore } from './snapshots.ts';
+import { compact, onInstallSnapshot, restore } from './snapshots.ts';
 import {
   appendTo,
   isSameChange,
@@ -49,7 +49,7 @@ import {
   onInstallSnapshotResponse,
 } from './replication.ts';
 import type { RaftNote } from './events.ts';
-import { abortTransfer, onOperate, settleTransfer, updateMembership } from './membership.ts';
+import { abortTransfer, onOperate, updateTransfer, updateMembership } from './membership.ts';
 import type { RaftMessage } from './messages.ts';
 import * as honestRules from './rules.ts';
 
@@ -71,10 +71,11 @@ export function createReplica(
       started = true;
       const before = latestConfiguration(state.log);
       handle(raft, event);
-      updateMembership(raft);
-      settleTransfer(raft);
-      settleReads(raft);
-      compactIfDue(raft);
+      if (state.role.name === 'leader') updateMembership(raft, state.role);
+      // The leader may just have removed itself.
+      if (state.role.name === 'leader') updateTransfer(raft, state.role);
+      if (state.role.name === 'leader' || state.queries.size > 0) updateReads(raft);
+      if (state.role.name !== 'stopped' && raft.rules.isSnapshotDue(state)) compact(raft);
       noteConfiguration(raft, before);
       return effects;
     },

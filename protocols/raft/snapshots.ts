@@ -69,11 +69,10 @@ function parseCheckpoint(data: string): ServiceCheckpoint | null {
 
 // A replica's own snapshots: they replace the applied beginning of the log, and are read back at a restart.
 
-/** §7: takes a snapshot of the whole state, if one is due, and removes old entries from the log. */
-export function compactIfDue(raft: Raft): void {
-  const { state, rules, context, effects } = raft;
+/** §7: takes a snapshot of the whole state, and removes old entries from the log. */
+export function compact(raft: Raft): void {
+  const { state, context, effects } = raft;
   const { log, lastApplied } = state;
-  if (state.role.name === 'stopped' || !rules.isSnapshotDue(state)) return;
   const lastIncludedTerm = termAt(log, lastApplied);
   if (lastIncludedTerm === undefined) throw new Error(`applied entry ${lastApplied} is missing`);
   const snapshot: Snapshot = {

@@ -383,7 +383,6 @@ export function persistHardState({ state, rules, effects }: Raft): void {
 }
 
 /** R1: adopts a newer term from any message. */
-
 export function followTerm(raft: Raft, term: number): void {
   if (raft.rules.mustAdoptTerm(term, raft.state.currentTerm)) {
     becomeFollower(raft, term, 'higher-term');
@@ -395,7 +394,6 @@ export function followTerm(raft: Raft, term: number): void {
  * it hears the leader of its own term. Requests that a leader has accepted get no answer: another leader may still
  * commit them, so "failed" could be wrong.
  */
-
 export function becomeFollower(raft: Raft, term: number, reason: StepDownReason): void {
   const { state, rules, effects } = raft;
   const { role } = state;
@@ -429,7 +427,6 @@ function endLeadership(raft: Raft, { transfer }: Leader, reason: StepDownReason 
 }
 
 /** A message of the current term's leader arrived: R3 for a candidate, R6 and R24 for all. */
-
 export function follow(raft: Raft, leader: ReplicaId): void {
   const { state, effects } = raft;
   if (state.role.name !== 'follower') becomeFollower(raft, state.currentTerm, 'leader-heard');
@@ -444,7 +441,6 @@ export function follow(raft: Raft, leader: ReplicaId): void {
 }
 
 /** A replica lies or a disk is damaged: stops voting, reports it, and remembers it across restarts. */
-
 export function stopVoting(raft: Raft, reason: string): void {
   const { state, effects } = raft;
   if (state.role.name === 'leader') endLeadership(raft, state.role, null);

@@ -58,7 +58,7 @@ export function merge(room: Room, state: RoomState, { from, now }: { from: strin
   }
   for (const present of state.present) {
     if (processOf(present.connection) !== from || room.removed.has(present.member.id)) continue;
-    outgoing.push(...takeIn(room, present));
+    outgoing.push(...mergeMember(room, present));
   }
   for (const id of state.removed) {
     if (!room.removed.has(id)) outgoing.push(...removeMember(room, id, now));
@@ -73,7 +73,7 @@ export function merge(room: Room, state: RoomState, { from, now }: { from: strin
 const trustOf = ({ madeAnew, facilitator }: Pick<Room, 'madeAnew' | 'facilitator'>): string =>
   `${madeAnew ? 0 : 1} ${facilitator}`;
 
-function takeIn(room: Room, theirs: RoomState['present'][number]): Outgoing[] {
+function mergeMember(room: Room, theirs: RoomState['present'][number]): Outgoing[] {
   const { member, connection } = theirs;
   const ours = room.present.get(member.id);
   if (ours?.connection === connection) return [];

@@ -17,13 +17,13 @@ describe('numbers in words', () => {
     expect(words.vitalsSentence(vitals(5, 4, 3))).toBe('5 seats, 4 heard, 3 needed');
     const learning = { ...vitals(5, 4, 3), learners: 1 };
     expect(words.vitalsSentence(learning)).toBe('5 seats and 1 learner, 4 heard, 3 needed');
-    const { terms: lexicon } = raft;
-    expect(words.outlook(vitals(5, 4, 3), lexicon, 0)).toEqual({
+    const { terms } = raft;
+    expect(words.outlook(vitals(5, 4, 3), terms, 0)).toEqual({
       tone: 'ok',
       text: '1 more may fail',
     });
-    expect(words.outlook(vitals(5, 3, 3), lexicon, 0).tone).toBe('unknown');
-    expect(words.outlook(vitals(5, 1, 3), lexicon, 0)).toEqual({
+    expect(words.outlook(vitals(5, 3, 3), terms, 0).tone).toBe('unknown');
+    expect(words.outlook(vitals(5, 1, 3), terms, 0)).toEqual({
       tone: 'fail',
       text: 'cannot commit: 2 more must be heard',
     });

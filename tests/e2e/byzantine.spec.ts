@@ -45,7 +45,7 @@ test('the facilitator forbids lies: liars become honest, and nobody can start ly
   await expect(lever(cleo.page, 'Make my replica lie…')).toBeEnabled();
 });
 
-test('[D2, B.4.1] two liars of four fork the two honest ones, and the evidence names exactly the liars, also in the saved run', async () => {
+test('[V2] two liars of four fork the two honest ones, and the evidence names exactly the liars, also in the saved run', async () => {
   const { tabs } = await begin({ protocol: 'pbft' });
   const [ana, ben, cleo, dan] = [at(tabs, 0), at(tabs, 1), at(tabs, 2), at(tabs, 3)];
   await write(cleo.page, 'before', 'the fork');
@@ -175,7 +175,7 @@ test('[PB1, E1] a primary sends two halves different proposals: the room survive
   expect(status).toBe(0);
 });
 
-test('[B.4] the export keeps everything signed before a crash: a liar is convicted after its restart', async () => {
+test('[V1] the export keeps everything signed before a crash: a liar is convicted after its restart', async () => {
   const { tabs } = await begin({ protocol: 'pbft' });
   const [ana, ben] = [at(tabs, 0), at(tabs, 1)];
   await lie(ana.page, 'PB1');

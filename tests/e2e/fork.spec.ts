@@ -59,7 +59,7 @@ const cutOnceCommitted = (page: Page, n: number): Promise<void> =>
     n,
   );
 
-test('[B.4.1, E7] two liars fork the two honest ones across views, in slots that no screen shows any more, and the evidence names exactly the liars @alone', async () => {
+test('[V2, E7] two liars fork the two honest ones across views, in slots that no screen shows any more, and the evidence names exactly the liars @alone', async () => {
   test.setTimeout(120_000);
   const { tabs } = await begin({ protocol: 'pbft' });
   const [ana, ben, cleo, dan] = [at(tabs, 0), at(tabs, 1), at(tabs, 2), at(tabs, 3)];

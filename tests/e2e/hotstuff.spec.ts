@@ -34,7 +34,7 @@ async function expectWorkUnderLoad(tabs: readonly Tab[]): Promise<void> {
   for (const { page } of tabs) expect((await forensicsOf(page)).convictions).toEqual([]);
 }
 
-test('[A.4.5] [HB19, E17] four tabs commit with certificates that are BLS aggregates, and name a tab that adds a false share', async () => {
+test('[HB19, E17] four tabs commit with certificates that are BLS aggregates, and name a tab that adds a false share', async () => {
   const room = await begin({ protocol: 'hotstuff', profile: 'fast' });
   const [ana, ben] = [at(room.tabs, 0), at(room.tabs, 1)];
   await press(lever(ana.page, 'New epoch'));

@@ -58,7 +58,7 @@ class IntakeFixture {
       verifier,
       deliver: (arrival) => this.delivered.push(arrival),
       refused: (from, why) => this.refusals.push([from, why]),
-      useOf: () => 'needed',
+      relevanceOf: () => 'needed',
       watch: (statement) => this.heard.push(nameOf(statement)),
     });
   }
@@ -137,7 +137,7 @@ describe('verifying', () => {
       verifier: null,
       deliver: (arrival) => delivered.push(arrival),
       refused: () => undefined,
-      useOf: () => 'needed',
+      relevanceOf: () => 'needed',
       watch: null,
     });
     intake.receive(peer, envelope(peer, bad('x')));

@@ -170,7 +170,7 @@ describe('a replica’s message to itself', () => {
   });
 });
 
-test('[B.4] the watch gets only statements that really left', async () => {
+test('[V1] the watch gets only statements that really left', async () => {
   const mine = message('mine', say(self, vote('mine')));
   const it = new SigningWorld([persist, send(mine, peer)], 'at once');
   expect(it.heard).toEqual([]);

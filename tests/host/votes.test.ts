@@ -53,7 +53,7 @@ class Booth {
         if (!this.isBusy) this.turn();
       },
       refused: (from) => this.refusals.push(from),
-      useOf: (message) => {
+      relevanceOf: (message) => {
         const { on } = (message as Message).vote.body;
         if (on === 'anything') return 'needed';
         const wanted = this.quorum - (this.counted.get(on)?.size ?? 0);
@@ -72,7 +72,7 @@ class Booth {
 
   turn(): void {
     for (const arrival of this.#inbox.splice(0)) this.#count(arrival);
-    this.intake.turned();
+    this.intake.turnEnded();
   }
 
   /** Finishes all verifications, including new ones. */

@@ -45,7 +45,7 @@ function sendMany(count: number, everyMs: number): void {
   clock.advance(200_000);
 }
 
-test('a partition and the own faults do not end each other', () => {
+test('a partition and this tab’s faults do not end each other', () => {
   mesh.setOtherSide([ana]);
   expect(mesh.hasOwnFaults).toBe(false);
   mesh.heal();

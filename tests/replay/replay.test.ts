@@ -9,7 +9,7 @@ import { replayWords, type ReplayWords } from '#lib/replay/words.ts';
 import type { RunLine } from '#lib/room/recording/lines.ts';
 import { gzip, lineOf, type Bytes } from '#lib/room/recording/text.ts';
 import { Recorder } from '#lib/tab/replica/recorder.ts';
-import { turned } from '#lib/tab/replica/lying.ts';
+import { makeLiar } from '#lib/tab/replica/lying.ts';
 import { Turnable, type AnyReplica } from '#lib/tab/replica/turnable.ts';
 import { harnessOf } from '../protocols/fixtures/harnesses.ts';
 import { stepsOf, type Life } from '../protocols/fixtures/lives.ts';
@@ -158,7 +158,7 @@ async function lyingLife(protocol: ProtocolName, life: Life, what: string): Prom
       const behaviours = [{ what, to: null, with: [], when: null }];
       const tell = () => undefined;
       await core.behave(behaviours, (honest) =>
-        turned(honest, { protocol, behaviours, tools, tell }),
+        makeLiar(honest, { protocol, behaviours, tools, tell }),
       );
     }
     step(event);

@@ -54,7 +54,7 @@ function open(statements: readonly Signed[] = [], rules: Accountability = pbftAc
 const stranger = seatOf(0);
 
 describe('evidence', () => {
-  test('[B.4] is checked, kept and passed on, and reported once', () => {
+  test('[V1] is checked, kept and passed on, and reported once', () => {
     const { book, told, convicted } = open();
     expect(book.offer(stranger, doubleVoteOf(3))).toBeNull();
     expect(book.offer(stranger, doubleVoteOf(3))).toBeNull();
@@ -64,7 +64,7 @@ describe('evidence', () => {
     expect(book.known()).toEqual(told);
   });
 
-  test('[B.4] frames nobody: another accused, another claim or a false signature is refused', () => {
+  test('[V1] frames nobody: another accused, another claim or a false signature is refused', () => {
     const { book, told, convicted } = open();
     const good = doubleVoteOf(3);
     const [first, second] = good.parts;
@@ -87,7 +87,7 @@ describe('evidence', () => {
 });
 
 describe('two ledgers', () => {
-  test('[D2, B.4.1] that decide a slot differently: the evidence names exactly the two liars', async () => {
+  test('[V2] that decide a slot differently: the evidence names exactly the two liars', async () => {
     const { book, told, forks, convicted, settled } = open();
     book.inquire(1);
     expect(book.offerDecision(seatOf(0), shown(votes([0, 2, 3], 'a')))).toBeNull();
@@ -100,7 +100,7 @@ describe('two ledgers', () => {
     expect(book.known()).toHaveLength(3);
   });
 
-  test('[B.4.1] a latecomer hears of both at once, and finds the same', async () => {
+  test('[V2] a latecomer hears of both at once, and finds the same', async () => {
     const { book, told, settled } = open();
     book.inquire(1);
     book.offerDecision(seatOf(0), shown(votes([0, 2, 3], 'a')));
@@ -115,7 +115,7 @@ describe('two ledgers', () => {
     expect(late.convicted.sort()).toEqual([seatOf(2), seatOf(3)].sort());
   });
 
-  test('[B.4.1] of two views, without the NEW-VIEW between: the evidence cannot tell, and says so once', async () => {
+  test('[V2] of two views, without the NEW-VIEW between: the evidence cannot tell, and says so once', async () => {
     const { book, forks, convicted, settled } = open();
     book.inquire(1);
     book.offerDecision(seatOf(0), shown(votes([0, 2, 3], 'a')));
@@ -125,7 +125,7 @@ describe('two ledgers', () => {
     expect(convicted).toEqual([]);
   });
 
-  test('[B.4.1, E7] of two views: a replica shows the NEW-VIEW between, and all name the same two', async () => {
+  test('[V2, E7] of two views: a replica shows the NEW-VIEW between, and all name the same two', async () => {
     const sides = [votes([0, 2, 3], 'a'), votes([1, 2, 3], 'b', 1)] as const;
     const changes = [1, 2, 3].map((i) => by(i, viewChange(1)));
     const between = by(1, newView(1, changes, []));
@@ -148,7 +148,7 @@ describe('two ledgers', () => {
     }
   });
 
-  test('[B.4.1] evidence that comes while statements are collected starts no second trial', async () => {
+  test('[V2] evidence that comes while statements are collected starts no second trial', async () => {
     const { book, forks, settled } = open();
     book.inquire(1);
     book.offerDecision(seatOf(0), shown(votes([0, 2, 3], 'a')));
@@ -206,7 +206,7 @@ describe('two ledgers', () => {
       certified([1, 2, 3], body),
     );
 
-    test('[E10, B.4.1] each is compared with each: one contradiction is enough', async () => {
+    test('[E10, V2] each is compared with each: one contradiction is enough', async () => {
       const { book, forks, convicted, settled } = open([], chained);
       book.inquire(1);
       for (const one of ours) expect(book.offerDecision(seatOf(0), shown(one))).toBeNull();
@@ -217,7 +217,7 @@ describe('two ledgers', () => {
       expect(convicted.sort()).toEqual([seatOf(2), seatOf(3)].sort());
     });
 
-    test('[B.4.1] a replica that shows both sides is no fork: that needs the ledgers of two replicas', async () => {
+    test('[V2] a replica that shows both sides is no fork: that needs the ledgers of two replicas', async () => {
       const { book, forks, settled } = open([], chained);
       book.inquire(1);
       for (const one of [...ours, ...theirs]) book.offerDecision(seatOf(2), shown(one));

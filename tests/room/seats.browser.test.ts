@@ -119,7 +119,7 @@ describe('coming back', () => {
     const seat = await take(createSeat({ ...ana, room: '' }));
     await seat.rename('Ana Maria');
     await seat.setRole('facilitator');
-    await seat.settleIn('ZZZZZZ');
+    await seat.setRoom('ZZZZZZ');
     expect([seat.name, seat.role, seat.room]).toEqual(['Ana Maria', 'facilitator', 'ZZZZZZ']);
     seat.close();
     const again = await take(resumeSeat('ZZZZZZ'));

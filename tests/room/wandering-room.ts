@@ -193,7 +193,7 @@ export class Tab {
     return this.gossip?.keeper.newest ?? null;
   }
 
-  /** Its person presses the button, if there is one. */
+  /** Its owner presses the button, if there is one. */
   press(): void {
     const { keeper, attendance, support } = this.gossip as Gossip;
     const turn = keeper.turns.find(({ id }) => id === this.id);

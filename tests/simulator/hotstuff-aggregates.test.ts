@@ -22,7 +22,7 @@ const turn = (machine: number, what: string): Step => {
 const healed = (core: number[]): Step => ({ type: 'heal', at: 6_000, core });
 
 describe.each(['hotstuff', 'jolteon', 'basichotstuff'] as const)('%s', (protocol) => {
-  test('[A.4.5] commits without a violation', () => {
+  test('commits without a violation', () => {
     const outcome = play(protocol, [...requests(20), healed([0, 1, 2, 3])]);
     expect(outcome.violation).toBeNull();
     expect(outcome.commits).toBeGreaterThanOrEqual(20);

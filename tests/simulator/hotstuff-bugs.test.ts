@@ -1,4 +1,4 @@
-/** A.4.9: HotStuff's planted bugs, and the checks that find them. */
+/** HotStuff's planted bugs, and the checks that find them. */
 import { describe, expect, test } from 'vitest';
 import { harnessOf } from '../protocols/fixtures/harnesses.ts';
 import { bugNamed } from '#lib/simulator/cli/arguments.ts';
@@ -34,7 +34,7 @@ describe('planted mistakes', () => {
     bug.scripts.map((script) => ({ bug, name: bug.name, title: script.title, script })),
   );
   const finders: Readonly<Record<string, string>> = {
-    'lock-not-checked': 'B.4',
+    'lock-not-checked': 'V1',
     'lock-never-set': 'CI7',
     'votes-lost-with-leader': 'I17',
     'never-prunes': 'K11',

@@ -1,4 +1,4 @@
-/** B.6: liars in HotStuff. Up to f do no lasting harm. More can cause a fork, and forensics names them. */
+/** Liars in HotStuff. Up to f do no lasting harm. More can cause a fork, and forensics names them. */
 import { describe, expect, test } from 'vitest';
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import { quietWorld, type Step, type World } from '#protocols/checking/schedule.ts';
@@ -40,7 +40,7 @@ describe.each(rooms)('%s: one liar of four', (protocol) => {
   const { behaviours } = harnessOf(protocol);
   const menu = behaviours.map(({ id, title }) => [id, title] as const);
 
-  test('[B.6] every listed lie is on the menu; HB14 is G10', () => {
+  test('every listed lie is on the menu; HB14 is G10', () => {
     const ids = behaviours.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
     for (let i = 1; i <= 19; i++) {
@@ -105,7 +105,7 @@ describe.each(rooms)('%s: in seeds', (protocol) => {
     [4, 1],
     [7, 2],
   ])(
-    '[B.4] %i replicas, %i liars: no violation, and no honest replica is convicted',
+    '[V1] %i replicas, %i liars: no violation, and no honest replica is convicted',
     (nodes, liars) => {
       for (let seed = 1; seed <= 20; seed++) {
         const told = { seed, nodes, liars, mode: 'safety', eventsMax: 500 } as const;
@@ -114,7 +114,7 @@ describe.each(rooms)('%s: in seeds', (protocol) => {
     },
   );
 
-  test('[B.4.1] two liars of four: no honest replica is convicted, and the liars behind a fork are named', () => {
+  test('[V2] two liars of four: no honest replica is convicted, and the liars behind a fork are named', () => {
     let convicted = 0;
     for (let seed = 1; seed <= 40; seed++) {
       const told = { seed, nodes: 4, liars: 2, mode: 'safety', eventsMax: 500 } as const;

@@ -1,4 +1,4 @@
-/** B.5: liars in PBFT. Up to f do no lasting harm. More can cause a fork, and forensics names them. */
+/** Liars in PBFT. Up to f do no lasting harm. More can cause a fork, and forensics names them. */
 import { describe, expect, test } from 'vitest';
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import { quietWorld, type Step, type World } from '#protocols/checking/schedule.ts';
@@ -46,7 +46,7 @@ describe('one liar of four', () => {
     }
   });
 
-  test('[PS8, D1] an equivocating primary: only one proposal can commit, the view changes, E1 names the liar', () => {
+  test('[PS8] an equivocating primary: only one proposal can commit, the view changes, E1 names the liar', () => {
     const { violation, commits, forensics, leaders } = play(
       [turn(0, 'PB1', { to: [2, 3] }), ...requests(10), heal([1, 2, 3])],
       8_000,
@@ -58,7 +58,7 @@ describe('one liar of four', () => {
     expect(forensics?.evidence).toHaveProperty('E1');
   });
 
-  test('[PB13, D3] two silent primaries of seven in a row: timers double, then progress', () => {
+  test('[PB13] two silent primaries of seven in a row: timers double, then progress', () => {
     const steps = [0, 1].map((i) => turn(i, 'G1'));
     const { violation, commits } = play([...steps, ...requests(10), heal([2, 3, 4, 5, 6])], 8_000, {
       nodes: 7,
@@ -96,7 +96,7 @@ test('[G6] a malformed message passes through other lies unchanged', () => {
 describe('two liars of four', () => {
   const both = { with: [0, 3] };
 
-  test('[PS36, D2] equivocation and double votes: two honest replicas commit differently', () => {
+  test('[PS36] equivocation and double votes: two honest replicas commit differently', () => {
     const plan = [
       turn(0, 'PB1', { to: [2], ...both }),
       turn(0, 'PB5'),
@@ -158,7 +158,7 @@ describe('f + 1 to 2f liars that control the network', () => {
   };
 
   test.each(sizes)(
-    '[PB1, PB5, B.4.1] $nodes replicas, liars $liars: a fork in one view, and only they are named',
+    '[PB1, PB5, V2] $nodes replicas, liars $liars: a fork in one view, and only they are named',
     ({ nodes, liars, half, other }) => {
       const steps = [...plot(liars, half, ['PB1', 'PB5']), apart(half, other), ...requests(3)];
       const { violation, forensics } = play(steps, 4_000, { nodes }, 'off');
@@ -170,7 +170,7 @@ describe('f + 1 to 2f liars that control the network', () => {
   );
 
   test.each(sizes)(
-    '[PB21, E7, B.4.1] $nodes replicas, liars $liars: a fork across views, and only they are named',
+    '[PB21, E7, V2] $nodes replicas, liars $liars: a fork across views, and only they are named',
     ({ nodes, liars, half, other }) => {
       const what = ['PB2', 'PB5', 'PB8', 'PB21'];
       const asked = requests(20).map((step) => ({ ...step, client: step.at % 100 === 0 ? 0 : 1 }));
@@ -190,7 +190,7 @@ describe('in seeds', () => {
     [4, 1],
     [7, 2],
   ])(
-    '[B.4] %i replicas, %i liars: no violation, and no honest replica is convicted',
+    '[V1] %i replicas, %i liars: no violation, and no honest replica is convicted',
     (nodes, liars) => {
       for (let seed = 1; seed <= 20; seed++) {
         const told = { seed, nodes, liars, mode: 'safety', eventsMax: 500 } as const;
@@ -204,7 +204,7 @@ describe('in seeds', () => {
     [3, 7],
     [4, 7],
   ])(
-    '[B.4.1] %i liars of %i: no honest replica is convicted, and the liars behind a fork are named',
+    '[V2] %i liars of %i: no honest replica is convicted, and the liars behind a fork are named',
     (liars, nodes) => {
       let forks = 0;
       for (let seed = 1; seed <= 30; seed++) {

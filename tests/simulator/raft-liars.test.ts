@@ -1,4 +1,4 @@
-/** B.3: a single liar breaks Raft. Each lie violates another invariant, which the checkers name. */
+/** A single liar breaks Raft. Each lie violates another invariant, which the checkers name. */
 import { describe, expect, test } from 'vitest';
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { Step, World } from '#protocols/checking/schedule.ts';

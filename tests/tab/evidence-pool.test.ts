@@ -92,7 +92,7 @@ test('[E7] an unverified commit, and the view change that hides it', async () =>
   }
 });
 
-test('[B.4] a false signature convicts nobody, hides no later statement, and is not shown', async () => {
+test('[V1] a false signature convicts nobody, hides no later statement, and is not shown', async () => {
   const hall = new Hall();
   await hall.hear('unverified', { ...vote(3, 'a'), signature: forged });
   await hall.hear('verified', vote(3, 'b'));
@@ -106,7 +106,7 @@ test('[B.4] a false signature convicts nobody, hides no later statement, and is 
   expect(shown).toEqual([seatOf(3), seatOf(3), seatOf(1)]);
 });
 
-test('[B.4] a vote with a copied signature does not block the true one', async () => {
+test('[V1] a vote with a copied signature does not block the true one', async () => {
   const hall = new Hall();
   const { signature } = vote(3, 'a');
   await hall.hear('unverified', { ...vote(3, 'b'), signature });

@@ -4,7 +4,7 @@ import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import { clientId, type MemberId } from '#protocols/contract/ids.ts';
 import type { Effect } from '#protocols/contract/replica.ts';
 import { profiles } from '#protocols/contract/timing.ts';
-import { turned } from '#lib/tab/replica/lying.ts';
+import { makeLiar } from '#lib/tab/replica/lying.ts';
 import { wordsOf } from '#lib/tab/message-words.ts';
 import { Turnable, type AnyReplica } from '#lib/tab/replica/turnable.ts';
 import type { LieShown } from '#lib/tab/worker-messages.ts';
@@ -39,7 +39,7 @@ async function turn(behaviours: readonly Behaviour[], step: AnyReplica['step'] =
   };
   const tell = (lie: LieShown) => lies.push(lie);
   const order = { protocol: 'pbft', behaviours, tools, tell } as const;
-  return { liar: await turned({ state, step }, order), lies };
+  return { liar: await makeLiar({ state, step }, order), lies };
 }
 
 const receivers = (effects: readonly Effect<unknown, unknown>[]) =>

@@ -29,7 +29,7 @@ const vote = (n: number): Signed => by(1, commit(0, n, 'a'));
 const slotsOf = (statements: readonly Signed[]) =>
   statements.map(({ body }) => ('n' in body ? body.n : null));
 
-test('[B.4] the next incarnation reads all statements, each once, oldest first', async () => {
+test('[V1] the next incarnation reads all statements, each once, oldest first', async () => {
   const { open } = await seat();
   const first = open();
   expect(await first.load()).toEqual([]);

@@ -45,7 +45,7 @@ describe('a valid transcript', () => {
     expect(convicted(transcript({ statements: twice }))).toEqual([`E2 ${seatOf(3)}`]);
   });
 
-  test('[PS36, B.4.1] a fork: the evidence names both liars', () => {
+  test('[PS36, V2] a fork: the evidence names both liars', () => {
     const certificates = [votes([0, 2, 3], 'a'), votes([1, 2, 3], 'b')];
     const { forks, problems, convictions } = checkTranscript(transcript({ certificates }));
     expect(problems).toEqual([]);
@@ -54,7 +54,7 @@ describe('a valid transcript', () => {
   });
 
   test.each(['hotstuff', 'jolteon', 'basichotstuff'] as const)(
-    '[BH13, B.4.1] a fork by %s: the evidence names both liars',
+    '[BH13, V2] a fork by %s: the evidence names both liars',
     (protocol) => {
       const cast = protocol === 'basichotstuff' ? phaseVote.bind(null, 'prepare') : vote;
       const of = { ...genesis, protocol };

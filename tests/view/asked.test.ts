@@ -88,7 +88,7 @@ describe('a newcomer', () => {
     );
   });
 
-  test('votes by the own log, if the own replica was cut off and missed the news', () => {
+  test('votes by this tab’s log, if this tab’s replica was cut off and missed the news', () => {
     hear(ana, [learns], { operation: admitZoe });
     const configuration = { voters: [ana, ben, eva, zoe], votersOld: [], learners: [] };
     const log = [{ ...entryOf(4, 1), kind: 'config' }] as const;

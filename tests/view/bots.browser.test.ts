@@ -95,7 +95,7 @@ async function write({ session }: Tab, value: string): Promise<void> {
   await done;
 }
 
-/** The leader, as the own replica knows it. */
+/** The leader, as this tab's replica knows it. */
 function leaderOf({ session }: Tab): Promise<MemberId> {
   return new Promise((resolve) => {
     const stop = session.listen((news) => {

@@ -285,13 +285,13 @@ describe('news about lies', () => {
     ]);
   });
 
-  test('[B.4] a claim without votes is told as unproved, and accuses nobody', () => {
+  test('[V1] a claim without votes is told as unproved, and accuses nobody', () => {
     expect(told({ type: 'doubt', replica: id(2), slot: 5 })).toEqual([
       'Ben claims a different decision for slot 5 than yours. No votes prove it',
     ]);
   });
 
-  test('[B.4.1] a fork is told with the names in the evidence, or says that it cannot tell', () => {
+  test('[V2] a fork is told with the names in the evidence, or says that it cannot tell', () => {
     const evidence = [1, 2].map((n) => {
       return { kind: 'E2', cluster: '', epoch: 1, accused: id(n), parts: [], claim: '' };
     });

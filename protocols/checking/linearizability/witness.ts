@@ -1,7 +1,7 @@
 /**
- * Reduces a violation to as few rows as a person can read, by leaving out information: how the history continued, what
- * operations found, when each of many writes happened. An order that explains the full history also explains the
- * reduced one, so if the reduced one has no order, the full one has none either.
+ * Reduces a violation to a few rows that a person can read. It leaves out later operations, some results, and the exact
+ * times of repeated writes. An order that explains the full history also explains the reduced one, so if the reduced
+ * one has no order, the full one has none either.
  */
 import type { Budget } from './budget.ts';
 import { anyValue, isRequired, onlyLooked, withoutUseless, type Step } from './model.ts';
@@ -12,7 +12,7 @@ export interface Witness {
   readonly key: string;
   /** In order of calls. The results of writes may be ignored; then only the written values matter. */
   readonly witness: readonly HistoryOperation[];
-  /** For each of them, how many equal operations it stands for; it is the last of them. */
+  /** For each row, how many equal operations it represents. The row shows the last of them. */
   readonly times: readonly number[];
   /** How many more operations belong to the witness but did not fit. */
   readonly others: number;
@@ -24,8 +24,8 @@ export interface Witness {
 const rowsMax = 20;
 
 /**
- * A part of `steps` that has no order, after a search found none for all of them; `null` if that is not certain.
- * Usually a single value is to blame, read when it could no longer be there: that is shown first.
+ * Given `steps` that have no valid order, finds a part that has none either; `null` if it finds none. Usually one value
+ * was read after it was overwritten, so this case is tried first.
  */
 export function violationIn(
   steps: readonly Step[],
@@ -64,7 +64,7 @@ export function smallestWitness(key: string, steps: readonly Step[], budget: Bud
   };
 }
 
-/** Whether `steps` certainly have no order. `false` if part of the remaining budget does not suffice to tell. */
+/** Whether `steps` certainly have no order. `false` also if the search uses up its share of the budget. */
 function violates(steps: readonly Step[], budget: Budget): boolean {
   if (budget.isSpent) return false;
   const share = budget.share(16);
@@ -85,7 +85,7 @@ function around(steps: readonly Step[], time: number, budget: Budget): readonly 
   return null;
 }
 
-/** The steps up to the first answer that cannot be explained: if a history has an order, so has every start of it. */
+/** The steps up to the first answer that cannot be explained: if a history has an order, every prefix has one too. */
 function shortestStart(steps: readonly Step[], budget: Budget): readonly Step[] {
   const ends = steps.filter(isRequired).map(({ answeredAt }) => answeredAt);
   ends.sort((a, b) => a - b);
@@ -136,8 +136,8 @@ function written(step: Step): Step | [] {
 }
 
 /**
- * Replaces the steps from `start` to before `end` by counts: how often and in which period each value was written that
- * another step may have found.
+ * Replaces the steps from `start` to before `end` by counts. For each value that another step may have read, it keeps
+ * how often and in which period the value was written.
  */
 function summarized(steps: readonly Step[], start: number, end: number): Step[] {
   const before = steps.slice(0, start);

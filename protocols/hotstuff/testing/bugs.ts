@@ -95,7 +95,7 @@ const certificates: readonly HotStuffBug[] = [
     {
       name: 'quorum-of-two-f',
       title: 'One vote fewer than a quorum makes a certificate.',
-      seenIn: 'H2; toy mutant "quorum 2f"',
+      seenIn: 'H2',
       breaks: 'safety',
     },
     {
@@ -128,7 +128,7 @@ const certificates: readonly HotStuffBug[] = [
     {
       name: 'genesis-certificate-anywhere',
       title: 'A certificate without votes is valid for every block, not only for genesis.',
-      seenIn: 'H2; "genesis QC accepted at any height"',
+      seenIn: 'H2',
       breaks: 'safety',
     },
     believing({
@@ -140,7 +140,7 @@ const certificates: readonly HotStuffBug[] = [
     {
       name: 'certificate-of-another-view',
       title: 'Nobody checks the view of the votes in a certificate.',
-      seenIn: 'H2; "votes for a block of another view with the same hash"',
+      seenIn: 'H2',
       breaks: 'safety',
     },
     believing({
@@ -153,7 +153,7 @@ const certificates: readonly HotStuffBug[] = [
     {
       name: 'certificate-not-verified',
       title: 'Certificates are accepted without a check.',
-      seenIn: 'H2; "threshold counted over unverified votes"',
+      seenIn: 'H2',
       breaks: 'safety',
     },
     believing({ isCertificate: () => true }),
@@ -189,7 +189,7 @@ const chain: readonly HotStuffBug[] = [
     {
       name: 'commits-two-chain',
       title: 'Two certified blocks commit, as in Jolteon, but with the lock of the three-chain.',
-      seenIn: 'C6; toy mutant "2-chain commit with the 3-chain lock"',
+      seenIn: 'C6',
       breaks: 'safety',
     },
     { committedBy: committedByTwo },
@@ -198,7 +198,7 @@ const chain: readonly HotStuffBug[] = [
     {
       name: 'lock-not-checked',
       title: 'Replicas vote for any block of the leader, and timeouts prove no certificate.',
-      seenIn: 'C3, safeNode; toy mutant "no lock check when voting"',
+      seenIn: 'C3, safeNode',
       breaks: 'safety',
     },
     { ...paperPacemaker, mayVote: () => true },
@@ -208,7 +208,7 @@ const chain: readonly HotStuffBug[] = [
     {
       name: 'lock-never-set',
       title: 'Replicas never lock a block, and timeouts prove no certificate.',
-      seenIn: 'C5; toy mutant "lock never set"',
+      seenIn: 'C5',
       breaks: 'safety',
     },
     { ...paperPacemaker, lockedBy: () => ({ view: 0, block: genesisDigest }) },
@@ -266,7 +266,7 @@ const states: readonly HotStuffBug[] = [
     {
       name: 'vouches-for-any-state',
       title: 'Replicas vote for a block whatever state it names.',
-      seenIn: 'C15: "proven by a commit certificate"',
+      seenIn: 'C15',
       breaks: 'safety',
     },
     { mayVouchFor: () => true },
@@ -334,7 +334,7 @@ const voting: readonly HotStuffBug[] = [
     {
       name: 'last-vote-not-asked',
       title: 'A replica forgets that it voted in this view.',
-      seenIn: 'C3; toy mutant "honest votes twice in a view"',
+      seenIn: 'C3',
       breaks: 'safety',
     },
     { isVotingOpen: (view, { view: current }) => view === current },
@@ -343,7 +343,7 @@ const voting: readonly HotStuffBug[] = [
     {
       name: 'vote-not-durable',
       title: 'A vote is sent before it is on the disk.',
-      seenIn: 'C3, K2; "lastVoted/lock not durable"',
+      seenIn: 'C3, K2',
       breaks: 'safety',
     },
     unwritten('safety', () => null),
@@ -352,7 +352,7 @@ const voting: readonly HotStuffBug[] = [
     {
       name: 'lock-not-durable',
       title: 'The disk holds the last vote, but not its lock.',
-      seenIn: 'C3: "durably in one write"',
+      seenIn: 'C3',
       breaks: 'safety',
     },
     unwritten('safety', (value) => ({
@@ -396,7 +396,7 @@ const waiting: readonly HotStuffBug[] = [
     {
       name: 'timer-doubles-for-ever',
       title: 'Each lost view doubles the timeout without a cap, and commits do not reset it.',
-      seenIn: 'C25; "the vulnerability of timer doubling mechanism"',
+      seenIn: 'C25',
       breaks: 'liveness',
     },
     {
@@ -424,7 +424,7 @@ const waiting: readonly HotStuffBug[] = [
   ),
 ];
 
-// The classic mistakes (A.4.9): they show why each rule is needed, and that the checkers notice when it is missing.
+// The classic mistakes: they show why each rule is needed, and that the checkers notice when it is missing.
 
 export const bugs: readonly HotStuffBug[] = [
   ...certificates,

@@ -521,7 +521,7 @@ const switchedOn: readonly PbftBug[] = [
     {
       name: 'forgets-to-roll-back',
       title: 'A view change does not roll back tentative execution.',
-      seenIn: 'TOCS 2002, §5.1.2; A.2.4',
+      seenIn: 'TOCS 2002, §5.1.2',
       breaks: 'safety',
       switches: ['tentative-execution'],
     },
@@ -535,7 +535,7 @@ const switchedOn: readonly PbftBug[] = [
     {
       name: 'tentative-as-final',
       title: 'A tentative answer is sent as if it were final.',
-      seenIn: 'TOCS 2002, §5.1.2; A.2.4',
+      seenIn: 'TOCS 2002, §5.1.2',
       breaks: 'safety',
       switches: ['tentative-execution'],
     },
@@ -555,7 +555,7 @@ const switchedOn: readonly PbftBug[] = [
   ),
 ];
 
-// The classic mistakes (A.2.7) show why each rule is needed, and that the checkers notice when it is missing.
+// The classic mistakes show why each rule is needed, and that the checkers notice when it is missing.
 
 export const bugs: readonly PbftBug[] = [
   ...ordering,

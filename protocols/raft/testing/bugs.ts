@@ -572,7 +572,6 @@ export const bugs: readonly RaftBug[] = [
 ];
 
 /** `rules`, but a snapshot is taken after every `every` entries and leaves `kept` of them in the log. 0: `rules`. */
-
 export function compacting(rules: honest.Rules, { every, kept }: World['snapshots']): honest.Rules {
   if (every === 0) return rules;
   return {

@@ -70,7 +70,7 @@ export const figureEight: Script = {
     // (a) S1 leads, and replicates to S2 alone.
     { type: 'cut', at: 900, from: [0], to: [2, 3, 4], bothWays: true },
     ...puts(1_000, 0, 1),
-    // (b) S1 crashes. S5 leads by the votes of S3, S4 and itself, and takes in another entry.
+    // (b) S1 crashes. S5 leads by the votes of S3, S4 and itself, and appends another entry.
     { type: 'crash', at: 1_020, machine: 0, write: 'kept' },
     { type: 'cut', at: 1_020, from: [1], to: [0, 2, 3, 4], bothWays: true },
     ...hurries(4, 1_020, 1_400),

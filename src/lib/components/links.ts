@@ -1,4 +1,4 @@
-/** The combined link faults that all seats declare, and who is connected in the lobby. */
+/** Combines the link faults that all seats declare. Also says who is connected in the lobby. */
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { LinkFaultView, LobbyMember, SeatView } from '../view/types.ts';
 import { list } from './words.ts';

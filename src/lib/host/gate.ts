@@ -1,5 +1,5 @@
 /**
- * Holds the input of a replica while its room is frozen. Its person may let single messages pass, in any order. The gate
+ * Holds the input of a replica while its room is frozen. Its owner may let single messages pass, in any order. The gate
  * comes before the intake, which would keep back the votes that a quorum does not need.
  */
 import type { MemberId } from '#protocols/contract/ids.ts';

@@ -26,7 +26,7 @@ export interface HostOptions {
    */
   readonly intervalEnds?: () => void;
   /** Called after every turn, when the state includes all received messages; and when a message was dropped. */
-  readonly turned: (() => void) | null;
+  readonly turnEnded: (() => void) | null;
 }
 
 /** Counts of dropped messages, for the screen. */

@@ -68,7 +68,7 @@ export class Host<M, S, N> {
     if ('envelope' in arrival && !this.#senders.accept(arrival.from, arrival.envelope)) {
       this.counters.stale++;
       // Others may be waiting for this message; it will not come.
-      return this.#options.turned?.();
+      return this.#options.turnEnded?.();
     }
     if (this.#inbox.length >= limits.inboxEnvelopesMax) {
       this.#inbox.shift();
@@ -120,7 +120,7 @@ export class Host<M, S, N> {
     return this.#timers.running(this.#time.now());
   }
 
-  /** Lets those of `names` that run expire now, in this order. */
+  /** Lets the named timers expire now, in this order, if they are running. */
   expire(names: readonly string[]): void {
     names.forEach((name, i) => this.#timers.expire(name, this.#time.now() + i + 1 - names.length));
     this.#run();
@@ -133,7 +133,7 @@ export class Host<M, S, N> {
     while (!this.#busy && !this.#halted && !this.#time.isPaused && this.#hasWork()) {
       this.#busy = true;
       this.#turn();
-      this.#options.turned?.();
+      this.#options.turnEnded?.();
       this.#finishTurn();
     }
     this.#running = false;

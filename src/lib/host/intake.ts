@@ -9,7 +9,7 @@
 import { statementsOf, type Aggregate } from '#protocols/kit/aggregate.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
-import type { Use } from '#protocols/contract/protocol.ts';
+import type { Relevance } from '#protocols/contract/protocol.ts';
 import type { Signed, Standing } from '#protocols/kit/signed.ts';
 import { VoteQueue } from './crypto/vote-queue.ts';
 import { claimsIn, soleStatementIn, type Claims } from './crypto/claims.ts';
@@ -23,7 +23,7 @@ export interface IntakeOptions<M> {
   /** A message of `from` was dropped; `why` is text for a person. */
   readonly refused: (from: MemberId, why: string) => void;
   /** Whether this message can still affect the replica. */
-  readonly useOf: (message: M) => Use;
+  readonly relevanceOf: (message: M) => Relevance;
   /** Gets every accepted statement before the host does. `null`: nobody listens. */
   readonly watch: ((statement: Signed, standing: Standing) => void) | null;
 }
@@ -61,11 +61,11 @@ export class Intake<M> {
   constructor(options: IntakeOptions<M>) {
     this.#options = options;
     this.#voteQueue = new VoteQueue({
-      useOf: ({ message }) => options.useOf(message),
-      decided: (from, ballot, use) => {
-        if (use === 'settled') this.#letIn(from, ballot.envelope, [ballot], 'unverified');
-        else if (use === 'verify') this.#verifyVotes(from, ballot.envelope, [ballot]);
-        else this.#takeIn(from, arrivalOf(from, ballot.envelope, [ballot.message]));
+      relevanceOf: ({ message }) => options.relevanceOf(message),
+      decided: (from, ballot, relevance) => {
+        if (relevance === 'settled') this.#letIn(from, ballot.envelope, [ballot], 'unverified');
+        else if (relevance === 'verify') this.#verifyVotes(from, ballot.envelope, [ballot]);
+        else this.#enqueue(from, arrivalOf(from, ballot.envelope, [ballot.message]));
       },
     });
   }
@@ -75,12 +75,12 @@ export class Intake<M> {
     const { verifier, deliver } = this.#options;
     if (!verifier) return deliver(arrival);
     if (arrival.type === 'envelope') this.#sort(from, arrival);
-    else this.#takeIn(from, arrival);
+    else this.#enqueue(from, arrival);
   }
 
   /** Call it after each turn of the replica, when its state includes everything delivered before. */
-  turned(): void {
-    this.#voteQueue.turned();
+  turnEnded(): void {
+    this.#voteQueue.turnEnded();
   }
 
   #sort(from: MemberId, arrival: Extract<Arrival<M>, { type: 'envelope' }>): void {
@@ -89,23 +89,24 @@ export class Intake<M> {
     const settled: QueuedVote<M>[] = [];
     const votes: QueuedVote<M>[] = [];
     for (const message of envelope.messages) {
-      const use = this.#options.useOf(message);
+      const relevance = this.#options.relevanceOf(message);
       // The link proves the sender, so nobody can block or fake another replica's vote.
-      const statement = use === 'needed' ? null : soleStatementIn(message, from);
-      if (use === 'needed' || statement === null) rest.push(message);
-      else if (use === 'settled') settled.push({ message, statement, countsFor: '', envelope });
+      const statement = relevance === 'needed' ? null : soleStatementIn(message, from);
+      if (relevance === 'needed' || statement === null) rest.push(message);
+      else if (relevance === 'settled')
+        settled.push({ message, statement, countsFor: '', envelope });
       else {
-        const vote = { message, statement, countsFor: use.countsFor, envelope };
+        const vote = { message, statement, countsFor: relevance.countsFor, envelope };
         const isBusy = (this.#voting.get(from) ?? 0) + votes.length >= limits.verifyingAtOnceMax;
-        const place = isBusy ? 'needed' : this.#voteQueue.place(from, vote, use);
+        const place = isBusy ? 'needed' : this.#voteQueue.place(from, vote, relevance);
         if (place === 'verify') votes.push(vote);
         else if (place === 'needed') rest.push(message);
       }
     }
     if (settled.length > 0) this.#letIn(from, envelope, settled, 'unverified');
     if (votes.length > 0) this.#verifyVotes(from, envelope, votes);
-    if (rest.length === envelope.messages.length) this.#takeIn(from, arrival);
-    else if (rest.length > 0) this.#takeIn(from, arrivalOf(from, envelope, rest));
+    if (rest.length === envelope.messages.length) this.#enqueue(from, arrival);
+    else if (rest.length > 0) this.#enqueue(from, arrivalOf(from, envelope, rest));
   }
 
   #verifyVotes(from: MemberId, envelope: Envelope<M>, votes: readonly QueuedVote<M>[]): void {
@@ -144,7 +145,7 @@ export class Intake<M> {
     deliver({ type: standing === 'verified' ? type : 'unverified', ...arrival });
   }
 
-  #takeIn(from: MemberId, arrival: Arrival<M>): void {
+  #enqueue(from: MemberId, arrival: Arrival<M>): void {
     const { verifier } = this.#options;
     if (!verifier) return;
     const waiting = { arrival, claims: claimsOf(arrival) };

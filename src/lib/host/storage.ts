@@ -15,7 +15,7 @@ export type LoadOutcome =
   | { readonly ok: true; readonly durable: DurableState }
   /**
    * `damaged`: the stored data is lost or changed. Never use the rest of it: a replica that forgot a vote could vote
-   * twice. Its person has to return with a new key.
+   * twice. Its owner has to return with a new key.
    */
   | { readonly ok: false; readonly error: string; readonly damaged: boolean };
 

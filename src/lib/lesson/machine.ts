@@ -16,7 +16,7 @@ export interface MachineState {
   readonly store: readonly (readonly [string, string])[];
   /** Its messages, by kind. */
   readonly sent: Readonly<Record<string, number>>;
-  /** Whether its person has set a fault on a link, or a lie. */
+  /** Whether its owner has set a fault on a link, or a lie. */
   readonly hasFaults: boolean;
   readonly isLying: boolean;
 }

@@ -80,7 +80,7 @@ export class Participant {
     return { turn, replica: this.#replica(), actedBy, seal, opened: phase === 'ask' ? [] : votes };
   }
 
-  /** Whether its person has used other controls, so that the replica is not as the lesson needs it. */
+  /** Whether its owner has used other controls, so that the replica is not as the lesson needs it. */
   get isAstray(): boolean {
     const state = this.#state;
     if (!state || this.#run.phase === 'verdict' || clusterOf(this.#lesson, this.#run).scenario)

@@ -55,9 +55,9 @@ export interface FaultOptions {
 
 /** One peer's faults and what is in flight to it. */
 interface Lane {
-  /** As this tab's person set them. */
+  /** As this tab's user set them. */
   own: LinkFaults;
-  /** Those in force: the own faults, and the cut of a partition. */
+  /** Those in force: this tab's faults, and the cut of a partition. */
   faults: LinkFaults;
   readonly counters: { -readonly [Name in keyof FaultCounters]: number };
   readonly flights: Flights;
@@ -122,7 +122,7 @@ export class FaultyMesh implements MeshTransport {
     return true;
   }
 
-  /** Ends the own faults. Sections in flight still arrive with their delay, and the delay of the pace stays. */
+  /** Ends this tab's faults. Sections in flight still arrive with their delay, and the delay of the pace stays. */
   heal(): void {
     for (const lane of this.#lanes.values()) lane.own = noFaults;
     this.#combine();

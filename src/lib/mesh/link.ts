@@ -77,16 +77,16 @@ export class Link {
    */
   moveTo(channel: Channel): void {
     const from = this.channel;
-    this.#settleMove();
-    const timer = this.clock.setTimeout(() => this.#settleMove(), meshLimits.moveTimeoutMs);
+    this.#endMove();
+    const timer = this.clock.setTimeout(() => this.#endMove(), meshLimits.moveTimeoutMs);
     this.#move = { from, held: [], heldBytes: 0, timer };
     this.channel = channel;
-    from.onClose(() => this.#settleMove());
+    from.onClose(() => this.#endMove());
     channel.onClose((why) => this.#end('failed', why));
     channel.onMessage((frame) => this.#hold(frame));
     from.send(new Uint8Array([frameType.moved]));
     this.#outbox.moveTo(channel);
-    if (this.#othersMoved) this.#settleMove();
+    if (this.#othersMoved) this.#endMove();
     this.events.changed();
   }
 
@@ -195,7 +195,7 @@ export class Link {
   leave(reason: string): void {
     if (this.#state === 'ended') return;
     this.#state = 'ended';
-    this.#settleMove();
+    this.#endMove();
     this.channel.send(bye(reason));
     this.channel.close();
   }
@@ -204,7 +204,7 @@ export class Link {
   abandon(): void {
     if (this.#state === 'ended') return;
     this.#state = 'ended';
-    this.#settleMove();
+    this.#endMove();
     this.channel.close();
   }
 
@@ -212,11 +212,11 @@ export class Link {
     if (this.#move === null) return this.#receive(frame);
     this.#move.held.push(frame);
     this.#move.heldBytes += frame.byteLength;
-    if (this.#move.heldBytes > meshLimits.queueBytesMax) this.#settleMove();
+    if (this.#move.heldBytes > meshLimits.queueBytesMax) this.#endMove();
   }
 
   /** Ends the move: closes the old channel and receives the frames that waited. */
-  #settleMove(): void {
+  #endMove(): void {
     const move = this.#move;
     if (move === null) return;
     this.#move = null;
@@ -265,7 +265,7 @@ export class Link {
       }
       case frameType.moved:
         this.#othersMoved = this.#move === null;
-        this.#settleMove();
+        this.#endMove();
         return frame.byteLength === 1;
       case frameType.bye: {
         const reason = byeReason(frame);
@@ -282,7 +282,7 @@ export class Link {
   #end(how: 'failed' | 'said-bye', why: string): void {
     if (this.#state === 'ended') return;
     this.#state = 'ended';
-    this.#settleMove();
+    this.#endMove();
     this.events.ended(how, why);
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Lets several members in one tab share the links of that tab. One member, the tab's person, has links of its own. The
- * others, its lodgers, reach each other in memory. They reach members of another tab over the link between the persons
- * of the two tabs, in sections of kind `carried`:
+ * others ("lodgers", that is, bots) reach each other in memory. They reach members of another tab over the link between
+ * the persons of the two tabs, in sections of kind `carried`:
  *
  * | to (16) | from (16) | a frame of relay.ts; nothing: `from` is not there |
  *

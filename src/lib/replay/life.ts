@@ -6,7 +6,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { settingOf } from '../room/epoch/genesis.ts';
 import type { LifeEnd, LifeLine, Line } from '../room/recording/lines.ts';
 import { coresOf, type CreateCore } from '../tab/replica/cores.ts';
-import { turned } from '../tab/replica/lying.ts';
+import { makeLiar } from '../tab/replica/lying.ts';
 import { eventOf, isRecordedAs, mapOf } from '../tab/replica/recorder.ts';
 import type { AnyReplica } from '../tab/replica/turnable.ts';
 import type { Mark, MarkedLife } from './order.ts';
@@ -129,7 +129,7 @@ export class ReplayedLife implements MarkedLife {
     const another = (): AnyReplica => create(new Service());
     const tools = { self, voters, timing, another, durable: () => this.#disk };
     const tell = () => undefined;
-    this.#current = await turned(honest, { protocol, behaviours, tools, tell });
+    this.#current = await makeLiar(honest, { protocol, behaviours, tools, tell });
   }
 }
 

@@ -49,7 +49,7 @@ export async function recordedStep(
   return null;
 }
 
-/** What a step took in, in words. */
+/** The input of a step, in words. */
 export function tookIn(event: { readonly type: string; readonly [key: string]: unknown }): string {
   if ('message' in event) return wordsOf(event['message']);
   if (event.type === 'request') return requestWords(event['requests'] as ClientMessage[]);

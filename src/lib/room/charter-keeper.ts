@@ -41,7 +41,7 @@ export interface KeeperOptions {
   readonly founder: MemberId;
   readonly clock: Clock;
   readonly attendance: Pick<Attendance, 'here' | 'wasHere'>;
-  /** A charter outranks those before it: tell everybody. */
+  /** Called when a charter outranks all earlier ones. The caller passes it on to everybody. */
   readonly heard: (signed: SignedCharter) => void;
   readonly adopted: (news: Adopted) => void;
 }
@@ -51,7 +51,7 @@ export interface Adopted {
   readonly charter: Charter;
   /** `null`: this tab did not know the room. */
   readonly before: Charter | null;
-  /** How the room changed hands with it, if it did. */
+  /** How the room got a new facilitator with this charter; `null` if it did not. */
   readonly handover: Handover | null;
 }
 
@@ -65,7 +65,7 @@ type Change = (charter: Charter) => Partial<Charter> | Promise<Partial<Charter>>
 export class CharterKeeper {
   readonly #options: KeeperOptions;
   #newest: SignedCharter | null = null;
-  /** The last one that `adopted` was called with. One that is replaced while it is written is left out. */
+  /** The last charter passed to `adopted`. A charter that is replaced while it is being stored is never passed. */
   #adopted: SignedCharter | null = null;
   /** By this device's clock, in ms since 1970. */
   #newestAt = 0;
@@ -92,7 +92,7 @@ export class CharterKeeper {
     return facilitatorOf(this.#newest?.succession ?? [], this.#options.founder);
   }
 
-  /** Whether this tab's person had the room before, and may therefore take it back. */
+  /** Whether this tab's user had the room before, and may therefore take it back. */
   get mayTakeBack(): boolean {
     const { seat, founder } = this.#options;
     const before = this.#newest?.succession.slice(0, -1).map(holderOf) ?? [];
@@ -112,7 +112,7 @@ export class CharterKeeper {
     if (parsed.success) await this.offer(parsed.output);
   }
 
-  /** Takes in a charter from another member. Resolves to what is wrong with it, `null` if nothing is. */
+  /** Handles a charter from another member. Resolves to what is wrong with it, `null` if nothing is. */
   async offer(signed: SignedCharter): Promise<string | null> {
     if (!this.#isNews(signed)) return null;
     const problem = await charterProblem(signed, this.#options.code);
@@ -142,7 +142,7 @@ export class CharterKeeper {
     const { handedTo, removed } = this.#newest.charter;
     const { named } = stepOf(this.#newest);
     const here = attendance.here();
-    // The member who was to get the room has left.
+    // The member to whom the room was being handed has left.
     if (handedTo && !here.some((id) => id === handedTo))
       void this.order(() => ({ handedTo: null }));
     const next = handedTo ? named : namedNext(named, { here, removed });
@@ -159,7 +159,7 @@ export class CharterKeeper {
   }
 
   /**
-   * This tab's person runs the room from now on. Nothing else changes. If they had the room before, their new step ends
+   * This tab's user runs the room from now on. Nothing else changes. If they had the room before, their new step ends
    * everything that followed their old one. `support`: signatures of those who miss the facilitator of the step
    * `former`.
    */

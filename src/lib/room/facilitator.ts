@@ -71,7 +71,7 @@ export class Facilitator {
     return this.#session.isFacilitator;
   }
 
-  /** The facilitator is gone, and this tab's person runs the room from now on. */
+  /** The facilitator is gone, and this tab's user runs the room from now on. */
   async takeOver(): Promise<void> {
     const { keeper, support } = this.#session.gossip;
     await keeper.claim(await support.gather());

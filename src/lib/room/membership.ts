@@ -13,7 +13,7 @@ export class Membership {
     this.#configuration = { voters: roster, votersOld: [], learners: [] };
   }
 
-  /** Takes in the report of one replica. */
+  /** Handles the report of one replica. */
   learn({ term, lastIndex, configuration }: ReplicaSummary): void {
     const { term: knownTerm, lastIndex: knownIndex } = this.#known;
     if (term < knownTerm || (term === knownTerm && lastIndex < knownIndex)) return;

@@ -140,13 +140,13 @@ export class RoomSession {
     this.#declare();
   }
 
-  /** Ends every fault that this tab's person has set. */
+  /** Ends every fault that this tab's user has set. */
   heal(): void {
     this.mesh.heal();
     this.#declare();
   }
 
-  /** Reports the state of this tab's machine, and the faults that its person has set. */
+  /** Reports the state of this tab's machine, and the faults that its owner has set. */
   report(): void {
     const { run, machine, mesh } = this;
     if (!run?.machine || !machine) return;

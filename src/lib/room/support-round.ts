@@ -38,7 +38,7 @@ export class SupportRound {
     this.#options = options;
   }
 
-  /** Collects support for a take-over by this tab's person; `null`: no charter is known yet. */
+  /** Collects support for a take-over by this tab's user; `null`: no charter is known yet. */
   async gather(): Promise<Support | null> {
     const { seat, clock, attendance, keeper, say } = this.#options;
     const last = keeper.newest && stepOf(keeper.newest);

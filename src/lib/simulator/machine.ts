@@ -1,6 +1,6 @@
 /** One machine: a disk and a clock that survive crashes, and while it is up, a replica in its host. */
 import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
-import type { Use } from '#protocols/contract/protocol.ts';
+import type { Relevance } from '#protocols/contract/protocol.ts';
 import type { Replica, Ticks } from '#protocols/contract/replica.ts';
 import type { Signed, Standing } from '#protocols/kit/signed.ts';
 import { Service } from '#protocols/contract/service.ts';
@@ -40,7 +40,7 @@ export interface MachineContext {
   /** A message of a member was dropped. */
   readonly refused: (from: MemberId, why: string) => void;
   /** Whether a message can still affect its replica in this state. */
-  readonly useOf: (state: Readonly<unknown>, message: unknown) => Use;
+  readonly relevanceOf: (state: Readonly<unknown>, message: unknown) => Relevance;
   /** Gets every statement that this machine signed or accepted, and once more if its share was found to be false. */
   readonly hears: ((statement: Signed, standing: Standing | 'falseShare') => void) | null;
 }
@@ -84,7 +84,7 @@ export class Machine {
 
   start(): void {
     if (this.#life || this.lost) return;
-    const { self, roster, cluster, timing, disk, create, keys, refused, useOf, hears } =
+    const { self, roster, cluster, timing, disk, create, keys, refused, relevanceOf, hears } =
       this.#context;
     const service = new Service();
     const replica = create(service);
@@ -107,13 +107,13 @@ export class Machine {
         ? { answer: answering(aggregates, (statement) => hears?.(statement, 'falseShare')) }
         : {}),
       watch: hears && ((statement) => hears(statement, 'verified')),
-      turned: () => intake.turned(),
+      turnEnded: () => intake.turnEnded(),
     });
     const intake = new Intake({
       verifier: keys?.verifier ?? null,
       deliver: (arrival) => host.receive(arrival),
       refused,
-      useOf: (message) => useOf(replica.state, message),
+      relevanceOf: (message) => relevanceOf(replica.state, message),
       watch: hears,
     });
     this.#life = { host, intake, environment, replica, service };

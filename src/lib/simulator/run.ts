@@ -177,7 +177,7 @@ function play(
 }
 
 /**
- * Checks that no honest replica is convicted; and with at most 2f liars, that a fork convicts at least f + 1 (B.4.1).
+ * Checks that no honest replica is convicted; and with at most 2f liars, that a fork convicts at least f + 1 (V2).
  */
 function injusticeOf(
   { framed, fork }: ForensicRecord,
@@ -185,12 +185,12 @@ function injusticeOf(
   liarsTolerated: number,
 ): Violation | null {
   if (framed.length > 0) {
-    return { id: 'B.4', text: `${framed.join(', ')} is convicted but never lied` };
+    return { id: 'V1', text: `${framed.join(', ')} is convicted but never lied` };
   }
   const isOwed = fork?.verdict === 'cannot tell' && liars <= 2 * liarsTolerated;
   if (!isOwed) return null;
   return {
-    id: 'B.4.1',
+    id: 'V2',
     text: `${fork.what} forked, and the evidence cannot tell: ${fork.because}`,
   };
 }

@@ -242,7 +242,7 @@ export class Simulation {
       trace,
       keys: this.#keys && { signer: this.#keys.signerOf(self), verifier: this.#keys },
       refused: () => this.counts.refused++,
-      useOf: (state, message) => harness.protocol.useOf?.(state, message) ?? 'needed',
+      relevanceOf: (state, message) => harness.protocol.relevanceOf?.(state, message) ?? 'needed',
       hears: hears ? (statement, standing) => hears(self, statement, standing) : null,
     });
   }

@@ -26,7 +26,7 @@ interface Told {
 export class ClusterFold {
   readonly seats = new SeatFolds();
   readonly flights = new Flights();
-  /** A copy of the state: the own replica's, or without one the latest that arrived. */
+  /** A copy of the state: this tab's replica's, or without one the latest that arrived. */
   store: Extract<SeatNews, { type: 'store' }> | null = null;
   readonly asked: Asked;
   readonly proposals: Proposals;

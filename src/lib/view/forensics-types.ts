@@ -1,4 +1,4 @@
-/** What screens show about lies: declarations, evidence, a fork, and the lies of the own replica. */
+/** What screens show about lies: declarations, evidence, a fork, and the lies of this tab's replica. */
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Subject } from '#protocols/kit/evidence.ts';
@@ -90,7 +90,7 @@ export interface ToldView {
   readonly message: string;
 }
 
-/** One lie of the own replica. */
+/** One lie of this tab's replica. */
 export interface LieView {
   readonly number: number;
   readonly what: string;
@@ -102,7 +102,7 @@ export interface LieView {
   readonly taken: readonly ToldView[];
 }
 
-/** The own replica, which its person can make lie. */
+/** This tab's replica, which its owner can make lie. */
 export interface LiarView {
   /** Why it cannot lie, in words; `null` if it can. */
   readonly disabledBecause: string | null;

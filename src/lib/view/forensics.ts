@@ -20,7 +20,7 @@ export interface ForensicsFacts extends Cast {
   readonly convictions: readonly Evidence[];
   readonly fork: Fork | null;
   readonly reports: Reports;
-  /** The lies that the own replica told, oldest first; `null` for an observer. */
+  /** The lies that this tab's replica told, oldest first; `null` for an observer. */
   readonly lies: readonly (LieShown & { readonly number: number })[] | null;
   readonly isRunning: boolean;
   readonly mayLie: boolean;

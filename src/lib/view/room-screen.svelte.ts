@@ -109,7 +109,7 @@ export class RoomScreen {
     this.#redraw.soon();
   }
 
-  /** Pulls a lever of the own replica. The page handles `restartWiped` and `openAnother`. */
+  /** Pulls a lever of this tab's replica. The page handles `restartWiped` and `openAnother`. */
   pull(lever: Exclude<LeverId, 'restartWiped' | 'openAnother'>): void {
     const { session } = this;
     switch (lever) {
@@ -128,7 +128,7 @@ export class RoomScreen {
     }
   }
 
-  /** Sends a request to the own replica. `Asked` tells the outcome. */
+  /** Sends a request to this tab's replica. `Asked` tells the outcome. */
   operate(operation: Operation): void {
     this.session.run?.machine?.operate(operation);
   }

@@ -29,7 +29,7 @@ export type Condition =
   | 'running'
   /** Its worker was terminated; only its disk is left. */
   | 'crashed'
-  /** Its person stopped its clock and inbox, like a closed laptop. */
+  /** Its owner stopped its clock and inbox, like a closed laptop. */
   | 'paused'
   /** The facilitator stopped time for the whole room. */
   | 'frozen'
@@ -58,7 +58,7 @@ export interface SeatView {
   /** `a bot in Leo’s tab`; empty for a person's. */
   readonly bot: string;
   readonly condition: Condition;
-  /** `declared`: its person says that it lies. `convicted`: evidence proves that it has lied in this epoch. */
+  /** `declared`: its owner says that it lies. `convicted`: evidence proves that it has lied in this epoch. */
   readonly liar: 'declared' | 'convicted' | null;
   /** It has been silent for too long, so its picture is out of date. */
   readonly stale: boolean;
@@ -75,11 +75,11 @@ export interface SeatView {
   readonly summary: ReplicaSummary | null;
   /** The running election timer: when it was set here, and how long it runs. `null` for leaders and stopped clocks. */
   readonly timer: { readonly setAt: number; readonly ticks: number } | null;
-  /** The tab-to-tab link from this tab; `null` for the own seat and outside a room. */
+  /** The tab-to-tab link from this tab; `null` for this tab's seat and outside a room. */
   readonly link: LinkStatus | null;
   /** Messages that wait for it; only while a room is played by hand. */
   readonly waiting?: number;
-  /** Faults that its person set on its links. */
+  /** Faults that its owner set on its links. */
   readonly faults: readonly LinkFaultView[];
 }
 
@@ -138,7 +138,7 @@ export type LeverId =
   | 'healMine'
   | 'openAnother';
 
-/** A button for the own replica. If it is disabled, it stays visible and says why. */
+/** A button for this tab's replica. If it is disabled, it stays visible and says why. */
 export interface LeverView {
   readonly id: LeverId;
   readonly label: string;

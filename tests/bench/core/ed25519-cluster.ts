@@ -123,7 +123,7 @@ export class Ed25519Cluster<M, S, N> {
       return verify(...question);
     };
     const context = { self, voters, timing: profiles.fast, service: new Service() };
-    const { create, useOf } = this.#measured.protocol;
+    const { create, relevanceOf } = this.#measured.protocol;
     const replica = create(context);
     const verifier = new EpochVerifier(this.#domain, this.#keys, countedVerify);
     const host = new Host(replica, this.#environment(self), {
@@ -134,13 +134,13 @@ export class Ed25519Cluster<M, S, N> {
       stallTicks: Infinity,
       signer: createEpochSigner(counted, this.#domain, verifier),
       watch: null,
-      turned: () => intake.turned(),
+      turnEnded: () => intake.turnEnded(),
     });
     const intake = new Intake<M>({
       verifier,
       deliver: (arrival) => host.receive(arrival),
       refused: (from, why) => fail(`from ${from}: ${why}`),
-      useOf: (message) => useOf?.(replica.state, message) ?? 'needed',
+      relevanceOf: (message) => relevanceOf?.(replica.state, message) ?? 'needed',
       watch: null,
     });
     this.#intakes.set(self, intake);

@@ -92,8 +92,8 @@ export class SymbolicCluster<M, S, N> implements Subject {
 
   #receive(node: Node<M, S, N>, event: Received<M> | Asked<M>): void {
     const isMessage = event.type === 'receive';
-    const { useOf } = this.#measured.protocol;
-    if (isMessage && useOf?.(node.replica.state, event.message) === 'settled') {
+    const { relevanceOf } = this.#measured.protocol;
+    if (isMessage && relevanceOf?.(node.replica.state, event.message) === 'settled') {
       return this.#step(node, { ...event, type: 'unverified' });
     }
     if (this.#isGood(claimsIn(isMessage ? event.message : event.requests))) this.#step(node, event);

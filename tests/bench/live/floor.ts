@@ -141,7 +141,7 @@ function install(bytes: number): void {
         });
     });
   const own = -1;
-  // One command at a time: the appends leave while the own disk writes, and a majority commits. At the end, wait for
+  // One command at a time: the appends leave while this tab's disk writes, and a majority commits. At the end, wait for
   // all messages in flight, or they would disturb the next measurement.
   const commitsFor = async (
     { ms, acks, peers }: { ms: number; acks: number; peers: number },

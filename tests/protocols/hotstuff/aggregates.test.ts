@@ -1,4 +1,4 @@
-/** Certificates that are aggregates (A.4.5): combined by the host, and read like any other. */
+/** Certificates that are aggregates: combined by the host, and read like any other. */
 import { describe, expect, test } from 'vitest';
 import { bitmapOf, statementsOf, type Aggregate } from '#protocols/kit/aggregate.ts';
 import type { Signed } from '#protocols/kit/signed.ts';
@@ -110,7 +110,7 @@ describe('[H2] an aggregate', () => {
   });
 });
 
-describe('[B.4.1] forensics, by aggregates alone', () => {
+describe('[V2] forensics, by aggregates alone', () => {
   const rules = accountabilityOf(threeChain);
   const verification = verificationContextOf(4);
   const shownBy = (signers: readonly number[], body: Vote) =>

@@ -1,4 +1,4 @@
-/** The catalogue for HotStuff (B.4): what convicts, and what looks similar but does not. */
+/** The catalogue for HotStuff (V1): what convicts, and what looks similar but does not. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import {

@@ -1,4 +1,4 @@
-/** B.4.1: two certificates that contradict each other, and who is proved to have lied. */
+/** V2: two certificates that contradict each other, and who is proved to have lied. */
 import { describe, expect, test } from 'vitest';
 import { evidenceProblem, type Accountability, type Verdict } from '#protocols/kit/evidence.ts';
 import type { Signed } from '#protocols/kit/signed.ts';
@@ -37,7 +37,7 @@ const named = ({ evidence }: Verdict<HotStuffStatement>): string[] =>
   evidence.map(({ kind, accused }) => `${kind} ${Number(`0x${accused}`)}`).sort();
 
 describe('in one view', () => {
-  test('[BH13, B.4.1] two of four vote for both blocks: both are named, the honest are not', () => {
+  test('[BH13, V2] two of four vote for both blocks: both are named, the honest are not', () => {
     const certificates = [votes([0, 2, 3], vote(7, 'a')), votes([1, 2, 3], vote(7, 'b'))] as const;
     for (const rules of [chained, jolteon]) {
       expect(rules.conflictOf(...certificates)).toBe('view 7');
@@ -58,7 +58,7 @@ describe('in one view', () => {
       [1, 3, 4, 5, 6],
       ['E2 3', 'E2 4', 'E2 5', 'E2 6'],
     ],
-  ])('[B.4.1] of seven, three or four', (first, second, expected) => {
+  ])('[V2] of seven, three or four', (first, second, expected) => {
     const verdict = judge(chained, {
       certificates: [votes(first, vote(7, 'a')), votes(second, vote(7, 'b'))],
       n: 7,
@@ -73,7 +73,7 @@ describe('in two views, three chains', () => {
   const before = votes([0, 2, 3], vote(7, 'c', 6, 5));
   const after = votes([1, 2, 3], vote(9, 'x', 4, 3));
 
-  test('[E10, B.4.1] replicas that voted against their lock are named', () => {
+  test('[E10, V2] replicas that voted against their lock are named', () => {
     expect(chained.conflictOf(before, after)).toBe('view 5');
     for (const certificates of [
       [before, after],
@@ -85,7 +85,7 @@ describe('in two views, three chains', () => {
     }
   });
 
-  test('[B.4.1] commits far apart: the first conflicting certificate is found among the statements at hand', () => {
+  test('[V2] commits far apart: the first conflicting certificate is found among the statements at hand', () => {
     const much = votes([0, 1, 2], vote(13, 'z', 12, 11));
     expect(chained.conflictOf(before, much)).toBeNull();
     const atHand = [...votes([0, 1, 2], vote(12, 'y', 11, 9)), ...after, by(1, vote(7, 'q', 6, 5))];
@@ -122,7 +122,7 @@ describe('in two views, two chains', () => {
   const before = votes([0, 2, 3], vote(7, 'c', 6));
   const after = votes([1, 2, 3], vote(9, 'x', 4));
 
-  test('[E11, B.4.1] replicas that hid the certificate in their timeouts are named', () => {
+  test('[E11, V2] replicas that hid the certificate in their timeouts are named', () => {
     expect(jolteon.conflictOf(before, after)).toBe('view 6');
     const atHand = timeouts([1, 2, 3], timeout(8, 4));
     const verdict = judge(jolteon, { certificates: [before, after], atHand });
@@ -130,7 +130,7 @@ describe('in two views, two chains', () => {
     expect(named(verdict)).toEqual(['E11 2', 'E11 3']);
   });
 
-  test('[B.4.1] without the timeouts it cannot tell, and names nobody', () => {
+  test('[V2] without the timeouts it cannot tell, and names nobody', () => {
     const verdict = judge(jolteon, { certificates: [before, after] });
     expect(verdict).toMatchObject({ verdict: 'cannot tell', evidence: [] });
   });
@@ -140,7 +140,7 @@ describe('with phases', () => {
   const committed = votes([0, 2, 3], phaseVote('commit', 5, 'a'));
   const prepared = votes([1, 2, 3], phaseVote('prepare', 8, 'x', 4));
 
-  test('[BH13, B.4.1] in one view: replicas that voted to prepare both blocks are named', () => {
+  test('[BH13, V2] in one view: replicas that voted to prepare both blocks are named', () => {
     const certificates = [
       votes([0, 2, 3], phaseVote('prepare', 5, 'a')),
       votes([1, 2, 3], phaseVote('prepare', 5, 'b')),
@@ -149,7 +149,7 @@ describe('with phases', () => {
     expect(named(judge(basic, { certificates: [...certificates] }))).toEqual(['E2 2', 'E2 3']);
   });
 
-  test('[E9, B.4.1] in two views: replicas that voted to commit a block, and to prepare one that conflicts, are named', () => {
+  test('[E9, V2] in two views: replicas that voted to commit a block, and to prepare one that conflicts, are named', () => {
     expect(basic.conflictOf(committed, prepared)).toBe('view 5');
     for (const certificates of [
       [committed, prepared],
@@ -161,7 +161,7 @@ describe('with phases', () => {
     }
   });
 
-  test('[E9, B.4.1] two decisions: the votes to prepare against the first are found among the statements at hand', () => {
+  test('[E9, V2] two decisions: the votes to prepare against the first are found among the statements at hand', () => {
     const decided = votes([0, 1, 2], phaseVote('commit', 8, 'x', 4));
     expect(basic.conflictOf(committed, decided)).toBe('view 5');
     const atHand = [...prepared, by(1, phaseVote('prepare', 6, 'q'))];
@@ -227,7 +227,7 @@ describe('the certificates that prove a decision', () => {
     expect(of(chained, circle, 'p')).toEqual([9, 10]);
   });
 
-  test('[B.4.1] if two ledgers fork, a certificate of one contradicts a certificate of the other', () => {
+  test('[V2] if two ledgers fork, a certificate of one contradicts a certificate of the other', () => {
     const other = [vote(4, 'x', 2, 1), vote(8, 'y', 4, 2), vote(9, 'z', 8, 4), vote(10, 'w', 9, 8)];
     const ours = chained.decisionOf(chain, { n: 1, digest: digest('a') });
     const theirs = chained.decisionOf(
@@ -242,7 +242,7 @@ describe('the certificates that prove a decision', () => {
 });
 
 describe('cannot tell', () => {
-  test('[B.4.1] three of four lie: their certificate claims to stand on a view that never existed', () => {
+  test('[V2] three of four lie: their certificate claims to stand on a view that never existed', () => {
     const before = votes([0, 2, 3], vote(7, 'c', 6, 5));
     const after = votes([1, 2, 3], vote(11, 'x', 10, 9));
     const verdict = judge(chained, { certificates: [before, after] });

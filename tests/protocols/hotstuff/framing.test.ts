@@ -1,5 +1,5 @@
 /**
- * No framing (B.4): the statements of an honest replica are never evidence against it, in any order, even with crashes,
+ * No framing (V1): the statements of an honest replica are never evidence against it, in any order, even with crashes,
  * restarts, lost writes, timeouts and partitions.
  */
 import { expect, test } from 'vitest';
@@ -34,7 +34,7 @@ test.each<[ProtocolName, number]>([
   ['hotstuff', 7],
   ['jolteon', 4],
   ['jolteon', 7],
-])('[B.4] %s, %i honest replicas, six storms: nothing convicts anyone', (name, nodes) => {
+])('[V1] %s, %i honest replicas, six storms: nothing convicts anyone', (name, nodes) => {
   let crashes = 0;
   for (let seed = 1; seed <= 6; seed++) {
     const { violation, faults, statements, found } = overheard(name, seed, nodes);

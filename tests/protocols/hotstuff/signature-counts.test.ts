@@ -1,4 +1,4 @@
-/** D.4: how many replica signatures the host of each replica checks for a block. */
+/** How many replica signatures the host of each replica checks for a block. */
 import { expect, test } from 'vitest';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -108,7 +108,7 @@ class Cluster {
       stallTicks: Infinity,
       signer: createEpochSigner({ self, publicKey, sign }, domain, verifier),
       watch: null,
-      turned: () => intake.turned(),
+      turnEnded: () => intake.turnEnded(),
     });
     const intake = new Intake<HotStuffMessage>({
       verifier,
@@ -116,7 +116,7 @@ class Cluster {
       refused: (from, why) => {
         throw new Error(`from ${from}: ${why}`);
       },
-      useOf: (message) => hotStuff.useOf?.(replica.state, message) ?? 'needed',
+      relevanceOf: (message) => hotStuff.relevanceOf?.(replica.state, message) ?? 'needed',
       watch: null,
     });
     this.intakes.set(self, intake);
@@ -154,7 +154,7 @@ function countBy(texts: readonly string[]): Map<string, number> {
 }
 
 test.each([4, 16, 31])(
-  '[D.4] %i replicas: for a block each checks a quorum of votes once, and the proposal',
+  '%i replicas: for a block each checks a quorum of votes once, and the proposal',
   async (n) => {
     const quorum = byzantineQuorum(n);
     const cluster = new Cluster(n);

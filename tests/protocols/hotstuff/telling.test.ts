@@ -1,4 +1,4 @@
-/** A leader that proposes two blocks: the replicas show each other both proposals, which convict it (B.4, E1). */
+/** A leader that proposes two blocks: the replicas show each other both proposals, which convict it (V1, E1). */
 import { expect, test } from 'vitest';
 import * as basicRules from '#protocols/hotstuff/basic.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';

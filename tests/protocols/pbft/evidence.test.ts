@@ -1,4 +1,4 @@
-/** The catalogue of evidence (B.4): statements that convict, and similar ones that do not. */
+/** The catalogue of evidence (V1): statements that convict, and similar ones that do not. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { evidenceProblem, evidenceSchema, prove, type Evidence } from '#protocols/kit/evidence.ts';

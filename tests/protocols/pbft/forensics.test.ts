@@ -1,4 +1,4 @@
-/** B.4.1: finds the liars behind two contradicting commit certificates. */
+/** V2: finds the liars behind two contradicting commit certificates. */
 import { describe, expect, test } from 'vitest';
 import { evidenceProblem, type Verdict } from '#protocols/kit/evidence.ts';
 import type { Signed } from '#protocols/kit/signed.ts';
@@ -44,7 +44,7 @@ const named = ({ evidence }: Verdict<PbftStatement>): string[] =>
 const O = (view: number, name: string) => [by(view % 4, prePrepare(view, 1, name))];
 
 describe('in one view', () => {
-  test('[PS36, B.4.1] two of four sign both certificates: both are named, honest replicas are not', () => {
+  test('[PS36, V2] two of four sign both certificates: both are named, honest replicas are not', () => {
     const verdict = judge(
       [commits([0, 2, 3], commit(0, 1, 'a')), commits([1, 2, 3], commit(0, 1, 'b'))],
       [],
@@ -64,7 +64,7 @@ describe('in one view', () => {
       [1, 3, 4, 5, 6],
       ['E2 3', 'E2 4', 'E2 5', 'E2 6'],
     ],
-  ])('[B.4.1] of seven, three or four', (first, second, expected) => {
+  ])('[V2] of seven, three or four', (first, second, expected) => {
     const verdict = judge(
       [commits(first, commit(0, 1, 'a')), commits(second, commit(0, 1, 'b'))],
       [],
@@ -82,7 +82,7 @@ describe('in two views', () => {
   const showing = viewChange(1, { prepared: [certificate(0, 1, 'a')] });
   const after = commits([1, 2, 3], commit(1, 1, 'b'));
 
-  test('[E7, B.4.1] replicas that hid the commit from the new primary are named', () => {
+  test('[E7, V2] replicas that hid the commit from the new primary are named', () => {
     const verdict = judge([before, after], [by(1, newView(1, [honest, ...hiding]))]);
     expect(verdict.verdict).toBe('liars');
     expect(named(verdict)).toEqual(['E7 2', 'E7 3']);
@@ -92,14 +92,14 @@ describe('in two views', () => {
     ]);
   });
 
-  test('[E4, B.4.1] a new primary that ignored its view changes is named', () => {
+  test('[E4, V2] a new primary that ignored its view changes is named', () => {
     const V = [honest, by(2, showing), by(3, viewChange(1))];
     const verdict = judge([before, after], [by(1, newView(1, V))]);
     expect(named(verdict)).toEqual(['E4 1', 'E7 3']);
     expect(verdict.verdict).toBe('liars');
   });
 
-  test('[B.4.1] the first new view that gives the slot up counts', () => {
+  test('[V2] the first new view that gives the slot up counts', () => {
     const later = commits([0, 2, 3], commit(2, 1, 'b'));
     const shown = viewChange(2, { prepared: [certificate(1, 1, 'b')] });
     const second = by(
@@ -114,7 +114,7 @@ describe('in two views', () => {
     expect(named(judge([before, later], [second, first]))).toEqual(['E7 2', 'E7 3']);
   });
 
-  test('[B.4.1] a new view that keeps the slot accuses nobody', () => {
+  test('[V2] a new view that keeps the slot accuses nobody', () => {
     const kept = by(1, newView(1, [honest, by(2, showing), by(3, showing)], O(1, 'a')));
     const given = by(
       2,
@@ -128,7 +128,7 @@ describe('in two views', () => {
     expect(named(judge([before, later], [kept, given]))).toEqual(['E7 0', 'E7 2', 'E7 3']);
   });
 
-  test('[E4, B.4.1] an invalid new view accuses its primary, and does not count as the one that gave the slot up', () => {
+  test('[E4, V2] an invalid new view accuses its primary, and does not count as the one that gave the slot up', () => {
     const shows = [by(0, showing), by(2, showing), by(3, showing)];
     const refused = by(1, newView(1, shows));
     const V = [1, 2, 3].map((i) => by(i, viewChange(2)));
@@ -138,7 +138,7 @@ describe('in two views', () => {
     expect(verdict.because).toContain('the NEW-VIEW of view 2 gives up slot 1');
   });
 
-  test('[E2, B.4.1] replicas that prepared the rival and signed the commit are named by the two certificates', () => {
+  test('[E2, V2] replicas that prepared the rival and signed the commit are named by the two certificates', () => {
     const rival = viewChange(1, { prepared: [certificate(0, 1, 'b')] });
     const V = [1, 2, 3].map((i) => by(i, rival));
     const verdict = judge([before, after], [by(1, newView(1, V, O(1, 'b')))]);
@@ -161,13 +161,13 @@ describe('in two views', () => {
 describe('cannot tell', () => {
   const before = commits([0, 2, 3], commit(0, 1, 'a'));
 
-  test('[B.4.1] without the new view', () => {
+  test('[V2] without the new view', () => {
     const verdict = judge([before, commits([1, 2, 3], commit(1, 1, 'b'))], []);
     expect(verdict).toMatchObject({ verdict: 'cannot tell', evidence: [] });
     expect(verdict.because).toContain('no NEW-VIEW after view 0');
   });
 
-  test('[B.4.1] three of four lie: a quorum of liars can forge a certificate of a view that never existed', () => {
+  test('[V2] three of four lie: a quorum of liars can forge a certificate of a view that never existed', () => {
     const shown = viewChange(2, { prepared: [certificate(1, 1, 'b')] });
     const V = [1, 2, 3].map((i) => by(i, shown));
     const verdict = judge(

@@ -105,7 +105,7 @@ class HonestSigner {
   }
 }
 
-test('[B.4] the statements of an honest replica are never evidence against it, in any order', () => {
+test('[V1] the statements of an honest replica are never evidence against it, in any order', () => {
   let statements = 0;
   let liars = 0;
   fc.assert(

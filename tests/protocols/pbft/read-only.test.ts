@@ -123,7 +123,7 @@ describe('a cluster', () => {
 });
 
 /** PB14: the primary serves 1 and 2, leaves 3 out, and answers no client. */
-describe('[PS33] [PB14] [D11] the trap of Berger, Reiser and Bessani', () => {
+describe('[PS33] [PB14] the trap of Berger, Reiser and Bessani', () => {
   const bug = bugs.find(({ name }) => name === 'left-out-stay-behind');
 
   function trapped(switches: readonly string[], asPublished: boolean): PbftWorld {

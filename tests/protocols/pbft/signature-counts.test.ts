@@ -1,4 +1,4 @@
-/** D.4: signatures of a decision, as whole hosts make and check them. */
+/** Signatures of a decision, as whole hosts make and check them. */
 import { expect, test } from 'vitest';
 import { Ed25519Cluster } from '../../bench/core/ed25519-cluster.ts';
 import { measuredPbft } from '../../bench/core/protocols.ts';
@@ -10,7 +10,7 @@ test.each([
   [4, 8, 20],
   // Pre-prepare 6, prepares 4 + 6 · 3, commits 7 · 4, requests 7.
   [7, 14, 63],
-])('[D.4] of %i replicas: %i signed, %i verified, and checkpoints', async (n, signs, verifies) => {
+])('of %i replicas: %i signed, %i verified, and checkpoints', async (n, signs, verifies) => {
   const cluster = await Ed25519Cluster.of(measuredPbft, n);
   await cluster.decide(await cluster.requests(decisions, 1));
   const { signed, verified } = cluster.signatures;

@@ -1,4 +1,4 @@
-/** What a screen says about the two forms of a certificate (A.4.5). */
+/** What a screen says about the two forms of a certificate. */
 import { expect, test } from 'vitest';
 import { certificateCosts } from '#lib/host/crypto/certificate-costs.ts';
 import {
@@ -34,7 +34,7 @@ test('times in ms have two significant digits', () => {
   expect(formRows(slow, true)[1]?.check).toBe('44 ms');
 });
 
-test('[B.4.1] the text says how many liars anonymous signatures would hide', () => {
+test('[V2] the text says how many liars anonymous signatures would hide', () => {
   expect(evidenceTexts(7)[1]).toContain('at least 3 lied, but could name nobody');
 });
 

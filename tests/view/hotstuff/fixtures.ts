@@ -1,6 +1,6 @@
 /** Trees of HotStuff, as replicas show them. Block `b7` has the digest `b7`; its view can be given separately. */
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
-import type { BallotSummary, BlockSummary, TreeSummary } from '#protocols/hotstuff/summary.ts';
+import type { VotesSummary, BlockSummary, TreeSummary } from '#protocols/hotstuff/summary.ts';
 import { byzantineQuorum } from '#protocols/contract/quorum.ts';
 import type { SeatView } from '#lib/view/types.ts';
 import { idOf, seatOf, summaryOf } from '../../components/fixtures.ts';
@@ -35,7 +35,7 @@ export function committing(blocks: readonly BlockSummary[], ...names: string[]):
   return blocks.map((block) => ({ ...block, committed: names.includes(block.digest) }));
 }
 
-export const ballot = (block: string, ...signers: number[]): BallotSummary => ({
+export const ballot = (block: string, ...signers: number[]): VotesSummary => ({
   phase: 'generic',
   view: viewOf(block),
   block,
@@ -72,7 +72,7 @@ export function hotStuffSummary(tree: TreeSummary, n = 4): ReplicaSummary {
   return summaryOf({ term: tree.view, configuration, detail: tree });
 }
 
-/** One seat for each tree, of `n` voters. The first is the own seat. */
+/** One seat for each tree, of `n` voters. The first is this tab's seat. */
 export function seatsWith(trees: readonly TreeSummary[], over: Partial<SeatView> = {}): SeatView[] {
   return trees.map((tree, i) =>
     seatOf(i, { mine: i === 0, summary: hotStuffSummary(tree, trees.length), ...over }),

@@ -225,7 +225,7 @@ describe('marks', () => {
   });
 });
 
-test('the reachable replica in the highest view is shown, and of several the own one', () => {
+test('the reachable replica in the highest view is shown, and of several this tab’s', () => {
   const seats = [4, 9, 6, 6].map((view, i) => {
     const [seat] = seatsWith([treeOf([], { view })]);
     return seatOf(i, { mine: i === 3, stale: i === 1, summary: seat?.summary ?? null });

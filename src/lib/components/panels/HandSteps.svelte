@@ -65,7 +65,8 @@
       <li class="none small soft">
         {#if !seat}You have no seat, but you can send a command.
         {:else if seat.condition !== 'frozen'}Your replica does not run.
-        {:else}No message waits. Send a command, or look at the ring: a number at a replica counts its waiting messages.{/if}
+        {:else}No message waits. Send a command, or look at the ring: a number at a replica counts
+          its waiting messages.{/if}
       </li>
     {/each}
     {#if hand.messages.length > 1}

@@ -7,7 +7,7 @@
   import { reach, standing } from '../words.ts';
   import Explained from '../parts/Explained.svelte';
 
-  /** This tab's replica and what its person may do to it. */
+  /** This tab's replica and what its owner may do to it. */
   interface Props {
     /** The seat of this tab; `null` for an observer. */
     readonly seat: SeatView | null;

@@ -19,7 +19,8 @@
     return () => opened.close();
   });
 
-  // Once a person has changed the run, the address is its link, so that a reload does not lose it.
+  // Once a person has changed the run, the browser's address becomes the link to that run, so that a reload does not
+  // lose it.
   $effect(() => {
     if (!world?.branch || world.branch.script.world.past) return;
     const { branch, scenario } = world;

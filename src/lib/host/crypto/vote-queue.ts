@@ -4,7 +4,7 @@
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
-import type { Use, Vote } from '#protocols/contract/protocol.ts';
+import type { Relevance, Vote } from '#protocols/contract/protocol.ts';
 
 interface Quorum<T> {
   /** Signers whose votes are being verified, or are verified and wait for the replica's next turn. */
@@ -14,9 +14,13 @@ interface Quorum<T> {
 }
 
 export interface VoteQueueContext<T> {
-  readonly useOf: (vote: T) => Use;
+  readonly relevanceOf: (vote: T) => Relevance;
   /** A waiting vote is now needed, or can no longer count. */
-  readonly decided: (signer: MemberId, vote: T, use: Exclude<Use, Vote> | 'verify') => void;
+  readonly decided: (
+    signer: MemberId,
+    vote: T,
+    relevance: Exclude<Relevance, Vote> | 'verify',
+  ) => void;
 }
 
 /** @typeParam T how the caller identifies a vote */
@@ -63,7 +67,7 @@ export class VoteQueue<T> {
   }
 
   /** The replica's state now includes all verified votes, which may have decided something. */
-  turned(): void {
+  turnEnded(): void {
     const verified = this.#verified;
     if (verified.length > 0) {
       this.#verified = [];
@@ -81,13 +85,13 @@ export class VoteQueue<T> {
     const quorum = this.#quorums.get(countsFor);
     if (!quorum) return;
     for (const [signer, vote] of quorum.waiting) {
-      const use = this.#context.useOf(vote);
-      const isVote = typeof use === 'object';
-      if (isVote && quorum.underWay.size >= use.wanted) return;
+      const relevance = this.#context.relevanceOf(vote);
+      const isVote = typeof relevance === 'object';
+      if (isVote && quorum.underWay.size >= relevance.wanted) return;
       quorum.waiting.delete(signer);
       this.#waiting--;
       if (isVote) quorum.underWay.add(signer);
-      this.#context.decided(signer, vote, isVote ? 'verify' : use);
+      this.#context.decided(signer, vote, isVote ? 'verify' : relevance);
     }
     this.#closeIfEmpty(countsFor, quorum);
   }

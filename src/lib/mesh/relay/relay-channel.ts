@@ -93,7 +93,7 @@ export class RelayChannel implements Channel {
     this.#closeWhenEmpty();
   }
 
-  /** Takes in sealed bytes from the relay. */
+  /** Handles sealed bytes from the relay. */
   receive(sealed: Uint8Array): void {
     if (this.#state === 'closed') return;
     const plain = this.seal.open(sealed);

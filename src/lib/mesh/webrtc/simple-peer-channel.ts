@@ -72,7 +72,7 @@ export class Attempt implements Channel {
     return this.#state === 'opening';
   }
 
-  /** Takes in a later step from the other side. */
+  /** Handles a later step from the other side. */
   signal(signal: IntroductionStep['signal']): void {
     const expected = this.#role === 'dialling' ? 'answer' : 'offer';
     if (this.#state === 'closed') return;

@@ -80,7 +80,7 @@ export class DivergenceDetector {
     return questions;
   }
 
-  /** Takes in another replica's claim of how far it is. */
+  /** Handles another replica's claim of how far it is. */
   compare(from: ReplicaId, claim: Claim): readonly Question[] {
     this.#heard.add(from);
     const inquiry = this.#inquiries.get(from);
@@ -105,7 +105,7 @@ export class DivergenceDetector {
     return slots;
   }
 
-  /** Takes in an answer of `from`. Answers without a question are ignored. */
+  /** Handles an answer of `from`. Answers without a question are ignored. */
   answered(from: ReplicaId, slots: readonly ExecutedSlot[]): readonly Question[] {
     const inquiry = this.#inquiries.get(from);
     const first = inquiry?.first;

@@ -19,7 +19,7 @@ import type { Genesis } from '../epoch/genesis.ts';
 import { verificationContextOf } from './verification.ts';
 import type { RoomMessage } from '../messages.ts';
 
-/** After this many false pieces from a member, the rest is ignored: each check costs signature checks. */
+/** A member that has sent this much false evidence is ignored, because verifying it costs time. */
 const refusedMax = 8;
 
 /** Votes are kept for at most this many suspected slots, so that nobody can fill a page's memory. */
@@ -28,7 +28,7 @@ const slotsMax = 64;
 /** Certificates that one replica may show for one slot: each costs signature checks. */
 export const sidesPerReplicaMax = 16;
 
-/** Maximum of statements in one report of a fork, and of those kept: each may be as large as a message. */
+/** The most statements that a report of a fork may have, and that are kept. Each may be as large as a message. */
 const groundsMax = 4;
 const groundsKeptMax = 16;
 
@@ -102,13 +102,13 @@ export class EvidenceArchive {
     return this.#grounds;
   }
 
-  /** All of it, for latecomers. */
+  /** All convictions and the fork, as messages for latecomers. */
   known(): RoomMessage[] {
     const evidence = this.convictions.map((one) => this.#evidenceMessage(one));
     return this.#fork ? [...evidence, this.#forkMessage(this.#fork)] : evidence;
   }
 
-  /** Takes in evidence that this tab's replica found in statements it has verified. */
+  /** Handles evidence that this tab's replica found in statements it has verified. */
   found(evidence: Evidence): void {
     const { accused, kind } = evidence;
     const key = `${accused} ${kind}`;
@@ -142,7 +142,7 @@ export class EvidenceArchive {
   }
 
   /**
-   * Takes in the votes by which `from` considers a slot decided. Returns what is wrong with it, `null` if nothing is.
+   * Handles the votes by which `from` considers a slot decided. Returns what is wrong with it, `null` if nothing is.
    */
   offerDecision(from: ReplicaId, { slot, votes: value }: Shown): string | null {
     const shown = this.#decisions.get(slot);

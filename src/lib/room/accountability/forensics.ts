@@ -91,7 +91,7 @@ export class RoomForensics {
     for (const { from, message } of early) void this.receive(from, message);
   }
 
-  /** Takes in what the worker of this tab's replica reports. */
+  /** Handles what the worker of this tab's replica reports. */
   take(news: Extract<EpochNews, { type: 'evidence' | 'executed' | 'lies' }>): void {
     switch (news.type) {
       case 'evidence':
@@ -136,7 +136,7 @@ export class RoomForensics {
     if (this.#run) await this.#takeLostDisk(await signDiskLost(this.#run.setting.cluster, signer));
   }
 
-  /** Takes in what a member says. Returns what is wrong with it, `null` if nothing is. */
+  /** Handles what a member says. Returns what is wrong with it, `null` if nothing is. */
   receive(from: MemberId, message: ForensicsMessage): Eventually<string | null> {
     const run = this.#run;
     if (!run || message.cluster !== run.setting.cluster) {

@@ -18,7 +18,7 @@ export interface Connector {
   isFacilitator(member: MemberId, code: string): boolean;
   /** The code of a room that `runner` will run, and that is not open yet. */
   codeFor(runner: MemberId): string;
-  /** Takes in what the signaling server says about members. */
+  /** Handles what the signaling server says about members. */
   heed(event: SignalingEvent): void;
   /** Channels to the members that `signaling` announces. */
   source(signaling: SignalingClient): ChannelSource;

@@ -256,7 +256,7 @@ export class RoomEntry {
 
   async #goInside(code: string, facilitatorId: MemberId, wantsSeat: boolean): Promise<void> {
     const { seat, rendezvous } = this.#options;
-    if (seat.room === '') await seat.settleIn(code);
+    if (seat.room === '') await seat.setRoom(code);
     const peers = rendezvous.via === 'peers' ? { peers: rendezvous.place } : {};
     await keepRoomRecord(seat, code, { facilitator: facilitatorId, wantsSeat, ...peers });
     if (this.#visit) return;

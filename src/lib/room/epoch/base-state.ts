@@ -81,7 +81,7 @@ export class BaseStates {
     });
   }
 
-  /** Takes in a state that somebody sent. Resolves to the problem with it, `null` if there is none. */
+  /** Handles a state that somebody sent. Resolves to the problem with it, `null` if there is none. */
   async offer(digest: string, snapshot: ServiceSnapshot): Promise<string | null> {
     if (!this.#waiting.has(digest)) return null;
     const service = new Service();

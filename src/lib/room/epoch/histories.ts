@@ -88,7 +88,7 @@ export class Histories {
     this.#source = source;
   }
 
-  /** Takes in a part that `from` sent. Parts that were not asked for are ignored. */
+  /** Handles a part that `from` sent. Parts that were not asked for are ignored. */
   take(from: MemberId, report: HistoryReport): void {
     this.#waiting.get(from)?.(report);
   }

@@ -52,7 +52,7 @@ export class Inquiry {
     });
   }
 
-  /** Takes in a question of another member, or an answer. */
+  /** Handles a question of another member, or an answer. */
   async take(from: MemberId, said: HistoryMessage): Promise<void> {
     if (said.cluster !== this.#run.setting.cluster) return;
     if (said.type === 'history') this.#histories.take(from, said);

@@ -25,7 +25,7 @@ export interface Sighting {
 
 export interface Gathered {
   readonly client: string;
-  /** `null` for the own history. */
+  /** `null` for this tab's history. */
   readonly sighting: Sighting | null;
   /** By the client's own clock: `operations` contains every call before this time. */
   readonly until: number;

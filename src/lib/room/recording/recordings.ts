@@ -52,7 +52,7 @@ export class Recordings {
     [this.#clock, this.#say] = [clock, say];
   }
 
-  /** Takes in a question of `from`, or an answer. Answers that were not asked for are ignored. */
+  /** Handles a question of `from`, or an answer. Answers that were not asked for are ignored. */
   async take(from: MemberId, message: RecordingMessage): Promise<void> {
     if (message.type === 'recording') {
       return this.#waiting.get(from)?.({ ...message, bytes: hexToBytes(message.bytes) });

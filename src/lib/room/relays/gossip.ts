@@ -202,7 +202,7 @@ export class Gossip {
     this.tellAll({ type: 'ended', ...end });
   }
 
-  /** Takes in a section of kind `room`. Resolves to what is wrong with it, `null` if nothing is. */
+  /** Handles a section of kind `room`. Resolves to what is wrong with it, `null` if nothing is. */
   async receive(from: MemberId, bytes: Uint8Array): Promise<string | null> {
     const decoded = decodeJson(roomMessageSchema, bytes, roomMessageBytesMax);
     return decoded.ok ? this.#take(from, decoded.value) : decoded.error;

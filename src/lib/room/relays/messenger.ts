@@ -41,7 +41,7 @@ export interface MessengerOptions {
   readonly incarnation: number;
   /** Whether `member` is known here. New keys are free, but each message costs every tab a signature check. */
   readonly knows: (member: MemberId) => boolean;
-  /** Takes in a relayed section for this tab. */
+  /** Handles a relayed section for this tab. */
   readonly receive: (from: MemberId, section: Section) => void;
   /** `from` sent something malformed or false. */
   readonly refuse: (from: MemberId) => void;
@@ -152,7 +152,7 @@ export class Messenger {
     for (const peer of watching) this.#options.mesh.send(peer, [section]);
   }
 
-  /** Takes in a section of kind `relayed` or `relayedTrace`. */
+  /** Handles a section of kind `relayed` or `relayedTrace`. */
   receive(from: MemberId, bytes: Uint8Array): void {
     if (bytes.byteLength === 1) return this.#asked(from, bytes[0] === asks.pass);
     const message = readRelayed(bytes);

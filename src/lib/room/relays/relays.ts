@@ -137,12 +137,12 @@ export class Relays {
     return !now.relayed || this.#linesOf(now).has(peer);
   }
 
-  /** Whether the state of this link matters to this tab's person: not if the link was dropped as needless. */
+  /** Whether the state of this link matters to this tab's user: not if the link was dropped as needless. */
   needs({ peer, state }: Pick<LinkStatus, 'peer' | 'state'>): boolean {
     return state === 'up' || state === 'suspect' || this.#parent?.id === peer || this.wants(peer);
   }
 
-  /** Takes in what a page reports of itself and its replica. */
+  /** Handles what a page reports of itself and its replica. */
   reported(member: MemberId, { condition, pace }: Pick<MachineReport, 'condition' | 'pace'>): void {
     if (condition === 'running') this.#ranAt.set(member, this.#options.clock.now());
     else this.#ranAt.delete(member);

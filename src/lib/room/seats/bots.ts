@@ -56,7 +56,7 @@ export class Bots {
     return this.#lines.own(direct);
   }
 
-  /** All members in this tab, its person first. */
+  /** All members in this tab, its owner first. */
   get sessions(): readonly RoomSession[] {
     return [...(this.#person ? [this.#person] : []), ...this.#bots].map(({ session }) => session);
   }

@@ -87,7 +87,7 @@ export class Seat {
   }
 
   /** Stores the code of a newly opened room. The code was not yet known when the seat was made. */
-  async settleIn(room: string): Promise<UpdateOutcome> {
+  async setRoom(room: string): Promise<UpdateOutcome> {
     const updated = await this.#update((facts) => ({ ...facts, room }));
     if (!updated.ok) return updated;
     dropSeatOfTab(this.id);

@@ -24,7 +24,7 @@ export { Seat } from './seat.ts';
 export type SeatRole = SeatFacts['role'];
 
 export interface NewSeat {
-  /** Code of the room; empty while it has none ({@link Seat.settleIn}). */
+  /** Code of the room; empty while it has none ({@link Seat.setRoom}). */
   readonly room: string;
   readonly name: string;
   readonly role: SeatRole;

@@ -178,7 +178,7 @@ export class Forensics {
     this.#decisions.set(key, decision);
   }
 
-  /** The verdict from the statements of one honest replica: of all replicas, the one with the most evidence (B.4.1). */
+  /** The verdict from the statements of one honest replica: of all replicas, the one with the most evidence (V2). */
   #judge(earlier: Decision, later: Decision): Verdict {
     const verdicts = [...this.#transcripts.values()].map(({ archive }) => {
       for (const held of archive.takeUnverified()) {

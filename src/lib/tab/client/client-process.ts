@@ -37,7 +37,7 @@ export class ClientProcess {
   /** `null` in a protocol whose clients do not sign. */
   #signing: Promise<RequestSigning> | null = null;
   /** Resolves when all earlier messages are signed and sent. */
-  #handedOn: Promise<void> = Promise.resolve();
+  #forwarded: Promise<void> = Promise.resolve();
   #frozen = false;
   /** The client's timer; it does not run during a freeze. */
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -126,7 +126,7 @@ export class ClientProcess {
       quorum: protocol.quorum(epoch.voters.length),
       retryTicks: epoch.timing.clientRetryTicks,
     });
-    // The own replica cannot be reached until its direct connection exists.
+    // This tab's replica cannot be reached until its direct connection exists.
     this.#perform(this.#client.onUnavailable(own));
   }
 
@@ -208,12 +208,12 @@ export class ClientProcess {
   }
 
   #send(to: ReplicaId, requests: LineToReplica): void {
-    if (!this.#signing) return this.#handOn(to, requests);
+    if (!this.#signing) return this.#forward(to, requests);
     const signed = this.#signing.then((signing) => signing.sign(requests));
-    this.#handedOn = this.#handedOn.then(async () => this.#handOn(to, await signed));
+    this.#forwarded = this.#forwarded.then(async () => this.#forward(to, await signed));
   }
 
-  #handOn(to: ReplicaId, requests: LineToReplica): void {
+  #forward(to: ReplicaId, requests: LineToReplica): void {
     const boot = this.#boot as Boot;
     if (to === ownerOf(boot.self)) this.#line?.postMessage(requests);
     else {

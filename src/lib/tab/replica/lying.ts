@@ -1,4 +1,4 @@
-/** Lies of this tab's own replica. Loaded only when its person chooses a lie. */
+/** Lies of this tab's own replica. Loaded only when its owner chooses a lie. */
 import { byzantine, type LieTold } from '#protocols/byzantine/liar.ts';
 import type { Behaviour, LiarContext } from '#protocols/checking/behaviour.ts';
 import { ownerOf, type MemberId } from '#protocols/contract/ids.ts';
@@ -20,7 +20,7 @@ export interface Order {
 type Told = LieTold<unknown, unknown>;
 
 /** Makes `honest` lie in all the chosen ways. Lies that are not on the protocol's menu have no effect. */
-export async function turned(
+export async function makeLiar(
   honest: AnyReplica,
   { protocol: name, behaviours, tools, tell }: Order,
 ): Promise<AnyReplica> {

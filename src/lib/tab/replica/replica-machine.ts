@@ -89,7 +89,7 @@ export class ReplicaMachine {
     this.#become({ condition: 'running' });
   }
 
-  /** Gives the replica an order of its person. If the replica cannot obey, it says why in a note. */
+  /** Gives the replica an order of its owner. If the replica cannot obey, it says why in a note. */
   operate(operation: Operation): void {
     this.#post({ type: 'operate', operation });
   }

@@ -143,7 +143,7 @@ export class ReplicaProcess {
         : {}),
       watch: hears?.signed ?? null,
       intervalEnds: () => feed.follow(),
-      turned: () => intake.turned(),
+      turnEnded: () => intake.turnEnded(),
     });
     environment.onAlarm = () => host.alarm();
     const about = { protocol, epoch, incarnation, state: core.state, service };
@@ -152,7 +152,7 @@ export class ReplicaProcess {
       verifier,
       deliver: (arrival) => host.receive(arrival),
       refused: (from, error) => this.#post({ type: 'refused', from, error }),
-      useOf: (message) => protocol.useOf?.(core.state, message) ?? 'needed',
+      relevanceOf: (message) => protocol.relevanceOf?.(core.state, message) ?? 'needed',
       watch: hears?.letIn ?? null,
     });
     const requests = requestEnvelopeSchema(protocol.clientMessage);
@@ -240,7 +240,7 @@ export class ReplicaProcess {
     const { self, epoch } = this.#boot as Boot;
     const { voters, timing, protocol, cluster } = epoch;
     return core.behave(behaviours, async (honest) => {
-      const [{ turned }, durable] = await Promise.all([
+      const [{ makeLiar }, durable] = await Promise.all([
         import('./lying.ts'),
         readDurable(self, cluster),
       ]);
@@ -249,7 +249,7 @@ export class ReplicaProcess {
         this.#liesTold++;
         this.#lies = [...this.#lies.slice(1 - liesShownMax), lie];
       };
-      return turned(honest, { protocol, behaviours, tools, tell });
+      return makeLiar(honest, { protocol, behaviours, tools, tell });
     });
   }
 

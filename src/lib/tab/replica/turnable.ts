@@ -1,4 +1,4 @@
-/** A replica that its person can switch between honest and lying while it runs. */
+/** A replica that its owner can switch between honest and lying while it runs. */
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { Effect, Event, Replica } from '#protocols/contract/replica.ts';
 

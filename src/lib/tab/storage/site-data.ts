@@ -1,6 +1,6 @@
 /**
  * Small notes that a page stores in its browser, outside the disks of its seats. A browser may refuse them at any
- * moment: because of a setting or a private window, when space runs out, or when its person clears the site's data.
+ * moment: because of a setting or a private window, when space runs out, or when its owner clears the site's data.
  * Refused notes last as long as the page. Only this file uses `localStorage` and `sessionStorage`, because where they
  * are refused, even naming them throws.
  */

@@ -53,7 +53,7 @@ export function seatsEnough(protocol: ProtocolName): number {
   return seats;
 }
 
-/** `own`: the bots of this tab, if its person may control them. */
+/** `own`: the bots of this tab, if its owner may control them. */
 export function botsOf(
   session: RoomSession,
   seats: readonly SeatView[],

@@ -16,10 +16,10 @@ export interface Prospect {
   readonly alive: number;
   readonly machine: MachineState | { readonly condition: 'running' | 'paused' | 'crashed' } | null;
   readonly leads: boolean;
-  /** Whether the own links have faults. */
+  /** Whether this tab's links have faults. */
   readonly faulty: boolean;
   readonly frozen: boolean;
-  /** Why the own disk cannot be wiped, in words; `null` if it can. */
+  /** Why this tab's disk cannot be wiped, in words; `null` if it can. */
   readonly diskKeptBecause: string | null;
   readonly electionMsMax: number;
   readonly words: Terms;

@@ -52,7 +52,7 @@ export function leadershipIn(
   return leadershipOf({ seats, newcomers, membership, protocol: protocolNamed(setting.protocol) });
 }
 
-/** `null` if the own replica does not lead, or if the protocol has no operations for a leader. */
+/** `null` if this tab's replica does not lead, or if the protocol has no operations for a leader. */
 export function leadershipOf(options: LeadershipOptions): readonly LeadershipMember[] | null {
   const { seats, newcomers, membership, protocol } = options;
   if (protocol.operations.length === 0) return null;

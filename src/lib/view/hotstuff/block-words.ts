@@ -1,5 +1,5 @@
 /** The state of a block in words. */
-import type { BallotSummary, BlockSummary } from '#protocols/hotstuff/summary.ts';
+import type { VotesSummary, BlockSummary } from '#protocols/hotstuff/summary.ts';
 import { list } from '#protocols/contract/words.ts';
 import { tallyOf } from '../tallies.ts';
 import { marksAt } from './marks.ts';
@@ -7,7 +7,7 @@ import { listAt, pathTo, type DrawnTree, type TreeBlock, type Witness } from './
 
 /** The name of a phase's votes, and of a block with a certificate of that phase. */
 export const phaseWords: Readonly<
-  Record<BallotSummary['phase'], { readonly votes: string; readonly certified: string }>
+  Record<VotesSummary['phase'], { readonly votes: string; readonly certified: string }>
 > = {
   generic: { votes: 'votes', certified: 'certified' },
   prepare: { votes: 'prepare votes', certified: 'prepared' },
@@ -40,14 +40,14 @@ function certifiedWord({ digest, certificate }: BlockSummary, drawn: DrawnTree):
 function ballotFor(
   { digest, certificate }: BlockSummary,
   { witnesses }: DrawnTree,
-): BallotSummary | null {
+): VotesSummary | null {
   const phases = Object.keys(phaseWords);
-  const rank = ({ phase }: Pick<BallotSummary, 'phase'>): number => phases.indexOf(phase);
+  const rank = ({ phase }: Pick<VotesSummary, 'phase'>): number => phases.indexOf(phase);
   const have = certificate ? rank(certificate) : -1;
   const collections = witnesses.flatMap(({ tree: { collected } }) =>
     collected?.block === digest && rank(collected) > have ? [collected] : [],
   );
-  const later = (a: BallotSummary, b: BallotSummary): number =>
+  const later = (a: VotesSummary, b: VotesSummary): number =>
     rank(b) - rank(a) || b.signers.length - a.signers.length;
   return collections.toSorted(later)[0] ?? null;
 }
@@ -99,7 +99,7 @@ const upper = (text: string): string => text.slice(0, 1).toUpperCase() + text.sl
 
 /** The votes that a replica collects: `view 7: votes for b7 2 of 3, one more`. */
 export function votesWords(
-  { phase, view, signers }: BallotSummary,
+  { phase, view, signers }: VotesSummary,
   quorum: number,
 ): { readonly brief: string; readonly text: string } {
   const { votes } = phaseWords[phase];

@@ -85,7 +85,7 @@ export const listAt = (places: readonly number[], { names }: Pick<DrawnTree, 'na
 const isHeard = ({ seat }: Witness): boolean =>
   !seat.stale && (seat.condition === 'running' || seat.condition === 'frozen');
 
-/** The reachable replica in the highest view; of several, the own one. */
+/** The reachable replica in the highest view; of several, this tab's. */
 function foremostOf(witnesses: readonly Witness[]): Witness | null {
   const heard = witnesses.filter(isHeard);
   const order = (heard.length > 0 ? heard : witnesses).toSorted(

@@ -33,7 +33,7 @@ export class RoomLessons implements LessonActions {
   view = $state.raw<LessonView | null>(null);
   /** `null` unless this member is the facilitator. */
   conducting = $state.raw<Conducting | null>(null);
-  /** Set by the page: wipes the disk of this tab's person. */
+  /** Set by the page: wipes the disk of this tab's user. */
   onWipe: (() => void) | null = null;
   readonly #visit: Visit;
   readonly #screen: RoomScreen;

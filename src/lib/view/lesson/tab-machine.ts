@@ -1,4 +1,4 @@
-/** This tab's replica, as a lesson uses it: by the same controls as its person, and seen by its own trace. */
+/** This tab's replica, as a lesson uses it: by the same controls as its owner, and seen by its own trace. */
 import type { Result } from '#protocols/contract/client.ts';
 import type { TraceBatch } from '../../host/trace-wire.ts';
 import type { Note } from '../../lesson/messages.ts';

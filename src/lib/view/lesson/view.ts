@@ -48,7 +48,7 @@ export interface OwnPart {
   readonly chosen: number | null;
   /** The label of the one thing to do; empty if there is none. */
   readonly button: string;
-  /** The secret card, and what the own replica has learned. */
+  /** The secret card, and what this tab's replica has learned. */
   readonly secrets: readonly string[];
   /** What can be undone. */
   readonly undo: 'press' | 'other controls' | null;

@@ -38,7 +38,7 @@ export interface CountsView {
 export interface WitnessView {
   readonly id: number;
   readonly who: string;
-  /** On the time bar: when it was answered, or without an answer, called. */
+  /** Its place on the time bar: the time of its answer, or of its call if it has no answer. */
   readonly moment: number;
   readonly from: number;
   /** `null` while it has no answer. */

@@ -147,7 +147,7 @@ export class App {
     await this.#sit(await seatToWatch(code), 'to watch');
   }
 
-  /** Wipes the disk of the crashed replica. Its person comes back as a new member. */
+  /** Wipes the disk of the crashed replica. Its owner comes back as a new member. */
   async wipe(): Promise<void> {
     const seat = this.#seat;
     const code = this.#visit?.code;

@@ -1,4 +1,4 @@
-/** The screens of all members in this tab: its person and its bots. */
+/** The screens of all members in this tab: its owner and its bots. */
 import type { Visit } from '../../room/entry/room-entry.ts';
 import { RoomScreen } from '../room-screen.svelte.ts';
 import type { SignalingView } from '../types.ts';

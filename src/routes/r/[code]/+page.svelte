@@ -6,7 +6,7 @@
   import { lastName } from '#lib/view/page/last-name.ts';
   import { facilitatorIn, roomName } from '#lib/view/page/room-name.ts';
 
-  /** What a scanned link shows. It asks for the name at once; the room loads while its person types. */
+  /** What a scanned link shows. It asks for the name at once; the room loads while its owner types. */
   const opening = getOpening();
   const app = $derived(opening.app);
   let Arrival = $state.raw<Component | null>(null);

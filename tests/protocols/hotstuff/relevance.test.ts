@@ -1,9 +1,9 @@
 /** Whether a vote can still matter: replica 2 of four on the bench, which counts the votes of view 1. */
 import { describe, expect, test } from 'vitest';
-import type { Use } from '#protocols/contract/protocol.ts';
+import type { Relevance } from '#protocols/contract/protocol.ts';
 import * as basicRules from '#protocols/hotstuff/basic.ts';
 import type { Block, HotStuffMessage, Vote } from '#protocols/hotstuff/messages.ts';
-import { useOf } from '#protocols/hotstuff/ordering.ts';
+import { relevanceOf } from '#protocols/hotstuff/ordering.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
 import { Bench } from './bench.ts';
@@ -17,8 +17,8 @@ const carrying = (by: number, block: Block, rest: Partial<Vote> = {}): HotStuffM
   statement: vote(by, block, rest),
 });
 /** `settled`, `needed`, or how many votes are still missing. */
-function use(bench: Bench, message: HotStuffMessage): Exclude<Use, object> | number {
-  const found = useOf(bench.state, message);
+function use(bench: Bench, message: HotStuffMessage): Exclude<Relevance, object> | number {
+  const found = relevanceOf(bench.state, message);
   return typeof found === 'object' ? found.wanted : found;
 }
 
@@ -41,7 +41,9 @@ describe('[C27] a vote', () => {
     bench.receive(carrying(0, one), r(0));
     expect(use(bench, carrying(1, rival))).toBe(3);
     expect(use(bench, carrying(1, one, { lockView: 7 }))).toBe(3);
-    const [first, second] = [one, rival].map((block) => useOf(bench.state, carrying(1, block)));
+    const [first, second] = [one, rival].map((block) =>
+      relevanceOf(bench.state, carrying(1, block)),
+    );
     expect(first).not.toMatchObject({ countsFor: (second as { countsFor: string }).countsFor });
   });
 

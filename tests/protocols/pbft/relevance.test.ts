@@ -1,16 +1,16 @@
 /** Whether a vote can still affect a replica. Tests replica 1 of four alone, a backup in view 0. */
 import { describe, expect, test } from 'vitest';
-import type { Use } from '#protocols/contract/protocol.ts';
+import type { Relevance } from '#protocols/contract/protocol.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import type { Batch } from '#protocols/kit/signed-batch.ts';
-import { useOf } from '#protocols/pbft/ordering.ts';
+import { relevanceOf } from '#protocols/pbft/ordering.ts';
 import { r } from '../fixtures/ids.ts';
 import { Bench, sent } from './bench.ts';
 import { batch, carrying, checkpoint, commit, prepare } from './statements.ts';
 
 /** `settled`, `needed`, or how many more votes are wanted. */
-function use(bench: Bench, message: PbftMessage): Exclude<Use, object> | number {
-  const found = useOf(bench.state, message);
+function use(bench: Bench, message: PbftMessage): Exclude<Relevance, object> | number {
+  const found = relevanceOf(bench.state, message);
   return typeof found === 'object' ? found.wanted : found;
 }
 /** By default in slot 1 of view 0, for batch 1. */

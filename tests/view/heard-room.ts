@@ -103,7 +103,7 @@ export class HeardRoom {
     const host = new Host(core, environment, {
       ...{ self, ...setting, incarnation, stallTicks: Infinity, signer: null },
       watch: null,
-      turned: null,
+      turnEnded: null,
       intervalEnds: () => feed.follow(),
     });
     const about = { protocol: raft, epoch: setting, incarnation, state: core.state, service };

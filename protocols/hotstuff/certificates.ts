@@ -18,7 +18,7 @@ import type {
 } from './messages.ts';
 import type { Setting } from './setting.ts';
 
-// The votes in a certificate, in either form (A.4.5): a list, or an aggregate.
+// The votes in a certificate, in either form: a list, or an aggregate.
 
 type Forming = Pick<Setting, 'voters' | 'certificates'>;
 
@@ -90,29 +90,28 @@ export function sayCountable(self: ReplicaId, vote: Vote, { certificates }: Form
   return certificates === 'aggregate' ? sayWithShare(self, vote) : say(self, vote);
 }
 
-// What certificates decide, judged by their votes alone, and which certificates contradict each other.
+// Reads from the votes alone what a certificate commits, and whether two certificates contradict each other.
 
 export type Votes = Statements<HotStuffStatement>;
 
 /** What a chain of certificates commits. */
-
 export interface Chain {
-  /** How many certificates of consecutive views commit; 1 where a view has phases, and the last commits by itself. */
+  /**
+   * How many certificates of consecutive views are needed to commit. 1 if views have phases: the last phase commits.
+   */
   readonly length: 1 | 2 | 3;
-  /** View of the block that a certificate of such votes commits, read from the vote alone; `null` if none. */
+  /** The view of the block that a quorum of such votes would commit; `null` if they commit nothing. */
   committedView(vote: Vote): number | null;
 }
 
-/** C6: the views of b'', b' and b. */
-
+/** C6: three certified blocks of consecutive views commit the lowest. */
 export const threeChain: Chain = {
   length: 3,
   committedView: ({ view, justifyView, lockView }) =>
     lockView > 0 && justifyView === view - 1 && lockView === view - 2 ? lockView : null,
 };
 
-/** C10. */
-
+/** C10: two certified blocks of consecutive views commit the lower one. */
 export const twoChain: Chain = {
   length: 2,
   committedView: ({ view, justifyView }) =>
@@ -120,14 +119,12 @@ export const twoChain: Chain = {
 };
 
 /** Algorithm 2, decide phase. */
-
 export const phased: Chain = {
   length: 1,
   committedView: ({ phase, view }) => (phase === 'commit' ? view : null),
 };
 
 /** H2, CI6: a quorum of distinct voters, and their votes are equal. */
-
 export function certificateProblem(votes: Votes, { voters }: VerificationContext): string | null {
   const [first] = votes;
   if (first?.body.kind !== 'VOTE') return 'it holds no VOTE';
@@ -142,8 +139,10 @@ export function certificateProblem(votes: Votes, { voters }: VerificationContext
   return signers.size < needed ? `${signers.size} signers, and it takes ${needed}` : null;
 }
 
-/** CI2, HI2: one certified block a view and phase. CI7, HI3: what is certified later stands on what is committed. */
-
+/**
+ * CI2, HI2: each view and phase certifies at most one block. CI7, HI3: later certified blocks extend the committed
+ * ones.
+ */
 export function conflictOf(chain: Chain, first: Votes, second: Votes): string | null {
   const [a, b] = [voteOf(first), voteOf(second)];
   if (!a || !b) return null;
@@ -157,9 +156,8 @@ export function conflictOf(chain: Chain, first: Votes, second: Votes): string | 
 
 /**
  * The certificates of the executed block and of the blocks above it, up to the first that commits it. If two replicas
- * executed different blocks at one height, a certificate of one contradicts a certificate of the other: let the earlier
- * commit be of view c. The other branch has a block of view c, or its first block of a later view stands on a view
- * below c.
+ * executed different blocks at one height, a certificate of one contradicts a certificate of the other: say that the
+ * earlier commit is of view c. Then the other branch has a different block of view c, or it skips view c.
  */
 export function decisionOf(
   chain: Chain,
@@ -182,14 +180,12 @@ export function decisionOf(
   return decision;
 }
 
-/** Equal for votes that count together. */
-
+/** A key that is equal for all votes that can form one certificate. */
 export function decidedBy({ phase, view, block, justifyView, lockView }: Vote): string {
   return `${phase} ${view} ${block} ${justifyView} ${lockView}`;
 }
 
-/** Whether {@link decidedBy} is the same of both. */
-
+/** Whether both votes have the same key ({@link decidedBy}). */
 export function countTogether(a: Vote, b: Vote): boolean {
   if (a.phase !== b.phase || a.view !== b.view || a.block !== b.block) return false;
   return a.justifyView === b.justifyView && a.lockView === b.lockView;
@@ -205,14 +201,13 @@ type Roster = Pick<Setting, 'places'>;
  * C1: covers everything in the block except the signatures of its requests and of its certificate. It covers who signed
  * the certificate, by their places in the roster, since leaders by reputation depend on that.
  */
-
 export function digestOf(block: Block, roster: Roster): string {
   const { checkpoint } = block;
   if (!isSame(checkpoint, naming.checkpoint)) naming = digesterFor(checkpoint);
   return naming.digestOf(block, roster);
 }
 
-/** Hundreds of blocks name one checkpoint, so it is part of the tag, which is hashed once. */
+/** Hundreds of blocks name the same checkpoint. So it is part of the digest's prefix, which is hashed only once. */
 let naming = digesterFor(null);
 
 function digesterFor(checkpoint: Checkpoint | null) {
@@ -237,11 +232,9 @@ function writeBlock(out: Writer, block: Block, roster: Roster): void {
 }
 
 /** The block of view 0, which nobody proposed. */
-
 export const genesisDigest = sha256Hex('synod/hotstuff/genesis/1');
 
 /** H2: a constant, valid for genesis only. */
-
 export const genesisCertificate: Certificate = {
   phase: 'generic',
   view: 0,
@@ -249,13 +242,13 @@ export const genesisCertificate: Certificate = {
   votes: [],
 };
 
-// The block tree: every block whose ancestors are known, down to one that is committed (C12).
+// The block tree. It holds a block only if all its ancestors back to a committed block are known (C12).
 
 export interface Node {
   readonly digest: string;
   readonly view: number;
   readonly height: number;
-  /** `null` for genesis, and for the state that a snapshot brought. */
+  /** `null` for the genesis, and for a node that was restored from a snapshot. */
   readonly block: Block | null;
   /** `null` for the lowest one that is kept. */
   parent: Node | null;
@@ -281,7 +274,6 @@ export const genesisNode: Node = {
 };
 
 /** The node of `block` on `parent`. `committed` is the block that the parent's certificate commits, `null` if none. */
-
 export function nodeOf(
   block: Block,
   digest: string,
@@ -301,7 +293,6 @@ export function nodeOf(
 }
 
 /** The ancestor of `node` at `height`, itself included; `null` if it is not kept. */
-
 export function ancestorAt(node: Node, height: number): Node | null {
   let at: Node | null = node;
   while (at && at.height > height) at = at.parent;
@@ -309,7 +300,6 @@ export function ancestorAt(node: Node, height: number): Node | null {
 }
 
 /** The nodes above `ancestor` up to `node`, ascending; `null` if it is no ancestor. */
-
 export function pathFrom(ancestor: Node, node: Node): Node[] | null {
   const path: Node[] = [];
   let at: Node | null = node;

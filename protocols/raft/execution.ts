@@ -12,7 +12,6 @@ import type { Raft, Taken } from './state.ts';
 const nothing: Result = { ok: true, value: null };
 
 /** Fig. 2 (all servers): applies each entry that is committed but not yet applied, one after the other. */
-
 export function applyCommitted(raft: Raft): void {
   const { state, context, rules, effects } = raft;
   const { service } = context;
@@ -68,8 +67,7 @@ function takerOf(taken: Taken | undefined, index: number): ReplicaId | null {
   return taken && taken.first <= index ? taken.by : null;
 }
 
-/** To this replica's own clients, or through the replica that took their requests. */
-
+/** Answers this replica's own clients directly, and other clients through the replica that forwarded their requests. */
 export function answer(
   { state, effects }: Raft,
   taker: ReplicaId,

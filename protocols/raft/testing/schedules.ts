@@ -28,8 +28,8 @@ function neverStand(...machines: readonly number[]): Step[] {
 // Schedules for mistakes about votes.
 
 /**
- * 0 stands in term 1, and the vote of 1 is long on its way. It stands again in term 2, which nobody hears; there 1
- * votes for 2. Then the vote of term 1 arrives.
+ * Replica 0 is a candidate in term 1, and the vote of replica 1 is delayed. Replica 0 tries again in term 2, but nobody
+ * hears it. In that term, replica 1 votes for replica 2. Then the vote of term 1 arrives.
  */
 export const voteComesLate: Script = {
   title: 'a vote arrives when its candidate already stands in a later term',
@@ -70,7 +70,7 @@ export const figureEight: Script = {
     // (a) S1 leads, and replicates to S2 alone.
     { type: 'cut', at: 900, from: [0], to: [2, 3, 4], bothWays: true },
     ...puts(1_000, 0, 1),
-    // (b) S1 crashes. S5 leads by the votes of S3, S4 and itself, and takes in another entry.
+    // (b) S1 crashes. S5 leads by the votes of S3, S4 and itself, and appends another entry.
     { type: 'crash', at: 1_020, machine: 0, write: 'kept' },
     { type: 'cut', at: 1_020, from: [1], to: [0, 2, 3, 4], bothWays: true },
     ...hurries(4, 1_020, 1_400),

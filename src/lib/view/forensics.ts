@@ -1,4 +1,4 @@
-/** Which replicas keep to the protocol, for the screen. What is declared and what is proved stay separate. */
+/** Which replicas keep to the protocol, for the screen. Declared lies and proved lies are kept apart. */
 import type { Evidence } from '#protocols/kit/evidence.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
@@ -20,7 +20,7 @@ export interface ForensicsFacts extends Cast {
   readonly convictions: readonly Evidence[];
   readonly fork: Fork | null;
   readonly reports: Reports;
-  /** The lies that the own replica told, oldest first; `null` for an observer. */
+  /** The lies that this tab's replica told, oldest first; `null` for an observer. */
   readonly lies: readonly (LieShown & { readonly number: number })[] | null;
   readonly isRunning: boolean;
   readonly mayLie: boolean;

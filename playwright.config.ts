@@ -4,7 +4,9 @@ import { lightLaunch } from './tests/setup/chromium.ts';
 /** Free ports chosen by `npm test`; fixed ones when Playwright is started by hand. */
 const builtPort = Number(process.env['SYNOD_E2E_PORT'] ?? 4273);
 const devPort = Number(process.env['SYNOD_E2E_DEV_PORT'] ?? 4274);
-const chromium = { ...devices['Desktop Chrome'], launchOptions: lightLaunch };
+// Layout stays the same, but the browser fills a sixteenth of the pixels. No test looks at pixels.
+const deviceScaleFactor = 0.25;
+const chromium = { ...devices['Desktop Chrome'], deviceScaleFactor, launchOptions: lightLaunch };
 const built = { ...chromium, baseURL: `http://localhost:${builtPort}` };
 const waiting = '**/succession.spec.ts';
 

@@ -33,7 +33,7 @@ const begin = epochsOf(3, rememberLines);
 
 /** How many refused messages of `guest` this screen counts. */
 async function refusals({ page }: Tab, guest: Tab): Promise<number> {
-  const { refusedByPeer } = (await view(page)).vitals;
+  const { refusedByPeer } = await view(page, 'vitals');
   return refusedByPeer.find(({ peer }) => peer === guest.name)?.count ?? 0;
 }
 
@@ -144,7 +144,7 @@ test('raw garbage on a data channel is dropped, and its link stays up', async ()
   }
   await write(cleo.page, 'still', 'linked');
   await waitCommitted(room.tabs, 'still', 'linked');
-  const { seats } = await view(ana.page);
+  const seats = await view(ana.page, 'seats');
   expect(seats.find(({ name }) => name === 'Cleo')?.link).toMatchObject({
     state: 'up',
     connections: 1,

@@ -21,7 +21,7 @@ const fillUp = (page: Page, seats: number) =>
   press(page.getByRole('button', { name: `Fill up to ${seats} seats` }));
 
 async function seatIds(page: Page): Promise<readonly string[]> {
-  return (await view(page)).seats.map(({ id }) => id);
+  return (await view(page, 'seats')).map(({ id }) => id);
 }
 
 test('a lone person runs PBFT with three bots, sees their screens, steps them by hand, and still has them and their partition after a reload', async ({
@@ -62,7 +62,7 @@ test('a lone person runs PBFT with three bots, sees their screens, steps them by
   await expectEpoch(page, 1);
   await choose(page, 'Bot 3');
   await expect(page.getByText('4 seats, 2 heard, 3 needed')).toBeVisible({ timeout: patienceMs });
-  await expect.poll(async () => (await view(page)).faults).toHaveLength(2);
+  await expect.poll(async () => await view(page, 'faults')).toHaveLength(2);
   await choose(page, 'Leo');
   await press(lever(page, 'Heal all links'));
   await expect(page.getByText('4 seats, 4 heard, 3 needed')).toBeVisible({ timeout: patienceMs });

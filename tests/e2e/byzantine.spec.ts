@@ -198,7 +198,7 @@ test('[V1] the export keeps everything signed before a crash: a liar is convicte
   expect(status).toBe(0);
 });
 
-test('[D12, G9] a cloned tab is a twin: declared as Byzantine, and convicted when both sign differently', async () => {
+test('[G9] a cloned tab is a twin: declared as Byzantine, and convicted when both sign differently', async () => {
   const room = await begin({ protocol: 'pbft' });
   const { tabs } = room;
   const ana = at(tabs, 0);

@@ -45,7 +45,7 @@ test.describe('five tabs', () => {
     await press(lever(old.page, 'Crash'));
     const rest = without(tabs, old);
     const next = await waitForLeader(rest);
-    const elected = (await view(next.page)).events.find(({ text }) =>
+    const elected = (await view(next.page, 'events')).find(({ text }) =>
       text.startsWith(`${next.name} leads term ${next.term}`),
     );
     expect((elected?.at ?? Infinity) - crashedAt).toBeLessThan(2 * electionMs(profile));

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { expect } from './expect.ts';
 import type { ForensicsView } from '../../src/lib/view/forensics-types.ts';
-import { patienceMs, press, type Tab } from './room.ts';
+import { drawMs, patienceMs, press, type Tab } from './room.ts';
 import { view } from './screen.ts';
 
 export interface Primary extends Tab {
@@ -19,9 +19,9 @@ export async function waitForPrimary(
   let found: Primary | null = null;
   const look = async (): Promise<string> => {
     const own = await Promise.all(
-      tabs.map(async ({ page }) => (await view(page)).seats.find(({ mine }) => mine)?.summary),
+      tabs.map(async ({ page }) => (await view(page, 'seats')).find(({ mine }) => mine)?.summary),
     );
-    const seats = (await view((tabs[0] as Tab).page)).seats;
+    const seats = await view((tabs[0] as Tab).page, 'seats');
     const [first] = own;
     const name = seats.find(({ id }) => id === first?.leader)?.name;
     const tab = all.find((one) => one.name === name);
@@ -29,7 +29,7 @@ export async function waitForPrimary(
     found = first && tab && agreed ? { ...tab, view: first.term } : null;
     return found ? 'one primary' : JSON.stringify(own.map((it) => [it?.term, it?.leader]));
   };
-  await expect.poll(look, { timeout: patienceMs, intervals: [100] }).toBe('one primary');
+  await expect.poll(look, { timeout: patienceMs, intervals: [drawMs] }).toBe('one primary');
   return found as unknown as Primary;
 }
 
@@ -60,7 +60,7 @@ export async function lie(
 }
 
 export async function forensicsOf(page: Page): Promise<ForensicsView> {
-  const { forensics } = await view(page);
+  const forensics = await view(page, 'forensics');
   if (!forensics) throw new Error('no epoch runs');
   return forensics;
 }

@@ -82,7 +82,7 @@ test('[V2, E7] two liars fork the two honest ones across views, in slots that no
   expect((await waitForPrimary([dan], tabs)).view).toBeGreaterThan(0);
   // Enough slots for more than one checkpoint, which deletes old votes.
   await loadUntil(dan.page, { answers: 20, inFlight: 1, prefix: 'later' });
-  const summary = async () => (await view(dan.page)).seats.find(({ mine }) => mine)?.summary;
+  const summary = async () => (await view(dan.page, 'seats')).find(({ mine }) => mine)?.summary;
   const committed = async () => (await summary())?.commitIndex;
   await expect.poll(committed, { timeout: patienceMs }).toBeGreaterThan(16);
   // The screen shows no slot at all if the newest one ended with a checkpoint.

@@ -26,7 +26,7 @@ test('one draw makes two clusters of three, and one press calls everybody back',
   await expectAccessible(host);
   await openLink(away.page, room);
 
-  const groups = (await view(host)).split.groups ?? [];
+  const groups = (await view(host, 'split')).groups ?? [];
   const clusters = groups.map(({ members }) =>
     members.map(({ name }) => guests.find((tab) => tab.name === name) as Tab),
   );

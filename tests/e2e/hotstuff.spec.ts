@@ -128,6 +128,6 @@ test('[CI10] a tab is closed: its views are given up, and the others commit', as
   const rest = without(tabs, gone);
   for (const n of [1, 2, 3]) await write(at(rest, n % 3).page, `n${n}`, 'without it');
   await waitCommitted(rest, 'n3', 'without it');
-  const seen = (await view(at(rest, 0).page)).events.map(({ text }) => text);
+  const seen = (await view(at(rest, 0).page, 'events')).map(({ text }) => text);
   expect(seen.some((text) => /gives up view \d+, which Cleo leads/.test(text))).toBe(true);
 });

@@ -61,7 +61,7 @@ test('an old leader and its dropped entry are seen again while writes go on, on 
 
   // The room goes on, and a screen in the past knows it.
   await write(at(without(others, next), 0).page, 'more', 'writes');
-  await expect.poll(async () => (await view(next.page)).store.total).toBe(2);
+  await expect.poll(async () => (await view(next.page, 'store')).total).toBe(2);
   await expect(stored(next.page, 'more').first()).toHaveText('–');
   await next.page.keyboard.press('Escape');
   await expect(stored(next.page, 'more')).toHaveText('writes');

@@ -118,7 +118,7 @@ test('the screen never mentions terms, leaders or logs', async () => {
   await page.keyboard.press('Escape');
 });
 
-test('[B.2 G10] a wiped disk is no restart: its seat stays empty and counts against f', async () => {
+test('[G10] a wiped disk is no restart: its seat stays empty and counts against f', async () => {
   const { tabs } = await begin({ protocol: 'pbft' });
   await write(at(tabs, 0).page, 'before', 'the wipe');
   const dan = at(tabs, 3);
@@ -141,7 +141,7 @@ test('[B.2 G10] a wiped disk is no restart: its seat stays empty and counts agai
   }
   await write(dan.page, 'from', 'a stranger');
   await waitCommitted(rest, 'from', 'a stranger');
-  expect((await view(dan.page)).header.seated).toBe(false);
+  expect((await view(dan.page, 'header')).seated).toBe(false);
 });
 
 test('[P13] the tab of the primary is closed: the view changes, and the others commit', async () => {

@@ -11,6 +11,9 @@ export const names = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn', 'Gus'] as cons
 /** Five tabs on two busy cores need time to load, link and draw. */
 export const patienceMs = 20_000;
 
+/** Screens draw at most this often, so it is useless to look more often. */
+export const drawMs = 250;
+
 /**
  * Brings the tab of `what` to the front and presses it. Chromium draws a background tab only once a second, and
  * Playwright waits until an element is in the same place for two frames.
@@ -176,7 +179,7 @@ export async function waitForLeader(tabs: readonly Tab[], timeout = patienceMs) 
     found = first && tab && agreed ? { ...tab, term: first.term } : null;
     return found ? 'one leader' : JSON.stringify(seen);
   };
-  await expect.poll(look, { timeout, intervals: [50, 100] }).toBe('one leader');
+  await expect.poll(look, { timeout, intervals: [drawMs] }).toBe('one leader');
   return found as unknown as Leadership;
 }
 

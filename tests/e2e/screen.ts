@@ -24,10 +24,10 @@ const nodeLabel =
 /** The nodes of the ring. */
 export async function nodes(page: Page): Promise<Node[]> {
   // Waiting tests call this many times a second, and searching by role takes ten times as long.
-  const ring = page.locator('section[aria-label="Cluster"]');
-  const labels = await ring
-    .locator('[role=button][aria-label], [role=img][aria-label]')
-    .evaluateAll((all) => all.map((node) => node.getAttribute('aria-label') ?? ''));
+  const labels = await page.evaluate(() => {
+    const ring = 'section[aria-label=Cluster] :is([role=button], [role=img])[aria-label]';
+    return [...document.querySelectorAll(ring)].map((node) => node.ariaLabel ?? '');
+  });
   return labels.flatMap((label) => {
     const [, name, standing, term = 0, last = 0, commit = 0] = nodeLabel.exec(label) ?? [];
     if (name === undefined || standing === undefined) return [];
@@ -53,27 +53,29 @@ export async function expectStanding(
   await expect.poll(look, { timeout }).toMatch(standing);
 }
 
-/** The published view of the screen. */
-export const view = (page: Page): Promise<RoomView> =>
-  page.evaluate(() => {
+/** One part of the published view. It travels as JSON, because Playwright copies large objects slowly. */
+export async function view<Part extends keyof RoomView>(page: Page, part: Part) {
+  const json = await page.evaluate((key) => {
     const shown = globalThis.synod.screen?.view;
     if (!shown) throw new Error('this tab is in no room');
-    return shown;
-  });
+    return JSON.stringify(shown[key]);
+  }, part);
+  return JSON.parse(json) as RoomView[Part];
+}
 
 /** The id of the member whose screen it is. */
 export const memberId = (page: Page): Promise<string> =>
   page.evaluate(() => globalThis.synod.screen?.session.id ?? 'none');
 
 export async function seat(page: Page, name: string): Promise<SeatView> {
-  const found = (await view(page)).seats.find((one) => one.name === name);
+  const found = (await view(page, 'seats')).find((one) => one.name === name);
   if (!found) throw new Error(`${name} has no seat`);
   return found;
 }
 
 /** The committed part of each log, as this screen shows it, oldest entry first: `3/2 put a = 1`. */
 async function committedLogs(page: Page): Promise<string[][]> {
-  const { seats } = await view(page);
+  const seats = await view(page, 'seats');
   return seats.map(({ summary }) =>
     (summary?.log ?? [])
       .filter(({ index }) => index <= (summary?.commitIndex ?? 0))
@@ -103,7 +105,7 @@ export const events = (page: Page): Locator => page.getByRole('log', { name: 'Ev
 
 /** Its lines, oldest first, without time and tone. */
 export const eventTexts = async (page: Page): Promise<string[]> =>
-  (await view(page)).events.map(({ text }) => text);
+  (await view(page, 'events')).map(({ text }) => text);
 
 /** The outcome of this tab's last request to a leader. */
 export const asked = (page: Page): Locator =>

@@ -149,7 +149,7 @@ test('a wiped replica comes back as a newcomer, and the next epoch admits it', a
   for (const { page } of room.tabs) await expectEpoch(page, room.epoch + 1);
   await waitForLeader(room.tabs);
   await waitCommitted(room.tabs, 'before', 'the wipe');
-  const ids = (await view(ana.page)).seats.map(({ id }) => id as string);
+  const ids = (await view(ana.page, 'seats')).map(({ id }) => id as string);
   expect(ids).toContain(newId);
   expect(ids).not.toContain(oldId);
   const told = await eventTexts(ana.page);

@@ -29,7 +29,7 @@ export const lightLaunch = launch(find('headless') ?? find('chromium'), [
   '--disable-gpu',
   '--in-process-gpu',
   '--enable-features=NetworkServiceInProcess2',
-  // Most pages and workers live for seconds: the slowest optimiser and the code cache cost more than they save.
-  '--js-flags=--no-turbofan --single-threaded-gc',
+  // Most pages and workers live for seconds: optimising their code and caching it costs more than it saves.
+  '--js-flags=--no-turbofan --invocation-count-for-maglev=20000 --single-threaded-gc',
   '--v8-cache-options=none',
 ]);

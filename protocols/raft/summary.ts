@@ -37,18 +37,19 @@ export function summarize(state: Readonly<RaftState>): ReplicaSummary {
 
 export function summarizeMessage(message: RaftMessage): MessageSummary {
   const { type: name } = message;
-  const request = { name, term: 0, shape: 'request', heavy: true } as const;
+  const request = { name, term: null, shape: 'request', heavy: true } as const;
   switch (message.type) {
     case 'RequestVote':
-      return { ...request, name: message.preVote ? 'PreVote' : name, term: message.term };
+      // A pre-vote asks about a term that has not begun.
+      return { ...request, ...(message.preVote ? { name: 'PreVote' } : { term: message.term }) };
     case 'TimeoutNow':
       return { ...request, term: message.term };
     case 'AppendEntries':
       return { ...request, term: message.term, heavy: message.entries.length > 0 };
     case 'RequestVoteResponse': {
       const shape = message.voteGranted ? 'granted' : 'refused';
-      const answer = message.preVote ? 'PreVoteResponse' : name;
-      return { name: answer, term: message.term, shape, heavy: true };
+      const about = message.preVote ? { name: 'PreVoteResponse' } : { term: message.term };
+      return { ...request, ...about, shape };
     }
     case 'AppendEntriesResponse': {
       const shape = message.success ? 'granted' : 'refused';

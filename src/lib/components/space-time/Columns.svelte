@@ -4,6 +4,7 @@
   import { couldCause, type Point, type StepsView } from '../../view/space-time/chart.ts';
   import { between, placeOf, rowHeight, yOf, type Columns } from '../../view/space-time/layout.ts';
   import { roomProtocol } from '../protocol.ts';
+  import Points from './Points.svelte';
 
   /** The columns, messages and steps of the rows in sight. The sentences beside them say the same. */
   interface Props {
@@ -24,12 +25,15 @@
   const x = (seat: ReplicaId) => columns.x.get(seat) ?? 0;
   const y = (row: number) => yOf(row) - top;
 
-  /** How a point relates to the chosen one. */
+  let pointed = $state.raw<Point | null>(null);
+
+  /** How a point relates to the one under the pointer, or else to the chosen one. */
   function relation(point: Point): string {
-    if (!chosen) return '';
-    if (point === chosen) return 'chosen';
-    if (couldCause(point, chosen)) return 'before';
-    return couldCause(chosen, point) ? 'after' : 'apart';
+    const other = pointed ?? chosen;
+    if (!other) return '';
+    if (point === other) return 'chosen';
+    if (couldCause(point, other)) return 'before';
+    return couldCause(other, point) ? 'after' : 'apart';
   }
 
   /** A message that caused the chosen step, or that it caused, joins two steps of the same kind. */
@@ -110,18 +114,7 @@
       y2={y(point.row)}
     />
   {/each}
-  {#each points as point (point.id)}
-    <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the sentence beside it
-         is a button that does the same) -->
-    <circle
-      class="point {relation(point)}"
-      class:machine={!point.event}
-      cx={x(point.seat)}
-      cy={y(point.row)}
-      r={point === chosen ? 8 : 5.5}
-      onclick={() => onChoose(point)}
-    />
-  {/each}
+  <Points {points} {chosen} width={columns.width} {x} {y} {relation} {onChoose} bind:pointed />
 </svg>
 
 <style>
@@ -159,8 +152,7 @@
     stroke-width: 2.2;
   }
 
-  .arrow.apart,
-  .point.apart {
+  .arrow.apart {
     opacity: 0.25;
   }
 
@@ -168,24 +160,5 @@
     stroke: var(--fail);
     stroke-width: 1.6;
     stroke-dasharray: 2 2;
-  }
-
-  .point {
-    cursor: pointer;
-    fill: var(--surface);
-    stroke: var(--ink);
-    stroke-width: 2;
-  }
-
-  .point.machine {
-    fill: var(--fail);
-  }
-
-  .point.after {
-    stroke: var(--ok);
-  }
-
-  .point.chosen {
-    fill: var(--ink);
   }
 </style>

@@ -92,8 +92,8 @@
     See the room at this moment
   </button>
   <p class="small soft">
-    Black: possible causes. Blue: possible effects. Pale: no known influence. This follows from the
-    messages alone, not from clocks.
+    Strong lines above it: possible causes. Blue: possible effects. Pale: no known influence. This
+    follows from the messages alone, not from clocks.
   </p>
 </aside>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { ReplicaId } from '#protocols/contract/ids.ts';
   import type { Point, StepsView } from '../../view/space-time/chart.ts';
   import { columnsOf, rowHeight, yOf } from '../../view/space-time/layout.ts';
@@ -56,15 +57,18 @@
     follows = box.scrollHeight - box.scrollTop - box.clientHeight < 2 * rowHeight;
   }
 
-  function choose(point: Point | null) {
-    chosen = point;
-    if (!point || !box) return;
-    follows = false;
-    const y = yOf(point.row - start);
+  function choose(point: Point) {
+    [chosen, follows] = [point, false];
+  }
+
+  // The chosen step stays in sight, also when its details take half of a phone's screen.
+  $effect(() => {
+    if (!chosen || !box) return;
+    const y = yOf(chosen.row - untrack(() => start));
     if (y < box.scrollTop + 2 * rowHeight || y > box.scrollTop + height - 2 * rowHeight) {
       box.scrollTop = y - height / 2;
     }
-  }
+  });
 
   function onkeydown(event: KeyboardEvent) {
     const next = moved(steps.chart, chosen, event.key, ids);
@@ -119,14 +123,16 @@
         onClose={() => onClose?.()}
       />
     {/key}
+  {:else}
+    <p class="small soft">Choose a step to see its messages, its causes and its effects.</p>
   {/if}
 </div>
 
 <style>
   .diagram {
     display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--s4);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    gap: var(--s2) var(--s4);
     min-height: 0;
   }
 

@@ -55,7 +55,7 @@ function messagesOf({ seat, event, sent }: Point, { nameOf }: Scene): string {
     const { message, from } = event.cause;
     return `${name} receives ${message.name} from ${nameOf(from)}`;
   }
-  if (!first) return `${name} takes a step`;
+  if (!first) return `${name} ${event?.cause.type === 'start' ? 'starts' : 'takes a step'}`;
   const to = sent.filter(({ message }) => message.name === first.message.name).map((one) => one.to);
   return `${name} sends ${first.message.name} to ${list(to.map(nameOf))}`;
 }

@@ -34,6 +34,8 @@ export interface Scenario {
   readonly name: string;
   /** What it is about, in a few words. */
   readonly title: string;
+  /** The caption before anything has happened. */
+  readonly intro?: string;
   readonly script: Script;
   /** For a scenario that people play themselves: what to do, in order. */
   readonly tasks?: readonly Task[];

@@ -47,7 +47,9 @@ test('Figure 8 stops at its letters, and its two endings are compared', async ({
   });
   await expectAccessible(page);
   await press(ending.getByText('Show that event'));
-  await expect(row(page, 'S1')).toContainText(/leader.*rice committed/s);
+  await expect(row(page, 'S3').getByRole('list', { name: 'S3’s log' })).toContainText(
+    /pizza.*rice/s,
+  );
 });
 
 test('Figure 8 (d) by hand: the checker objects only without the rule, and a link and a script play it again', async ({

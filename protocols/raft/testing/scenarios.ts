@@ -128,42 +128,57 @@ const figureVersions: Scenario['versions'] = [
   },
 ];
 
-/** Whether `machine` has an entry, and at least `count` replicas begin with the same one. */
-const copied =
-  (machine: number, count: number): Required<Task>['isDone'] =>
-  (replicas) => {
-    const terms = replicas.map((replica) => replica?.log[0]?.term);
-    return terms.filter((term) => term !== undefined && term === terms[machine]).length >= count;
-  };
+type Replicas = Parameters<Required<Task>['isDone']>[0];
+
+/** How many replicas begin with the same entry as `machine`. */
+function copies(replicas: Replicas, machine: number): number {
+  const terms = replicas.map((replica) => replica?.log[0]?.term);
+  return terms.filter((term) => term !== undefined && term === terms[machine]).length;
+}
 
 /** Whether `machine` leads the newest term. */
-const elected =
-  (machine: number): Required<Task>['isDone'] =>
-  (replicas) => {
-    const { role, term = 0 } = replicas[machine] ?? {};
-    return role === 'leader' && replicas.every((other) => (other?.term ?? 0) <= term);
-  };
+function leads(replicas: Replicas, machine: number): boolean {
+  const { role, term = 0 } = replicas[machine] ?? {};
+  return role === 'leader' && replicas.every((other) => (other?.term ?? 0) <= term);
+}
 
+const rule = 'a leader counts copies only for entries of its own term';
 const twice =
   'Let it stand for election and deliver all, twice: the first time, it only learns the newer term.';
 
+/** An entry that reaches too many replicas spoils the figure, so its task is then not done. */
 const tasks: readonly Task[] = [
-  { text: '(a) Let S1 stand for election, and press “Deliver all”.', isDone: elected(S1) },
-  { text: '(a) Write at S1, and deliver the entry only to S2.', isDone: copied(S1, 2) },
+  {
+    text: `The figure shows why Raft has this rule: ${rule}. (a) Let S1 stand for election, and press “Deliver all”.`,
+    isDone: (all) => leads(all, S1),
+  },
+  {
+    text: '(a) Write at S1, and deliver the entry only to S2.',
+    isDone: (all) => copies(all, S1) === 2,
+  },
   {
     text: '(b) Crash S1, and drop all. Let S5 stand for election, and deliver all.',
-    isDone: elected(S5),
+    isDone: (all) => leads(all, S5) && copies(all, S1) === 2,
   },
-  { text: '(b) Write at S5. Deliver the entry to nobody.', isDone: copied(S5, 1) },
-  { text: `(c) Crash S5, and drop all. Restart S1. ${twice}`, isDone: elected(S1) },
+  {
+    text: '(b) Write at S5. Deliver the entry to nobody.',
+    isDone: (all) => copies(all, S5) === 1,
+  },
+  {
+    text: `(c) Crash S5, and drop all. Restart S1. ${twice}`,
+    isDone: (all) => leads(all, S1) && copies(all, S5) === 1,
+  },
   {
     text: '(c) Let S1 send a heartbeat, and deliver all. Its old entry then has a majority.',
-    isDone: copied(S1, 3),
+    isDone: (all) => copies(all, S1) >= 3 && copies(all, S5) === 1,
   },
-  { text: `(d) Crash S1. Restart S5. ${twice}`, isDone: elected(S5) },
-  { text: '(d) Let S5 send a heartbeat, and deliver all.', isDone: copied(S5, 3) },
+  { text: `(d) Crash S1. Restart S5. ${twice}`, isDone: (all) => leads(all, S5) },
   {
-    text: 'S5 has overwritten an entry that a majority had. So Raft has a rule: a leader counts copies only for entries of its own term. With the rule, S1 never commits the entry, and no promise is broken.',
+    text: '(d) Let S5 send a heartbeat, and deliver all.',
+    isDone: (all) => copies(all, S5) >= 3,
+  },
+  {
+    text: `S5 has overwritten an entry that a majority had. So Raft has a rule: ${rule}. With the rule, S1 never commits the entry, and no promise is broken.`,
   },
 ];
 
@@ -218,6 +233,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'figure-8',
     title: 'Figure 8: on a majority, and still not safe',
+    intro: `The figure shows why Raft has this rule: ${rule}.`,
     script: {
       ...scriptOf('Figure 8 of the paper', five, { steps: toD, until: 2_750 }),
       bug: 'old-term-committed-by-counting',

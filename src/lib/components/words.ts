@@ -270,8 +270,9 @@ export function faultWords(fault: LinkFaultView): string {
 export const toneWord = (tone: EventLine['tone'], { change }: Terms): string =>
   tone === 'plain' ? '' : tone === 'election' ? change : tone;
 
-/** `10:41:07`, in the reader's own time zone. */
+/** `10:41:07`, in the reader's own time zone; `1.62 s` in a simulated run, which begins at 0. */
 export function clock(at: number): string {
+  if (at < 1e9) return `${(at / 1_000).toFixed(at < 1e5 ? 2 : 0)} s`;
   return new Date(at).toTimeString().slice(0, 8);
 }
 

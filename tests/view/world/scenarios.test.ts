@@ -4,7 +4,7 @@ import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { figureEight } from '#protocols/raft/testing/schedules.ts';
 import { runScript } from '#lib/simulator/run.ts';
 import { linkTo } from '#lib/simulator/script-link.ts';
-import { galleries, linked, scenarioNamed } from '#lib/view/world/scenarios.ts';
+import { galleries, linked, scenarioNamed, taskAt } from '#lib/view/world/scenarios.ts';
 import { logsOf, played } from './played.ts';
 
 /** The logs at a stop, and lines that the list of events has until then. A violation must be among them. */
@@ -108,6 +108,23 @@ test.each(versions)('$name shows what its captions say', async ({ name, script, 
     for (const line of lines) expect(told).toMatch(new RegExp(line, 'm'));
     expect(told.includes('Violation')).toBe(lines.join().includes('Violation'));
   }
+});
+
+test('the tasks of Figure 8 are done only while the figure can still come about', async () => {
+  const { scenario } = await scenarioNamed('raft', 'figure-8-by-hand');
+  const { script } = (await scenarioNamed('raft', 'figure-8')).scenario;
+  // The person presses “Deliver all” in place of the step at this tick.
+  const slipped = async (at: number) => {
+    const steps = script.steps.map((step) =>
+      step.at === at ? { type: 'deliverAll' as const, at } : step,
+    );
+    return taskAt(scenario, (await played({ ...script, steps })).run, Infinity);
+  };
+  expect(await slipped(-1)).toMatchObject({ number: 9 });
+  expect(await slipped(400)).toMatchObject({ number: 2 });
+  const stuck = await slipped(600);
+  expect([stuck?.number, Math.floor((stuck?.since ?? 0) / 100)]).toEqual([3, 4]);
+  expect(await slipped(1_100)).toMatchObject({ number: 5 });
 });
 
 test('each link of the gallery leads to its scenario', async () => {

@@ -72,6 +72,29 @@ describe('by hand', () => {
     expect(timeline.frames).toHaveLength(length + 1);
   });
 
+  test('“Deliver all” is one event for each round, and a step in its middle ends it there', async () => {
+    const timeline = await standing();
+    const { length } = timeline.frames;
+    expect(logsOf(act(timeline, { type: 'deliverAll' }))).toBe('leads 1: - | - | -');
+    const [answers, requests] = timeline.frames.slice(length);
+    expect(answers).toMatchObject({ cause: 'Ben gets PreVote from Ana', isFlowing: true });
+    expect(requests?.transit.map(({ to }) => to)).toEqual([1, 2]);
+    expect(timeline.last.isFlowing).toBe(false);
+    const until = (requests?.at ?? 0) + 1;
+    const steps = [...timeline.script.steps, ...stepsAt(until, { type: 'drop', ...toSecond })];
+    const branch = await played({ ...timeline.script, steps, until });
+    expect([paths(branch), logsOf(branch.last)]).toEqual(['0>2', '- | - | -']);
+  });
+
+  test('a pre-vote begins no term in the diagram', async () => {
+    const timeline = await standing();
+    const eras = () => timeline.story.fold.steps.chart.points.map(({ era }) => era);
+    act(timeline, { type: 'deliver', ...toSecond });
+    expect(eras()).not.toContain(1);
+    act(timeline, { type: 'deliverAll' });
+    expect(eras()).toContain(1);
+  });
+
   test('a held packet waits through everything until it is released', async () => {
     const timeline = await standing();
     const id = act(timeline, { type: 'hold', ...toSecond }).transit[0]?.id;
@@ -207,7 +230,9 @@ describe('what decided it?', async () => {
     expect(logsOf(e.frameAt((at ?? 0) - 1))).toBe(
       'leads 3: pizza rice | pizza | pizza | - | down: soup',
     );
-    expect(logsOf(e.frameAt(at ?? 0))).toMatch(/^leads 3: pizza! rice!/);
+    expect(logsOf(e.frameAt(at ?? 0))).toBe(
+      'leads 3: pizza rice | pizza rice | pizza rice | - | down: soup',
+    );
   });
 
   test('Figure 8 (d): the violation is certain before a checker sees it', async () => {

@@ -137,6 +137,13 @@
     }
   }
 
+  .logs {
+    --entry-container: board-entry / inline-size;
+
+    flex: none;
+    container: board / inline-size;
+  }
+
   /* In a narrow table, the rows are too tall to compare their logs. */
   @container (min-width: 701px) {
     .logs {

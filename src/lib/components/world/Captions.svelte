@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Version } from '#protocols/checking/scenario.ts';
+  import { taskAt } from '../../view/world/scenarios.ts';
   import type { World } from '../../view/world/world.svelte.ts';
   import Choice from '../parts/Choice.svelte';
   import Explained from '../parts/Explained.svelte';
@@ -15,22 +16,14 @@
       ? timeline.story.violation
       : null,
   );
-  const task = $derived.by(() => {
-    const { tasks = [] } = scenario;
-    let done = 0;
-    for (const { at, picture } of tasks.length > 0 ? lookBack.run.moments : []) {
-      const replicas = picture.seats.map(({ summary }) => summary);
-      if (at <= frame.at && tasks[done]?.isDone?.(replicas)) done++;
-    }
-    return tasks[done];
-  });
+  const task = $derived(taskAt(scenario, lookBack.run, frame.at));
   const hint = $derived.by(() => {
     if (world.isSubjective) {
       return 'The others are shown as this replica last heard of them. The time bar and the controls show what is true.';
     }
     const isPast = frame !== timeline.last;
     if (stops.some(({ at }) => at > lookBack.position))
-      return 'Play stops where there is something to see.';
+      return 'Press play: it stops where there is something to see.';
     if (isPast) return 'If you act here, a new branch begins.';
     if (timeline.isFull) return 'This branch is full. Go back, or start a new epoch.';
     if (lookBack.isPlaying)
@@ -40,7 +33,11 @@
       : 'Time stands still until you press play.';
   });
   const cause = $derived(
-    world.event > 0 && (frame.isFrozen || !lookBack.isPlaying) ? frame.cause : '',
+    world.event === 0
+      ? scenario.intro
+      : frame.isFrozen || !lookBack.isPlaying
+        ? `${frame.cause}.`
+        : '',
   );
 </script>
 
@@ -55,6 +52,15 @@
           onChoose={(index) => version.stops[index] && world.goToStop(version.stops[index])}
         />
       {/if}
+      {#if task?.isDone}
+        {@const { number, since } = task}
+        <p class="row small">
+          <strong>Task {number} of {(scenario.tasks?.length ?? 1) - 1}</strong>
+          <button type="button" disabled={frame.at <= since} onclick={() => lookBack.show(since)}>
+            Begin this task again
+          </button>
+        </p>
+      {/if}
       {#if scenario.versions.length > 1}
         <Choice
           label="Rules"
@@ -67,7 +73,7 @@
   {/if}
   {#if world.problem !== ''}<p class="tone-unknown" role="alert">{world.problem}</p>{/if}
   <p class:tall={version.stops.length > 0 || world.isByHand} role="status">
-    {#if stop || task}<Explained text={(stop ?? task)?.text ?? ''} />{:else}{cause && `${cause}.`}
+    {#if stop || task}<Explained text={(stop ?? task)?.text ?? ''} />{:else}{cause}
       <span class="soft"><Explained text={hint} /></span>{/if}
   </p>
   {#if violation}

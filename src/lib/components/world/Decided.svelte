@@ -33,7 +33,7 @@
 
 {#if decision}
   {@const { at, text } = decision}
-  <p role="status"><strong>{text}</strong></p>
+  <p role="status">{text}</p>
   <p class="small soft">
     Each tested future ends the faults, and lets another replica act first. This is a test, not a
     proof.
@@ -42,5 +42,6 @@
       Show that event
     </button>{/if}
 {:else}
+  <p class="soft">The simulator plays other futures from earlier moments.</p>
   <progress value={world.progress ?? 0} aria-label="Searching"></progress>
 {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/contract/ids.ts';
+  import { machinesOf } from '../../view/world/picture.ts';
   import type { World } from '../../view/world/world.svelte.ts';
   import { keyAction } from '../keys.ts';
   import { setRoomProtocol } from '../protocol.ts';
@@ -48,7 +49,7 @@
 >
   {#snippet top()}
     <WorldBar {world} {onSheet} {onClose} />
-    <HealedNote seats={world.machines} onCheck={() => onSheet('answers')} />
+    <HealedNote seats={machinesOf(world.frame, world.cast)} onCheck={() => onSheet('answers')} />
   {/snippet}
   <TimeFrame header={null}>
     {#snippet status()}

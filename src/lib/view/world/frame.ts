@@ -48,6 +48,8 @@ export interface Frame {
   readonly arrived: readonly Transit[];
   /** Whether clocks stand still and packets wait. */
   readonly isFrozen: boolean;
+  /** In the middle of “Deliver all”: the packets arrive in the next tick, unless a step comes first. */
+  readonly isFlowing: boolean;
   readonly commands: readonly CommandLine[];
   /** The clients that wait for an answer. */
   readonly waiting: readonly number[];

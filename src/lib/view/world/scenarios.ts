@@ -5,6 +5,7 @@ import { quietWorld, type Script, type Step } from '#protocols/checking/schedule
 import { familyOf, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { scriptIn } from '../../simulator/script-link.ts';
 import type { StoreView } from '../store.ts';
+import type { Run } from '../time/run.ts';
 import type { EpochPlan } from '../types.ts';
 import { protocolOf } from './words.ts';
 import type { Opening } from './world.svelte.ts';
@@ -104,6 +105,17 @@ export function scenarioOf(script: Script): Scenario {
   const versions =
     bug === null ? [honest] : [{ title: 'With the mistake', bug, stops: [] }, honest];
   return { name: '', title, script, versions };
+}
+
+/** The first task that is not done at tick `now`, and the tick at which the one before it was. */
+export function taskAt({ tasks = [] }: Scenario, { moments }: Run, now: number) {
+  let [done, since] = [0, 0];
+  for (const { at, picture } of tasks.length > 0 ? moments : []) {
+    const replicas = picture.seats.map(({ summary }) => summary);
+    if (at <= now && tasks[done]?.isDone?.(replicas)) [done, since] = [done + 1, at];
+  }
+  const task = tasks[done];
+  return task && { ...task, number: done + 1, since };
 }
 
 const mistakesOf = ({ bugs }: AnyHarness): readonly Scenario[] =>

@@ -18,8 +18,8 @@ import type { ClientCommand } from '../types.ts';
 import { conditionOf, type Frame } from './frame.ts';
 import { nameIn, protocolOf, tellStep, timerWords } from './words.ts';
 
-/** The list of events shows the time of day, so a simulated run begins at midnight. In ms since 1970. */
-export const zeroAt = new Date(2000, 0, 1).getTime();
+/** A simulated run has no time of day: screens show the time since its start. */
+export const zeroAt = 0;
 /** Up to this many commands, the clients' history is checked after every answer. */
 const judgedMax = 200;
 
@@ -80,7 +80,7 @@ export class Story {
     const { tone, text } = tellStep(step, this.#script);
     if (tone) this.book.add(text, tone, 'machine' in step ? [idOf(step.machine)] : []);
     // The replica's own event names the message.
-    if (step.type !== 'deliver' && step.type !== 'freeze') this.#cause = text;
+    if (!['deliver', 'deliverAll', 'freeze'].includes(step.type)) this.#cause = text;
     this.#flush();
     for (const one of machines) this.fold.steps.chart.become(one.self, conditionOf(one), step.at);
   }

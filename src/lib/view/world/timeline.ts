@@ -1,6 +1,7 @@
 /**
  * One script, played as far as somebody wants. It keeps a frame of every tick at which something happened, so going
- * back needs no simulation. During a freeze, one step of a person and all its effects are one frame.
+ * back needs no simulation. During a freeze, one step of a person and all its effects are one frame;
+ * “Deliver all” has one for each round of messages.
  */
 import type { AnyHarness } from '#protocols/checking/harness.ts';
 import { stepsAt, type Action, type Script } from '#protocols/checking/schedule.ts';
@@ -183,6 +184,13 @@ export class Timeline {
     return network.isBusy || machines.some(({ isBusy }) => isBusy);
   }
 
+  get #isFlowing(): boolean {
+    const { network } = this.simulation;
+    return (
+      network.frozenAt !== null && network.isFlowing && network.transit.some((one) => !one.isHeld)
+    );
+  }
+
   #rest(): void {
     while (!this.isFull && this.#isSettling) this.#tick();
   }
@@ -205,7 +213,7 @@ export class Timeline {
     if (this.#reached !== '') this.story.addCause(this.#reached);
     this.#reached = '';
     if (simulation.events > events || counts.cut > lost) this.#change ??= 'events';
-    if (this.#change && (this.now === 0 || !this.#isSettling)) this.#capture();
+    if (this.#change && (this.now === 0 || this.#isFlowing || !this.#isSettling)) this.#capture();
   }
 
   /** Reads the summaries that have changed since the frame `before`. */
@@ -234,13 +242,22 @@ export class Timeline {
     );
     if (isKnown) return;
     if (at === 0) this.frames.length = this.#moments.length = 0;
-    const isFrozen = network.frozenAt !== null;
+    const [isFrozen, isFlowing] = [network.frozenAt !== null, this.#isFlowing];
     const reports = this.#reports(replicas, before, told);
-    const frame = { at, replicas, transit: network.transit, arrived, isFrozen, reports, ...told };
+    const frame = {
+      at,
+      replicas,
+      transit: network.transit,
+      arrived,
+      isFrozen,
+      isFlowing,
+      reports,
+      ...told,
+    };
     this.frames.push(frame);
     const line = this.story.book.lines.at(-1)?.id ?? 0;
     const isDue = at - (this.#moments.at(-1)?.at ?? -Infinity) >= 4 * timing.heartbeatTicks;
-    if (line === this.#lastLine && !isDue && !isFrozen) return;
+    if (isFlowing || (line === this.#lastLine && !isDue && !isFrozen)) return;
     this.#lastLine = line;
     const counts = Object.values(sumOf(replicas.map(({ sent }) => sent)));
     const picture = pictureOf(frame, { genesis: this.genesis, name: this.story.name, self: null });

@@ -112,7 +112,8 @@ export class World {
         this.isByHand && !frame.isFrozen ? [{ type: 'freeze' }, ...wanted] : wanted;
       const until = frame.isFrozen ? frame.at : Math.floor(lookBack.position);
       // Steps by hand keep a distance, so that the time bar can show and play them one by one.
-      const at = until + (frame.isFrozen ? 2 * timeline.simulation.timing.heartbeatTicks : 1);
+      const isAtRest = frame.isFrozen && !frame.isFlowing;
+      const at = until + (isAtRest ? 2 * timeline.simulation.timing.heartbeatTicks : 1);
       if (frame !== timeline.last) return this.#branchOff(until, at, actions);
       timeline.act(Math.max(at, timeline.now + 1), actions);
       this.#show(this.branch, timeline);
@@ -199,7 +200,7 @@ export class World {
     const script = { ...before, steps, until: at };
     const timeline = await (known ? this.timelineOf(known) : this.#played(script));
     this.#show(known ?? this.#added(epoch, script), timeline);
-    this.lookBack.seek(timeline.frames[timeline.indexAt(at - 1) + 1]?.at ?? at);
+    this.lookBack.seek(timeline.frames.find((one) => one.at >= at && !one.isFlowing)?.at ?? at);
   }
 
   async #played(script: Script): Promise<Timeline> {

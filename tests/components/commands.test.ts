@@ -103,6 +103,8 @@ describe('keys', () => {
     expect([' ', 'ArrowLeft'].map((key) => at(key, matching('button')))).toEqual([null, 'earlier']);
     expect(['End', 'Escape'].map((key) => at(key, matching('[role=log]')))).toEqual([null, 'live']);
     expect(at('Escape', matching('dialog *'))).toBeNull();
-    expect(at('ArrowLeft', { tagName: 'INPUT' })).toBeNull();
+    expect(at(' ', { tagName: 'INPUT' })).toBeNull();
+    const slider = { tagName: 'INPUT', ...matching('[type=range]') };
+    expect([' ', 'ArrowLeft', 'Home'].map((key) => at(key, slider))).toEqual(['play', null, null]);
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { along, between, heading, lane, ringLayout } from '#lib/components/stage/geometry.ts';
+import { pageEnd } from '#lib/components/time/strip.ts';
 
 const sizes = [
   { width: 360, height: 300 },
@@ -86,4 +87,13 @@ it('two messages that meet on one link pass side by side', () => {
   expect(lane([a, b], 9)[1].x).toBe(100);
   expect(lane([b, a], 9)[0].y).toBe(-9);
   expect(lane([a, a], 9)).toEqual([a, a]);
+});
+
+it('the time bar shows no time outside the run, and stands still while the position is in sight', () => {
+  const run = { first: 1_000, end: 171_000, spanMs: 90_000 };
+  expect(pageEnd(Infinity, 1_000, run)).toBe(91_000);
+  expect(pageEnd(91_000, 91_000, run)).toBe(91_000);
+  expect(pageEnd(91_000, 92_000, run)).toBe(137_000);
+  expect(pageEnd(91_000, 170_000, run)).toBe(171_000);
+  expect(pageEnd(171_000, 81_000, run)).toBe(171_000);
 });

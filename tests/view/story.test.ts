@@ -249,7 +249,7 @@ describe('a forecast', () => {
     expect(lever({ machine: { condition: 'crashed' } }, 'crash')?.disabledBecause).toBe(
       'It is down already.',
     );
-    expect(lever({}, 'restart')?.disabledBecause).toBe('It is running.');
+    expect(lever({}, 'restart')?.disabledBecause).toBe('It has not crashed.');
     const why = 'The disk of this seat is damaged.';
     const damaged = { condition: 'halted', why, forGood: true } as const;
     expect(lever({ machine: damaged }, 'restart')?.disabledBecause).toBe(why);

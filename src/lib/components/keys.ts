@@ -10,13 +10,14 @@ const actions: Readonly<Record<string, KeyAction>> = {
   w: 'steps',
 };
 
-export type TimeAction = 'play' | 'earlier' | 'later' | 'live';
+export type TimeAction = 'play' | 'earlier' | 'later' | 'start' | 'live';
 
 /** The keys of a video player. */
 const timeActions: Readonly<Record<string, TimeAction>> = {
   ' ': 'play',
   ArrowLeft: 'earlier',
   ArrowRight: 'later',
+  Home: 'start',
   Escape: 'live',
   End: 'live',
 };
@@ -38,11 +39,13 @@ export function keyAction(press: KeyPress, target: unknown): KeyAction | null {
 
 /** The action of `press` on the time bar; `null` where the focused element needs the key itself. */
 export function timeAction(press: KeyPress, target: object): TimeAction | null {
-  if (press.ctrlKey || press.metaKey || press.altKey || isTyping(target)) return null;
+  if (press.ctrlKey || press.metaKey || press.altKey) return null;
   // The document itself has no `matches`.
   const is = (selector: string): boolean =>
     (target as Partial<Element>).matches?.(selector) ?? false;
   const isTaken =
+    // A slider needs the arrow keys, but not these.
+    (isTyping(target) && !(is('[type=range]') && [' ', 'Escape'].includes(press.key))) ||
     // The page itself has the focus when a button in a dialog was disabled.
     is('dialog, dialog *, :has(dialog[open])') ||
     (press.key === ' ' && is('button, a, summary, [role=button]')) ||

@@ -8,6 +8,7 @@
   }
   const { onShow }: Props = $props();
 
+  let section: HTMLElement | null;
   let name = $state('');
   /** What is being done with the file, and the share that is done. */
   let work = $state<'Playing' | 'Drawing' | null>(null);
@@ -22,10 +23,13 @@
   async function play(file: File | undefined) {
     if (!file || work) return;
     [name, played] = [file.name, null];
+    section?.scrollIntoView();
     await during('Playing', async () => {
       const { playFile } = await import('../../view/played/saved-room.ts');
       played = await playFile(file, (done) => (share = done));
     });
+    // The scenarios above it may have loaded meanwhile.
+    section?.scrollIntoView();
   }
 
   const show = () =>
@@ -57,7 +61,7 @@
   }}
 />
 
-<section aria-label="Replay">
+<section aria-label="Replay" bind:this={section}>
   <label>
     Play a saved run again: choose its file, or drop it on this page
     <input

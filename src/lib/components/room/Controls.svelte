@@ -151,11 +151,14 @@
     top: 0;
     z-index: 1;
     flex: none;
-    display: flex;
-    gap: var(--s2);
     padding: var(--s2) var(--s3);
     background: var(--sunken);
     border-radius: var(--radius);
+  }
+
+  .closed :global(svg) {
+    float: left;
+    margin-right: var(--s2);
   }
 
   @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {

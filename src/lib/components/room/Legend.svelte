@@ -10,13 +10,17 @@
   }
   const { onClose }: Props = $props();
   const keys = [
+    ['Space', 'play or pause'],
+    ['← →', 'one event back or on; with Shift, to an election, fault or lie'],
+    ['Home', 'to the start'],
+    ['End', 'back to live, or to the end'],
     ['?', 'this legend'],
     ['c', 'to the command line'],
     ['m', 'message counts, and a check of the answers'],
     ['w', 'steps and messages of all replicas'],
     ['f', 'freeze or resume the room (facilitator)'],
     ['Tab', 'from replica to replica; Enter opens one'],
-    ['Esc', 'closes what is open'],
+    ['Esc', 'closes what is open; then like End'],
   ] as const;
 </script>
 
@@ -34,8 +38,8 @@
     </dl>
   </section>
   <p class="soft small">
-    This screen shows the replicas of others as they last reported. When this tab is cut off, it
-    hears nothing and marks them as stale. It never guesses.
+    In a room, this screen shows the replicas of others as they last reported. When this tab is cut
+    off, it hears nothing and marks them as stale. It never guesses.
   </p>
 </Sheet>
 

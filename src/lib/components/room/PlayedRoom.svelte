@@ -159,6 +159,17 @@
 
     header {
       padding-right: var(--s3);
+      font-size: var(--t-s);
+    }
+
+    .title {
+      flex-basis: 100%;
+    }
+
+    button:not(.icon) {
+      flex: 1 1 0;
+      padding-inline: var(--s2);
+      font-size: inherit;
     }
   }
 

@@ -10,6 +10,7 @@
   import Icon from '../parts/Icon.svelte';
   import { ago, clock, duration } from '../words.ts';
   import { getLookBack } from './context.ts';
+  import { pageEnd } from './strip.ts';
   import TimeControls from './TimeControls.svelte';
   import TimeStrip from './TimeStrip.svelte';
   import TimeWhole from './TimeWhole.svelte';
@@ -33,12 +34,10 @@
   const end = $derived(header || status ? Math.ceil((now + 1) / turnMs) * turnMs : now);
   /** The slider shows all of a young room, and the newest part of an old one. */
   const spanMs = $derived(Math.min(90_000, Math.max(header ? 15_000 : 1, end - first)));
-  /** In the past the part shown stands still, and turns like a page. */
-  const to = $derived.by(() => {
-    const last = header ? lookBack.leftAt : end;
-    const pages = Math.ceil((last - lookBack.position) / spanMs) - 1;
-    return past ? last - (lookBack.position === last ? 0 : pages) * spanMs : end;
-  });
+  let shownTo = Infinity;
+  const to = $derived.by(
+    () => (shownTo = past ? pageEnd(shownTo, lookBack.position, { first, end, spanMs }) : end),
+  );
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (after a click, Space plays, as in every player) -->

@@ -21,6 +21,7 @@
     event.preventDefault();
     const stops = event.shiftKey ? 'milestones' : 'events';
     if (action === 'play') lookBack.toggle();
+    if (action === 'start') lookBack.show(-Infinity);
     if (action === 'live') lookBack.live();
     if (action === 'earlier') step(-1, stops);
     if (action === 'later') step(1, stops);

@@ -18,6 +18,19 @@ export const xOf = ({ from, to, width }: Frame, time: number): number =>
 export const timeAt = ({ from, to, width }: Frame, x: number): number =>
   from + (x / width) * (to - from);
 
+/**
+ * Where the part of a run that is drawn ends. It stays at `before` while `position` is in sight, so that nothing moves
+ * under the pointer. It shows no time outside the run, unless the run is shorter than `spanMs`.
+ */
+export function pageEnd(
+  before: number,
+  position: number,
+  { first, end, spanMs }: Readonly<Record<'first' | 'end' | 'spanMs', number>>,
+): number {
+  const isInSight = position <= before + 1 && position >= before - spanMs - 1;
+  return Math.min(end, Math.max(first + spanMs, isInSight ? before : position + spanMs / 2));
+}
+
 /** Pictures further apart than this, in ms, leave out something. An idle screen draws every two seconds. */
 const sparseMs = 3_000;
 /** Narrower columns and bands cannot be seen, in px. */
@@ -140,7 +153,7 @@ export interface Label {
   readonly text: string;
 }
 
-/** Names for as many milestones as there is space for, newest first: `Eva leads term 3`, `Leo: fault`. */
+/** Names for as many milestones as there is space for, newest first: `Eva leads term 3`, `Leo crashes`. */
 export function labelsOf(
   milestones: readonly Milestone[],
   frame: Frame,
@@ -148,7 +161,7 @@ export function labelsOf(
 ): readonly Label[] {
   const labels: Label[] = [];
   let free = frame.width;
-  for (const { moment, tone, about, era } of milestones.toReversed()) {
+  for (const { moment, tone, about, era, said } of milestones.toReversed()) {
     if (moment < frame.from || moment > frame.to) continue;
     const terms = termsAt(run, moment);
     const name = run.moments[indexAt(run, moment)]?.picture.seats.find(
@@ -157,7 +170,9 @@ export function labelsOf(
     const word = tone === 'room' ? 'new setting' : toneWord(tone, terms);
     const whole = !name ? word : era === null ? `${name}: ${word}` : terms.leads(name, era);
     const x = xOf(frame, moment);
-    const text = [whole, name ?? ''].find((text) => x + 14 + 6.2 * text.length <= free);
+    const text = [said ?? whole, whole, name ?? ''].find(
+      (text) => x + 14 + 6.2 * text.length <= free,
+    );
     if (text) labels.push({ x, text });
     free = x - 4;
   }

@@ -76,7 +76,7 @@ export function leversOf(prospect: Prospect): readonly LeverView[] {
       id: 'restart',
       label: 'Restart from its disk',
       forecast: `${halted ? `${halted.why} ` : ''}Comes back with ${words.onDisk}. ${back}`,
-      disabledBecause: halted?.forGood ? halted.why : isDown ? null : 'It is running.',
+      disabledBecause: halted?.forGood ? halted.why : isDown ? null : 'It has not crashed.',
     },
     {
       id: 'restartWiped',

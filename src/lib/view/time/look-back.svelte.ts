@@ -44,8 +44,6 @@ export class LookBack {
   picture = $state.raw<PastPicture | null>(null);
   /** The moment in the past, in ms. */
   position = $state(0);
-  /** When this screen left the present. */
-  leftAt = $state(0);
   rate = $state<Rate>(1);
   isPlaying = $state(false);
   clock = $state.raw<StageClock>(liveClock);
@@ -196,7 +194,6 @@ export class LookBack {
     const [first] = moments;
     if (!first) return;
     clearInterval(this.#playing);
-    if (!this.picture) this.leftAt = this.#end;
     const at = Math.min(Math.max(to, first.at), this.#end);
     const rate = this.isPlaying ? this.rate : 0;
     this.clock = { at, since: performance.now(), rate };

@@ -149,6 +149,8 @@ export interface Milestone {
   readonly about: ReplicaId | null;
   /** The term or view that it began to lead; `null` for other milestones. */
   readonly era: number | null;
+  /** The sentence of a fault. */
+  readonly said?: string;
 }
 
 /** Events of one kind that follow each other this closely, in ms, are one milestone: four links cut at once, say. */
@@ -157,12 +159,20 @@ const burstMs = 1_000;
 /** Oldest first. A new leader is one milestone, however many vote; none if every decision may have a new leader. */
 export function milestonesOf(run: Run): readonly Milestone[] {
   const last = new Map<EventLine['tone'], number>();
-  const told = run.events.flatMap(({ tone, moment, about }): Milestone | readonly [] => {
+  const told = run.events.flatMap(({ tone, moment, about, text }): Milestone | readonly [] => {
     if (tone === 'plain' || tone === 'commit') return [];
     if (tone === 'election' && termsAt(run, moment).stillLeads) return [];
     const isOne = moment - (last.get(tone) ?? -Infinity) < burstMs;
     last.set(tone, moment);
-    return isOne ? [] : { moment, tone, about: about[0] ?? null, era: null };
+    return isOne
+      ? []
+      : {
+          moment,
+          tone,
+          about: about[0] ?? null,
+          era: null,
+          ...(tone === 'fault' && { said: text }),
+        };
   });
   const elected = leaderships(run).filter(({ moment }) => termsAt(run, moment).stillLeads);
   return [...elected, ...told].sort((a, b) => a.moment - b.moment);

@@ -214,6 +214,7 @@ export class RoomScreen {
       [this.session, ...this.#visit.bots.sessions].some((session) => session.id === id);
     const asked = new Asked(isOurs, (id) => this.#name(id));
     this.#cluster = new ClusterFold(setting, { eventWriter: this.#eventWriter, asked });
+    this.#cluster.proposals.keepIn(`synod-proposals/${this.session.id}/${genesis.epoch}`);
     this.#measured.begin(setting);
     this.#eventWriter.newEpoch(genesis);
   }

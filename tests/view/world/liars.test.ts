@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { quietWorld, stepsAt } from '#protocols/checking/schedule.ts';
 import { played, put } from './played.ts';
-import { recentMax } from '#lib/view/story/proposals.ts';
+import { Proposals, recentMax } from '#lib/view/story/proposals.ts';
 import { convictionOf } from '#lib/view/story/verdicts.ts';
 import { pictureOf } from '#lib/view/world/picture.ts';
 import type { Timeline } from '#lib/view/world/timeline.ts';
@@ -65,6 +65,19 @@ test.each([
 
 test('[PB1] without a second command in time, one half is told no command', async () => {
   expect(shown(await lunch('pbft', 4, 1_200)).convictions[0]?.story).toContain('“no command”');
+});
+
+test('after a reload, a screen still knows the values that evidence names', async () => {
+  const timeline = await lunch('pbft', 4, 0);
+  const { convictions, reports } = timeline.last;
+  const [before, after] = [new Proposals('pbft'), new Proposals('pbft')];
+  before.keepIn('reports');
+  for (const { id, summary } of timeline.frames.flatMap(({ replicas }) => replicas))
+    if (summary) before.take(id, summary);
+  before.about(convictions, null);
+  after.keepIn('reports');
+  expect(Object.keys(reports)).toHaveLength(2);
+  expect(after.about(convictions, null)).toEqual(reports);
 });
 
 test('a verdict claims nothing that was not reported, and keeps what was', async () => {

@@ -2,11 +2,14 @@
  * Signed statements name only digests. The commands behind a digest, and the replicas that got its proposal, are known
  * from the summaries of replicas. Summaries soon forget a proposal that lost, so a screen remembers them here.
  */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import type { Accountability, Evidence, ProposalName } from '#protocols/kit/evidence.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { Fork } from '../../room/accountability/evidence-archive.ts';
+import { tabNotes } from '../../tab/storage/site-data.ts';
 
 interface Report {
   /** Its commands in short; empty if it has none. */
@@ -16,6 +19,12 @@ interface Report {
 
 /** By {@link proposalKey}. */
 export type Reports = Readonly<Record<string, Report>>;
+
+const noteSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.record(v.string(), v.strictObject({ text: v.string(), receivers: v.array(replicaIdSchema) })),
+);
 
 export const proposalKey = ({ place, digest }: ProposalName): string => `${place} ${digest}`;
 
@@ -27,9 +36,17 @@ export class Proposals {
   /** Oldest first. */
   readonly #recent = new Map<string, Report>();
   #named: Reports = {};
+  #note: string | null = null;
 
   constructor(protocol: ProtocolName) {
     this.#rules = protocolNamed(protocol).accountability;
+  }
+
+  /** Evidence comes back after a reload, but old summaries do not. So the tab keeps its reports in this note. */
+  keepIn(note: string): void {
+    this.#note = note;
+    const kept = v.safeParse(noteSchema, tabNotes.get(note));
+    if (kept.success) this.#named = kept.output;
   }
 
   take(from: MemberId, summary: ReplicaSummary): void {
@@ -51,7 +68,9 @@ export class Proposals {
       if (!subject) continue;
       const key = proposalKey(subject);
       const report = this.#recent.get(key);
-      if (report && report !== this.#named[key]) this.#named = { ...this.#named, [key]: report };
+      if (!report || report === this.#named[key]) continue;
+      this.#named = { ...this.#named, [key]: report };
+      if (this.#note) tabNotes.set(this.#note, JSON.stringify(this.#named));
     }
     return this.#named;
   }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { stepsAt } from '#protocols/checking/schedule.ts';
 import { twiceIn } from '#lib/components/stage/logs.ts';
-import { folded } from '#lib/view/story/folded.ts';
+import { folded, headlineOf } from '#lib/view/story/folded.ts';
 import type { EventLine } from '#lib/view/types.ts';
 import { alone } from '#lib/view/world/scenarios.ts';
 import { seatOf } from '../components/fixtures.ts';
@@ -36,4 +36,14 @@ test('a command that its client sent again is told as a repeat; equal words alon
   expect(await run(600, 'tea')).toEqual(['put x=tea', 'no-answer-yet']);
   expect(await run(20, 'tea', 'tea')).toEqual(['put x=tea', undefined]);
   expect(await run(20, 'tea', 'rice')).toEqual([null, undefined]);
+});
+
+test('the caption of a wall is no single vote, and no news of a screen’s link', async () => {
+  const { run, last } = await played({ ...script, steps: [], until: 4_000 });
+  const won = run.events.find(({ text }) => text.includes('elected by')) as EventLine;
+  const vote = run.events.find(({ text }) => text.includes('votes for')) as EventLine;
+  const link: EventLine = { ...won, tone: 'fault', text: 'The link is gone' };
+  expect(headlineOf([won, vote, link], last.replicas, Infinity)).toBe(link);
+  expect(headlineOf([won, vote, link], [], Infinity)).toBe(won);
+  expect(headlineOf([won], [], won.moment - 1)).toBeUndefined();
 });

@@ -55,8 +55,9 @@
 
   .decides {
     --entry-container: board-entry / inline-size;
+    --column: 54px;
 
-    container: board / inline-size;
+    contain: inline-size;
     display: flex;
     flex-direction: column;
     padding: var(--s2);
@@ -65,7 +66,6 @@
 
   @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {
     .decides {
-      --column: 54px;
       --index: 26px;
       --cell-gap: 2px;
 

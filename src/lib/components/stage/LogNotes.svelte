@@ -17,7 +17,9 @@
 
 {#if hasNoop || twice}
   <p class="small soft">
-    {#if hasNoop}<Explained text="The {room.screen.terms.noop} changes no data." />{/if}
+    {#if hasNoop}<Explained
+        text="The {room.screen.terms.noop} is an entry without a command."
+      />{/if}
     {#if twice}
       {@const about = `“${twice}” stands here more than once`}
       {about}. <Why {about} why={whyTwice} />

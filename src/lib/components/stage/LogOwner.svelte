@@ -45,6 +45,7 @@
   }
 
   .below {
+    container: var(--entry-container, none);
     display: block;
     overflow: hidden;
     font-size: var(--t-xs);
@@ -53,7 +54,7 @@
     white-space: nowrap;
   }
 
-  @container board (max-width: 480px) {
+  @container board-entry (max-width: 80px) {
     .done {
       font-size: 0;
     }

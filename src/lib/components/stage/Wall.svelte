@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
+  import { headlineOf } from '../../view/story/folded.ts';
   import type { RoomView } from '../../view/types.ts';
   import { lyingOf } from '../budget.ts';
   import FaultBudget from '../panels/FaultBudget.svelte';
@@ -23,9 +24,7 @@
   const room = roomProtocol();
   const hope = $derived(outlook(header, room.screen.terms, lyingOf(budget, seats)));
   const until = $derived(lookBack().picture ? lookBack().position : Infinity);
-  const event = $derived(
-    events.findLast(({ tone, moment }) => tone !== 'plain' && moment <= until),
-  );
+  const event = $derived(headlineOf(events, seats, until));
 </script>
 
 <Slide isWall {notes} {foot}>

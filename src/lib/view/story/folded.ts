@@ -1,6 +1,6 @@
 /** Tells many events in few lines. The book keeps them all, so that each past moment is folded as it was then. */
 import { list } from '#protocols/contract/words.ts';
-import type { EventLine } from '../types.ts';
+import type { EventLine, SeatView } from '../types.ts';
 
 /** More replicas than this are counted, not named. */
 const namedMax = 4;
@@ -34,4 +34,18 @@ function foldStretch(lines: readonly EventLine[]): EventLine[] {
       text: `${first.text}. ${who} ${others.length > 1 ? 'do' : 'does'} the same`,
     };
   });
+}
+
+/** The last line up to `until` that is worth a caption: no single step of an election, and no news of a screen's link. */
+export function headlineOf(
+  lines: readonly EventLine[],
+  seats: readonly Pick<SeatView, 'id'>[],
+  until: number,
+): EventLine | undefined {
+  const isOfCluster = ({ tone, about }: EventLine): boolean =>
+    tone !== 'fault' || about.length === 0 || seats.some(({ id }) => about.includes(id));
+  return lines.findLast(
+    (line) =>
+      line.moment <= until && line.tone !== 'plain' && !line.folding?.stepOf && isOfCluster(line),
+  );
 }

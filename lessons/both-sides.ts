@@ -30,7 +30,7 @@ export const bothSides: Lesson = {
       cluster: { protocol: 'raft', seats: 5 },
       ask: {
         given:
-          'The network will split: {L} and {A} on one side, three on the other. First {L} writes lunch = pizza. Then the three write soup. Then the network heals.',
+          'The network will split: the leader {L} and {A} on one side, three on the other. First {L} writes lunch = pizza. Then the three write soup. Then the network heals.',
         text: 'Which lunch is there in the end?',
         answers: ['Pizza.', 'Soup. It has the majority.', 'Each side keeps its own.'],
         right: 0,
@@ -54,7 +54,7 @@ export const bothSides: Lesson = {
       result: ({ L }) =>
         L.answer
           ? unexpected('Pizza was committed before the split.')
-          : 'Three of five have committed soup. Pizza waits: two are no majority. Otherwise the two sides would now disagree.',
+          : 'Three of five have committed soup. Pizza waits: two are no majority. If two were enough, the sides would now disagree.',
     },
     {
       title: 'Read',
@@ -78,7 +78,7 @@ export const bothSides: Lesson = {
       settles: true,
       result: ({ all, L }) =>
         allHave(all, 'pizza')
-          ? `All five have pizza. It was committed after ${seconds(L.answer?.ms ?? 0)}, and stands behind soup in every log.`
+          ? `All five have pizza. It waited for ${seconds(L.answer?.ms ?? 0)}, and comes after soup in every log.`
           : unexpected(`All five have ${L.store['lunch']}.`),
     },
   ],

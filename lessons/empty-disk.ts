@@ -44,7 +44,7 @@ export const emptyDisk: Lesson = {
         'The seat of {A} stays empty. {B} has got pizza from {L}, which had the last copy.',
     },
     {
-      title: 'Replace',
+      title: 'Afterwards',
       say: '{Z} has an empty disk too, but has never voted here. It first gets the log, and then the seat.',
       acts: [act('Z', 'Take the seat', { voters: ['L', 'B', 'Z'] })],
       look: 'logs',

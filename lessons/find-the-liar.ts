@@ -28,18 +28,26 @@ export const findTheLiar: Lesson = {
       },
       say: 'Everybody with a seat gets a secret card. The screens hide who the primary is.',
       acts: [
-        card('L', 'You are the liar. You tell some pizza, and some soup. Deny it.', { lie: 'PB1' }),
+        card(
+          'L',
+          'You are the liar. You tell some “pizza first”, and others “soup first”. Deny it.',
+          { lie: 'PB1' },
+        ),
         together(
           card(
             'A',
-            'You are honest. You write pizza. Say what you are told.',
+            'You are honest. You order pizza. Later, tell the others what you were told.',
             put('lunch', 'pizza'),
           ),
         ),
         together(
-          card('B', 'You are honest. You write soup. Say what you are told.', put('lunch', 'soup')),
+          card(
+            'B',
+            'You are honest. You order soup. Later, tell the others what you were told.',
+            put('lunch', 'soup'),
+          ),
         ),
-        card('all', 'You are honest. You only vote. Say what you are told.'),
+        card('all', 'You are honest. You only vote. Later, tell the others what you were told.'),
       ],
       clue: (entry) => `“I was told ${/pizza|soup/.exec(entry)?.[0] ?? 'nothing'} first.”`,
       waits: 'both lunches',
@@ -50,11 +58,12 @@ export const findTheLiar: Lesson = {
     {
       title: 'Accuse',
       ask: {
-        given: 'Everybody says what their replica was told. One of them only pretends.',
+        given:
+          'Each card now ends with “I was told …”. Everybody says that one sentence aloud. The liar only pretends.',
         text: 'Who is the liar?',
         suspects: 'all',
         right: 'L',
-        why: 'What people say proves nothing. But only {L} can make the signature of {L}.',
+        why: 'What people say proves nothing. A signature does: only {L} can sign as {L}.',
       },
       say: 'The evidence is opened.',
       look: 'evidence',

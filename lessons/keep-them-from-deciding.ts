@@ -15,7 +15,7 @@ export const keepThemFromDeciding: Lesson = {
   minutes: 7,
   notes: {
     belief: 'The FLP theorem says that consensus does not work in practice.',
-    talk: 'This delay stops Raft. FLP proves more: every deterministic protocol has some such network. Why do real clusters still work?',
+    talk: 'This delay stops Raft. FLP proves more: for every deterministic protocol that tolerates a crash, some pattern of delays prevents a decision. Why do real clusters still work?',
   },
   steps: [
     {

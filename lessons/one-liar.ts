@@ -20,7 +20,7 @@ export const oneLiar: Lesson = {
         right: 2,
         why: 'Raft assumes that every message is true. Its client believes the first answer.',
       },
-      say: '{A} writes price = 10, and then makes its replica lie to clients.',
+      say: '{A} writes price = 10. Then the replica of {A} starts to lie to its clients.',
       acts: [act('A', 'Write, then lie', put('price', '10'), { lie: 'RB9' })],
       look: 'logs',
       waits: 'the price to be committed',
@@ -41,7 +41,7 @@ export const oneLiar: Lesson = {
     {
       title: 'PBFT',
       cluster: { protocol: 'pbft', seats: 5 },
-      say: 'The same with PBFT, a protocol that expects liars. {A} writes the price, makes its replica lie, and reads.',
+      say: 'The same with PBFT, a protocol that expects liars. {A} writes the price, and reads it. The replica of {A} lies again.',
       acts: [act('A', 'Write, lie, and read', put('price', '10'), { lie: 'G13' }, get('price'))],
       waits: 'an answer',
       until: ({ isAnswered }) => isAnswered,

@@ -1,4 +1,14 @@
-import { act, allHave, atRest, order, put, together, type Lesson } from '#lib/lesson/lesson.ts';
+import {
+  act,
+  allHave,
+  atRest,
+  copies,
+  order,
+  put,
+  together,
+  unexpected,
+  type Lesson,
+} from '#lib/lesson/lesson.ts';
 
 export const oneList: Lesson = {
   id: 'one-list',
@@ -32,12 +42,12 @@ export const oneList: Lesson = {
       until: (seen) => atRest(seen) && allHave(seen.all, seen.L.store['lunch']),
       settles: true,
       result: ({ L, all }) =>
-        `All ${all.length} computers have ${L.store['lunch']}: it stands last in each log.`,
+        `All ${all.length} computers have ${L.store['lunch']}: it is the last entry of each log.`,
     },
     {
       title: 'Sleep',
       say: '{D} goes to sleep, like a closed laptop.',
-      acts: [act('D', 'Pause', { pull: 'pause' })],
+      acts: [act('D', 'Go to sleep', { pull: 'pause' })],
       waits: '{D} to sleep',
       until: ({ D }) => D.condition === 'paused',
     },
@@ -51,13 +61,15 @@ export const oneList: Lesson = {
     },
     {
       title: 'Wake',
-      say: '{D} has missed two commands, and wakes up. Watch that log.',
+      say: '{D} has missed two commands, and wakes up. Watch the log of {D}.',
       acts: [act('D', 'Wake up', { pull: 'wake' })],
       look: 'logs',
       waits: '{D} to catch up',
       until: ({ D }) => allHave([D], 'curry'),
       result: ({ D }) =>
-        `{D} got both commands, not only the result, and has now committed ${D.committed} entries.`,
+        copies(D, 'salad') > 0
+          ? '{D} got salad and then curry: both commands, not only their result.'
+          : unexpected('{D} got only the result.'),
     },
   ],
   verdict:

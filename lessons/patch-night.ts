@@ -29,7 +29,7 @@ export const patchNight: Lesson = {
         right: 0,
         why: 'The protocol does not care why a replica is away. A planned absence counts as a failure.',
       },
-      say: '{A} is switched off for its update, and {L} writes.',
+      say: '{A} is switched off for an update, and {L} writes.',
       acts: [act('A', 'Switch off', crash), together(order('L', 'pizza'))],
       waits: 'a commit',
       until: ({ L }) => L.answer !== null,
@@ -56,5 +56,5 @@ export const patchNight: Lesson = {
       result: ({ L }) => `With five seats, soup was committed in ${seconds(L.answer?.ms ?? 0)}.`,
     },
   ],
-  verdict: 'To survive one failure during maintenance, a cluster needs five replicas.',
+  verdict: 'To go on after one failure during maintenance, a cluster needs five replicas.',
 };

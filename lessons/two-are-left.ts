@@ -34,7 +34,7 @@ export const twoAreLeft: Lesson = {
           'Yes, if the leader says so.',
         ],
         right: 1,
-        why: 'Half is not enough. The other two might only be cut off, and agree on soup.',
+        why: 'The other two might only be cut off. If half were enough, they could make soup final at the same time.',
       },
       say: '{B} and {C} crash, and {L} writes pizza.',
       acts: [act(['B', 'C'], 'Crash', crash), together(order('L', 'pizza'))],

@@ -42,7 +42,7 @@ export const twoLedgers: Lesson = {
       result: ({ B, C }) =>
         B.log[0] === C.log[0]
           ? unexpected('{B} and {C} have the same in slot 1.')
-          : `In slot 1, {B} has executed “${B.log[0] || 'nothing'}”, and {C} “${C.log[0] || 'nothing'}”. Two honest replicas disagree for good.`,
+          : `In slot 1, {B} has executed “${B.log[0] || 'nothing'}”, and {C} “${C.log[0] || 'nothing'}”. Two honest replicas now disagree for ever.`,
     },
     {
       title: 'Compare',

@@ -15,7 +15,7 @@ export const whoTakesOver: Lesson = {
       cluster: { protocol: 'raft', seats: 5, seatsMax: 9, pace: 'lecture' },
       ask: {
         given:
-          'Several computers must agree on one list. One of them is the leader, and tells the others what to write. That is {L}, and that computer will crash.',
+          'Several computers must agree on one list. One of them is the leader, and tells the others what to write. The leader is {L}, and it will crash.',
         text: 'Who takes over?',
         answers: [
           'A deputy that {L} has chosen.',
@@ -25,7 +25,7 @@ export const whoTakesOver: Lesson = {
         right: 2,
         why: 'There is no deputy. When a computer’s timer runs out, it asks the others for their votes.',
       },
-      say: 'Now {L} must crash. Each of the others has a timer: the arc around it. Whose runs out first?',
+      say: '{L} crashes. Each of the others has a timer: the arc around it. Whose runs out first?',
       acts: [act('L', 'Crash', crash)],
       waits: 'a new leader',
       until: ({ L, leader }) => !isUp(L) && leader !== undefined,
@@ -58,5 +58,5 @@ export const whoTakesOver: Lesson = {
     },
   ],
   verdict:
-    'Each computer votes once in a term, and a leader needs a majority. So a term has at most one leader.',
+    'Each computer has one vote in each term, and a leader needs a majority. So a term has at most one leader.',
 };

@@ -113,7 +113,8 @@ async function findingTheLiar(wall: Page, phones: readonly Tab[]): Promise<void>
   await choose(wall, findTheLiar.title);
   await tap(wall, 'Draw at random');
   for (const { page } of phones) await tap(page, 'No. All get the same.');
-  for (const { page } of phones) await tap(page, 'I have read my card');
+  for (const label of ['Show my card', 'I have read my card'])
+    for (const { page } of phones) await tap(page, label);
   await tap(wall, 'Next step');
   await at(phones, 2).page.reload();
   const cards = await Promise.all(phones.map(({ page }) => cardOf(page)));

@@ -165,6 +165,23 @@ describe('acts', () => {
     expect(ownPart(twoAreLeft, played.run, eva)).toMatchObject({ button: 'Crash', undo: null });
   });
 
+  test('a crash that the lesson did not ask for is undone once everybody has acted', async () => {
+    const { played } = await acting();
+    pass(played, 1_000);
+    played.timeline.act(played.timeline.now + 1, [{ type: 'crash', machine: 1, write: 'lost' }]);
+    playTo(played, ({ phase }) => phase === 'result');
+    expect(played.run.results[0]?.text).toContain('2 of 4 computers run');
+  });
+
+  test('while bots play earlier steps again, the caption asks nothing of people', async () => {
+    const played = await SimulatedLesson.open(whoTakesOver, 1);
+    playTo(played, ({ step, phase }) => step === 1 && phase === 'watch');
+    played.back();
+    expect(lessonView(whoTakesOver, played.run, played.conductor.progress, null).caption).toBe(
+      'Back to step 2. Bots play the earlier steps again.',
+    );
+  });
+
   test.each([0, 1, 2, 3])(
     'after “Back” in step %i, people act again, and the verdict is the same',
     async (at) => {
@@ -250,6 +267,7 @@ test('the file of a workshop contains the run, and no markup of a guest', async 
   const run = Uint8Array.from({ length: 70_000 }, (_, i) => i + 31);
   const page = workshopPage([record], 'https://example.org/', run);
   expect(page).not.toContain('<img>');
+  expect(page).toContain('Eva and Ida will crash.');
   expect(page).toContain(`https://example.org/#/moment/${record.results[0]?.at}`);
   expect(runIn(new TextEncoder().encode(page))).toEqual(run);
   expect(runIn(run)).toBe(run);

@@ -63,6 +63,7 @@ export type Player = Run['cast'][number];
 
 const pollSchema = v.strictObject({
   step: integerSchema,
+  given: text,
   text,
   /** `names` of those who chose it: only for accusations. */
   answers: list(v.strictObject({ text, count: integerSchema, names: list(text) })),

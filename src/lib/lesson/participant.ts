@@ -117,6 +117,9 @@ export class Participant {
       [this.#sentBefore, this.#notes] = [this.#sent(state), []];
       if (this.isAstray) this.#restore();
     }
+    // Otherwise a wrong press while the others hesitate would change the result.
+    if (run.phase === 'watch' && before.phase === 'act' && !this.#isPerformed && this.isAstray)
+      this.#restore();
     this.#waitedMs += ms;
     const isBot = run.cast.some(({ id, isBot }) => id === this.id && isBot);
     if (run.isLate || run.phase === 'watch' || (isBot && this.#waitedMs >= readingMs))

@@ -112,7 +112,7 @@ export function pollsOf(lesson: Lesson, run: Run): readonly Poll[] {
     const answer = isShown
       ? { right: choices.right, why: filled(run, ask.why) }
       : { right: null, why: '' };
-    return { step, text: filled(run, ask.text), answers, ...answer };
+    return { step, given: filled(run, ask.given), text: filled(run, ask.text), answers, ...answer };
   });
 }
 

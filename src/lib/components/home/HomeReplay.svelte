@@ -80,8 +80,8 @@
       <p><strong class="tone-{tones[result.state]}">{result.title}.</strong></p>
     {/if}
   </div>
-  {#if result}
-    <button class="primary" type="button" disabled={work !== null} onclick={show}>
+  {#if result && !work}
+    <button class="primary" type="button" onclick={show}>
       <Icon name="play" />Watch this room
     </button>
     {#if result.difference}

@@ -14,6 +14,9 @@
   }: { view: LessonView; workshop: Workshop; conducting: Conducting } = $props();
   const lesson = $derived(lessonNamed(view.id));
   const agenda = $derived(agendas.get(workshop.agenda ?? 0));
+  const spare = $derived(
+    (agenda ?? []).reduce((left, { minutes }) => left - minutes, workshop.agenda ?? 0),
+  );
   const next = $derived(upcoming(workshop));
   let isOpen = $state(false);
 </script>
@@ -49,8 +52,11 @@
             {#if one === lesson}<strong>now</strong>{/if}
           </li>
         {/each}
-        <li>Everybody says what surprised them, and saves the workshop.</li>
       </ol>
+      <p>
+        The other {spare} minutes are for joining{spare > 15 ? ', a break' : ''} and the end: everybody
+        says what surprised them, and saves the workshop.
+      </p>
       <p>If you are late, choose a later lesson of this list under <em>Lessons</em>.</p>
     {/if}
   </Sheet>

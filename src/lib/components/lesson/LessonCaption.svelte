@@ -40,6 +40,7 @@
     {/if}
     <p class="soft note">
       {button === '' ? view.status : ''}
+      {#if own?.isAudience && !isOver}You have no seat in this lesson, but you answer its questions.{/if}
       {#if progress.isSlow && (header?.facilitator ?? true)}“Back” tries again, and “Skip” goes on.{/if}
       {#if isOver && own && header && !header.facilitator}{header.facilitatorName} will start the next
         step.{/if}
@@ -74,9 +75,8 @@
         {#if header}<strong>It is your turn.</strong>{/if}
         <button class="primary" type="button" onclick={() => actions.press()}>{button}</button>
         <p class="soft note number">
-          {header && /Crash|Wipe|Switch off/.test(button)
-            ? 'This hits only the replica in this page.'
-            : ''} In {progress.secondsLeft} s, a bot does it for you.
+          {header && /Crash|Wipe|Switch off/.test(button) ? 'Your device itself is safe.' : ''} In {progress.secondsLeft}
+          s, a bot does it for you.
         </p>
       {/if}
       {#if own?.undo}
@@ -85,6 +85,8 @@
         </button>
       {/if}
     </div>
+  {:else if !own && phase === 'act' && progress.waiting.length > 0 && view.status !== ''}
+    <p class="soft note number">In {progress.secondsLeft} s, a bot does it.</p>
   {/if}
 </div>
 
@@ -108,6 +110,7 @@
     font-size: 1.3em;
     font-weight: 650;
     line-height: 1.2;
+    text-wrap: pretty;
   }
 
   .note {

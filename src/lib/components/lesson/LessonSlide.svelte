@@ -31,6 +31,14 @@
   const turnInRoom = $derived(room && view.turn);
   /** Each step covers the card again. */
   let isCardOpen = $derived(turnInRoom === null);
+  let isCardSeen = $derived(turnInRoom === null);
+  /** Nobody can say that they have read their card before they have opened it. */
+  const isCardDue = $derived(!isCardSeen && Boolean(own?.button && own.secrets.length));
+  const toCard: LessonActions = {
+    answer: (answer) => actions.answer(answer),
+    undo: () => actions.undo(),
+    press: () => (isCardOpen = isCardSeen = true),
+  };
 </script>
 
 {#snippet simulated()}<span class="soft">Simulated in this page</span>{/snippet}
@@ -47,7 +55,10 @@
   {:else}
     <div class="text" class:large={isWall}>
       {#if own?.secrets.length}
-        <details bind:open={isCardOpen}>
+        <details
+          bind:open={isCardOpen}
+          ontoggle={({ currentTarget }) => (isCardSeen ||= currentTarget.open)}
+        >
           <summary>
             <Icon name="lock" size={16} />{room
               ? 'Your secret card. Hide your screen, then tap.'
@@ -82,8 +93,8 @@
   {/if}
   {#snippet caption()}<LessonCaption
       {view}
-      {own}
-      {actions}
+      own={own && isCardDue ? { ...own, button: 'Show my card' } : own}
+      actions={isCardDue ? toCard : actions}
       header={room?.header ?? null}
     />{/snippet}
 </Slide>
@@ -127,7 +138,7 @@
 
   /* All cards are equally large. */
   details[open] {
-    min-height: 10em;
+    min-height: 12em;
   }
 
   summary {
@@ -135,6 +146,7 @@
     gap: var(--s2);
     align-items: center;
     min-height: 3em;
+    padding-block: var(--s2);
     color: var(--ink-soft);
     cursor: pointer;
   }

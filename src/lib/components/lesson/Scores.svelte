@@ -14,6 +14,15 @@
 {#if workshop.isScored}
   <p>
     <strong>Right answers so far:</strong>
-    {best.map((one) => one.join(' ')).join(' · ') || 'none'}
+    {#each best as [name, sum], i (name)}{i > 0 ? ' · ' : ''}<span>
+        {name}
+        {sum}
+      </span>{:else}none{/each}
   </p>
 {/if}
+
+<style>
+  span {
+    white-space: nowrap;
+  }
+</style>

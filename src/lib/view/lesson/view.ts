@@ -44,6 +44,8 @@ export interface LessonView
 
 /** Never shown on a wall. */
 export interface OwnPart {
+  /** Whether this person only watches and answers questions in this lesson. */
+  readonly isAudience: boolean;
   /** The answer to `question` or `poll`. */
   readonly chosen: number | null;
   /** The label of the one thing to do; empty if there is none. */
@@ -71,6 +73,10 @@ export function lessonView(
   const { ask, say, look } = stepOf(lesson, run);
   const record = phase === 'verdict' ? recordOf(lesson, run) : null;
   const result = phase === 'result' ? run.results.at(-1)?.text : undefined;
+  const replay =
+    step < run.replayTo
+      ? `Back to step ${run.replayTo + 1}. Bots play the earlier steps again.`
+      : undefined;
   const question = ask &&
     isAsking(run) && {
       ...{ given: filled(run, ask.given), text: filled(run, ask.text) },
@@ -80,7 +86,7 @@ export function lessonView(
     ...{ id, title, chapter, turn, step, phase, epoch, look, progress, record, own },
     steps: lesson.steps.map((one) => one.title),
     isHidden: isAsking(run) || secretStep(lesson, run) !== undefined,
-    caption: record?.verdict ?? result ?? filled(run, say),
+    caption: record?.verdict ?? replay ?? result ?? filled(run, say),
     status: statusOf(lesson, run, progress),
     question: question || null,
     poll: pollOf(lesson, run),
@@ -97,6 +103,7 @@ export function ownPart(lesson: Lesson, run: Run, participant: Participant): Own
     ? [actOf(lesson, run, id, secret)?.card, firstEntry && secret.clue?.(firstEntry)]
     : [];
   return {
+    isAudience: !run.cast.some((one) => one.id === id),
     chosen: chosenBy(lesson, run, participant),
     button: act && run.phase === 'act' && !actedBy ? filled(run, act.label) : '',
     secrets: secrets.flatMap((text) => text || []),
@@ -124,6 +131,7 @@ export function partAlone(lesson: Lesson, run: Run, all: readonly Participant[])
       : list(playersOf(lesson, run, act.who).map(({ name }) => name));
 
   return {
+    isAudience: false,
     chosen: all[0] ? chosenBy(lesson, run, all[0]) : null,
     button: !act ? '' : act.card ? 'Give the cards to bots' : `${who}: ${filled(run, act.label)}`,
     secrets: testimonies(lesson, run, all),
@@ -157,7 +165,7 @@ function statusOf(lesson: Lesson, run: Run, { waiting, helped, gone, isSlow }: P
   if (run.phase === 'verdict') return '';
   if (gone.length > 0)
     return `We do not hear from ${list(gone)}. If a step has to wait for them, somebody else gets the role.`;
-  if (run.step < run.replayTo) return 'Bots play the earlier steps again.';
+  if (run.step < run.replayTo) return '';
   return [
     run.phase === 'setup' && 'The computers are starting.',
     helped.length > 0 && `A bot did it for ${list(helped)}.`,

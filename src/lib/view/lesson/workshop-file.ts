@@ -13,12 +13,12 @@ const runTag = '<script id="run" type="application/gzip">';
 export const runWanted = 'synod: run wanted';
 
 function sectionOf({ title, verdict, polls, results }: LessonRecord, site: string | null): string {
-  const predictions = polls.map(({ text, answers, right, why }) => {
+  const predictions = polls.map(({ given, text, answers, right, why }) => {
     const rows = answers.map(
       ({ text, count }, i) =>
         `<li>${count} × ${escaped(text)}${i === right ? ' <b>(right)</b>' : ''}`,
     );
-    return `<h3>${escaped(text)}</h3><ul>${rows.join('')}</ul><p>${escaped(why)}`;
+    return `<p>${escaped(given)}<h3>${escaped(text)}</h3><ul>${rows.join('')}</ul><p>${escaped(why)}`;
   });
   const moments = results.map(({ text, at }) => {
     const link =

@@ -8,14 +8,12 @@ const devPort = Number(process.env['SYNOD_E2E_DEV_PORT'] ?? 4274);
 const deviceScaleFactor = 0.25;
 const chromium = { ...devices['Desktop Chrome'], deviceScaleFactor, launchOptions: lightLaunch };
 const built = { ...chromium, baseURL: `http://localhost:${builtPort}` };
-const waiting = '**/succession.spec.ts';
+const waiting = ['**/succession.spec.ts', '**/lessons.spec.ts'];
 
 export default defineConfig({
   testDir: 'tests/e2e',
-  // Each test opens several tabs, and elections are about time. `npm test` runs two at once where that makes no
-  // difference, and those marked @alone by themselves: they count what a busy machine adds to, such as timeouts.
-  // What fails while something else runs is told, and decided by itself.
-  workers: 1,
+  // Tests often wait for a timeout of their protocol, so three at once keep two cores busy.
+  workers: 3,
   retries: 0,
   timeout: 60_000,
   forbidOnly: true,
@@ -25,7 +23,7 @@ export default defineConfig({
     { name: 'waiting', testMatch: waiting, use: built },
     {
       name: 'built',
-      testIgnore: ['**/*.dev.spec.ts', waiting],
+      testIgnore: ['**/*.dev.spec.ts', ...waiting],
       use: built,
     },
     {

@@ -171,24 +171,10 @@ async function e2e(run) {
   if (!buildIfNeeded()) return asOne(false);
   process.env['SYNOD_E2E_PORT'] = String(await freePort());
   process.env['SYNOD_E2E_DEV_PORT'] = String(await freePort());
-  // playwright.config.ts explains this mark.
-  const alone = ['--grep=@alone', '--output=test-results/alone'];
-  const others = ['--grep-invert=@alone', '--output=test-results/others'];
-  const first = [
-    // First, while other tests still run in the background.
-    { options: alone, count: await playwright(run, alone) },
-    { options: others, count: await playwright(run, [...others, '--workers=2']) },
-  ];
-  const counts = [];
-  for (const { options, count } of first) {
-    if (count.failed > 0) {
-      say(
-        `${count.failed} failed while other tests ran. Repeating them alone; that result counts.`,
-      );
-      counts.push({ ...count, failed: 0 }, await playwright(run, [...options, '--last-failed']));
-    } else counts.push(count);
-  }
-  return sum(counts);
+  const count = await playwright(run, []);
+  if (count.failed === 0) return count;
+  say(`${count.failed} failed while other tests ran. Repeating them alone; that result counts.`);
+  return sum([{ ...count, failed: 0 }, await playwright(run, ['--last-failed', '--workers=1'])]);
 }
 
 /** These tests use virtual clocks. */

@@ -59,7 +59,7 @@ const cutOnceCommitted = (page: Page, n: number): Promise<void> =>
     n,
   );
 
-test('[V2, E7] two liars fork the two honest ones across views, in slots that no screen shows any more, and the evidence names exactly the liars @alone', async () => {
+test('[V2, E7] two liars fork the two honest ones across views, in slots that no screen shows any more, and the evidence names exactly the liars', async () => {
   test.setTimeout(120_000);
   const { tabs } = await begin({ protocol: 'pbft' });
   const [ana, ben, cleo, dan] = [at(tabs, 0), at(tabs, 1), at(tabs, 2), at(tabs, 3)];
@@ -107,7 +107,7 @@ test('[V2, E7] two liars fork the two honest ones across views, in slots that no
   }
 });
 
-test('[P1] four tabs commit under load, and everything they signed can be verified @alone', async () => {
+test('[P1] four tabs commit under load, and everything they signed can be verified', async () => {
   const { tabs } = await begin({ protocol: 'pbft' });
   await loadFromAll(tabs);
   await write(at(tabs, 3).page, 'after', 'the load');

@@ -47,7 +47,7 @@ async function writeInTurn(tabs: readonly Tab[]): Promise<void> {
   }
 }
 
-test('[PS1] 24 messages for each slot of four replicas of PBFT, by kind, on every screen @alone', async () => {
+test('[PS1] 24 messages for each slot of four replicas of PBFT, by kind, on every screen', async () => {
   const { tabs } = await begin({ protocol: 'pbft' });
   // The sixteenth slot ends with a checkpoint.
   for (let i = 0; i < 16; i++) await write(at(tabs, i % 4).page, `key${i}`, `${i}`);
@@ -69,7 +69,7 @@ test('[PS1] 24 messages for each slot of four replicas of PBFT, by kind, on ever
   }
 });
 
-test('[CS26] six messages for each block of four replicas, on every screen, beside the cost of PBFT @alone', async () => {
+test('[CS26] six messages for each block of four replicas, on every screen, beside the cost of PBFT', async () => {
   const { tabs } = await begin({ protocol: 'hotstuff' });
   await writeInTurn(tabs);
   for (const { page } of tabs) {
@@ -94,7 +94,7 @@ async function check(page: Page, local = false) {
   return sheet;
 }
 
-test('[R20] messages per entry equal the formula by kind, on every screen @alone', async () => {
+test('[R20] messages per entry equal the formula by kind, on every screen', async () => {
   const { tabs } = await begin({ profile: 'fast' });
   await writeInTurn(tabs);
   for (const { page } of tabs) {

@@ -10,7 +10,7 @@ test.use({ launchOptions: chromiumLaunch });
 /** Long enough to be called silent, and to see that the device answers. */
 const stillMs = 7_000;
 
-test('a stopped tab is slow, not dead; a cached one comes back to its seat @alone', async ({
+test('a stopped tab is slow, not dead; a cached one comes back to its seat', async ({
   context,
 }) => {
   const { tabs } = await openRoom(context, 3);

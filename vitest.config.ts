@@ -21,6 +21,7 @@ export default defineConfig({
           testTimeout: 20_000,
           // So each module is compiled once, not once for each file.
           isolate: false,
+          setupFiles: 'tests/setup/timers.ts',
           // Node imports the modules itself. With Vite's runner, each call of an imported function calls a getter.
           experimental: { viteModuleRunner: false, nodeLoader: false },
           execArgv: [

@@ -3,6 +3,7 @@
  * It has no clock and does no I/O: a room and a simulated cluster drive the same code.
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { isSame } from '#protocols/kit/same.ts';
 import { list } from '#protocols/contract/words.ts';
 import { isUp, unexpected, type Lesson, type Replica, type Seen } from './lesson.ts';
 import {
@@ -115,8 +116,7 @@ export class Conductor {
 
   take(from: MemberId, report: Report): void {
     if (report.turn !== this.run.turn) return;
-    if (JSON.stringify(report.replica) !== JSON.stringify(this.#reports.get(from)?.replica ?? null))
-      this.#still = 0;
+    if (!isSame(report.replica, this.#reports.get(from)?.replica ?? null)) this.#still = 0;
     this.#reports.set(from, report);
   }
 

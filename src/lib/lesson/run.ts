@@ -54,7 +54,10 @@ export function rolesOf({ steps }: Lesson, people: number): readonly Role[] {
 
 /** In the order of the ring. */
 export function playersOf(lesson: Lesson, run: Run, who: Who): readonly Player[] {
-  if (who !== 'all') return run.cast.filter(({ role }) => [who].flat().includes(role));
+  if (who !== 'all')
+    return run.cast.filter(({ role }) =>
+      typeof who === 'string' ? who === role : who.includes(role),
+    );
   const { seats, seatsMax = seats } = clusterOf(lesson, run);
   return run.cast.filter(({ role }) => role !== 'Z').slice(0, seatsMax);
 }

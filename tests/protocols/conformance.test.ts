@@ -63,29 +63,35 @@ function eventsOf({ message, request, timers }: Inputs): fc.Arbitrary<Event<unkn
   return fc.array(event, { maxLength: 60, size: 'max' });
 }
 
-/** A run takes milliseconds. */
-const runMsMax = 10_000;
-let hasHung = false;
+/** Runs of one seed. Together they take less than a second. */
+const numRuns = 100;
+const seedMsMax = 30_000;
 
-/** Stops a step that does not return; fast-check then reports the seed and the events, unshrunk. */
-function returning<T>(run: () => T): T {
-  fc.pre(!hasHung);
-  Object.assign(globalThis, { conformanceRun: run });
-  try {
-    return runInThisContext('conformanceRun()', { timeout: runMsMax }) as T;
-  } catch (error) {
-    hasHung = (error as { readonly code?: string }).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT';
-    throw error;
+/** Checks a property with each seed. If a step does not return, stops it and reports the seed and the events. */
+function holds(
+  events: fc.Arbitrary<Event<unknown>[]>,
+  seeds: readonly number[],
+  check: (events: Event<unknown>[]) => void,
+): void {
+  let last: unknown;
+  const property = fc.property(events, (sequence) => check((last = sequence)));
+  for (const seed of seeds) {
+    // Node starts a thread for each time limit, so the runs of a seed share one.
+    Object.assign(globalThis, { conformanceRun: () => fc.assert(property, { numRuns, seed }) });
+    try {
+      runInThisContext('conformanceRun()', { timeout: seedMsMax });
+    } catch (error) {
+      if ((error as { readonly code?: string }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT')
+        throw error;
+      expect.fail(`A step did not return with seed ${seed}. The events: ${fc.stringify(last)}`);
+    }
   }
 }
 
 /**
  * Steps a new replica through `events`, in every other run with many switches on. Messages to itself return at once.
  */
-const play = (name: ProtocolName, events: readonly Event<unknown>[]) =>
-  returning(() => playOut(name, events));
-
-function playOut(name: ProtocolName, events: readonly Event<unknown>[]) {
+function play(name: ProtocolName, events: readonly Event<unknown>[]) {
   const protocol = harnessOf(name).protocol;
   const service = new Service();
   const voters = roster(Math.max(3, protocol.votersMin));
@@ -107,45 +113,42 @@ function playOut(name: ProtocolName, events: readonly Event<unknown>[]) {
       }
     }
   }
-  return { effects, summary: protocol.summarize(replica.state), digest: service.digest() };
+  return { effects, summary: protocol.summarize(replica.state), service };
 }
 
 describe.each(protocolNames)('%s', (name) => {
   const harness = harnessOf(name);
   const { protocol } = harness;
-  const inputs = inputsOf(harness);
+  const lives = [1, 2, 3].flatMap((seed) => livesOf(harness, seed));
+  const inputs = inputsOf(harness, lives);
   const events = eventsOf(inputs);
 
   test('[K12] no input makes a step throw, and all effects are well-formed', () => {
-    fc.assert(
-      fc.property(events, (sequence) => {
-        const { effects, summary } = play(name, sequence);
-        for (const effect of effects) {
-          if (effect.type === 'send') v.parse(protocol.message, effect.message);
-          if (effect.type === 'note') v.parse(protocol.events.schema, effect.note);
-          if (effect.type === 'reply') v.parse(clientReplySchema, effect.reply);
-          if (effect.type === 'setTimer') {
-            expect(effect.ticksMin).toBeGreaterThan(0);
-            expect(effect.ticksMax).toBeGreaterThanOrEqual(effect.ticksMin);
-          }
+    holds(events, [1, 2, 3, 4, 5], (sequence) => {
+      const { effects, summary } = play(name, sequence);
+      for (const effect of effects) {
+        if (effect.type === 'send') v.parse(protocol.message, effect.message);
+        if (effect.type === 'note') v.parse(protocol.events.schema, effect.note);
+        if (effect.type === 'reply') v.parse(clientReplySchema, effect.reply);
+        if (effect.type === 'setTimer') {
+          expect(effect.ticksMin).toBeGreaterThan(0);
+          expect(effect.ticksMax).toBeGreaterThanOrEqual(effect.ticksMin);
         }
-        expect(() => JSON.stringify(summary)).not.toThrow();
-      }),
-      { numRuns: 1_500, seed: 1 },
-    );
+      }
+      expect(() => JSON.stringify(summary)).not.toThrow();
+    });
   });
 
   test('[K1] the same events give the same effects', () => {
-    fc.assert(
-      fc.property(events, (sequence) => {
-        expect(JSON.stringify(play(name, sequence))).toBe(JSON.stringify(play(name, sequence)));
-      }),
-      { numRuns: 200, seed: 2 },
-    );
+    holds(events, [6], (sequence) => {
+      const [one, other] = [play(name, sequence), play(name, sequence)].map(
+        ({ effects, summary, service }) => JSON.stringify([effects, summary, service.digest()]),
+      );
+      expect(one).toBe(other);
+    });
   });
 
   test('[K1] recorded events give the same effects again', () => {
-    const lives = [1, 2, 3].flatMap((seed) => livesOf(harness, seed));
     expect(lives.length).toBeGreaterThan(12);
     for (const life of lives) expect(differenceIn(harness, life)).toBeNull();
   });

@@ -39,7 +39,7 @@ function receive(frames: readonly Uint8Array[]): { sections: Section[]; bad: num
 }
 
 const plain = (sections: readonly Section[]): unknown =>
-  sections.map(({ kind, bytes }) => [kind, [...bytes]]);
+  sections.map(({ kind, bytes }) => [kind, Buffer.from(bytes).toString('hex')]);
 
 describe('frames', () => {
   test('packed sections are unpacked unchanged, and no frame is larger than 16 KiB', () => {

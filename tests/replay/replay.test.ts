@@ -1,6 +1,7 @@
 /** Saved runs of simulated replicas play again; whatever differs is reported at its step. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { Event } from '#protocols/contract/replica.ts';
 import { Service } from '#protocols/contract/service.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { recordedStep } from '#lib/replay/recorded-step.ts';
@@ -81,14 +82,15 @@ describe.each(protocolNames)('a saved run of %s', (name) => {
   });
 
   test('a planted bug is reported at the first step that it changes', async () => {
+    const steps = lives.map(stepsOf);
     for (const bug of harnessOf(name).bugs) {
-      const first = lives.map((life) => {
+      const first = lives.map((life, i) => {
         const [context] = life.born;
         const snapshots = { every: 0, kept: 0 };
         const core = bug.create({ ...context, service: new Service() }, snapshots);
         const differs = ({ event, effects }: ReturnType<typeof stepsOf>[number]): boolean =>
           JSON.stringify(core.step(event)) !== JSON.stringify(effects);
-        return stepsOf(life).findIndex(differs) + 1;
+        return (steps[i] ?? []).findIndex(differs) + 1;
       });
       if (first.every((step) => step === 0)) continue;
       const words = await played(name, lives, { genesis: { bug: bug.name } });
@@ -103,8 +105,12 @@ describe.each(protocolNames)('a saved run of %s', (name) => {
 
   test('lies that begin in mid-run play again, each of the menu', async () => {
     const longest = lives.toSorted((a, b) => b.text.length - a.text.length)[0] as Life;
+    const events = stepsOf(longest)
+      .map(({ event }) => event)
+      .filter((event) => event.type !== 'receive' || event.from !== longest.born[0].self)
+      .slice(0, 120);
     for (const { id } of harnessOf(name).behaviours) {
-      const text = await lyingLife(name, longest, id);
+      const text = await lyingLife(name, longest, events, id);
       expect(text).toContain('"type":"lies"');
       const words = await played(name, [{ ...longest, text }]);
       expect(words, id).toMatchObject({ state: 'equal', difference: null });
@@ -126,8 +132,13 @@ function changedRequest(text: string): { readonly text: string; readonly step: n
   return null;
 }
 
-/** The events of `life` once more, for a replica that lies in the second half. */
-async function lyingLife(protocol: ProtocolName, life: Life, what: string): Promise<string> {
+/** The `events` of `life` once more, for a replica that lies in the second half. */
+async function lyingLife(
+  protocol: ProtocolName,
+  life: Life,
+  events: readonly Event<unknown>[],
+  what: string,
+): Promise<string> {
   const [context] = life.born;
   const create = (): AnyReplica =>
     harnessOf(protocol).protocol.create({ ...context, service: new Service() });
@@ -136,8 +147,8 @@ async function lyingLife(protocol: ProtocolName, life: Life, what: string): Prom
   const replica = recorder.over(core);
   const { self, voters, timing } = context;
   /** What the liar caused itself: its own messages, and the timers of its lie. */
-  let own: Parameters<AnyReplica['step']>[0][] = [];
-  const step = (event: Parameters<AnyReplica['step']>[0]): void => {
+  let own: Event<unknown>[] = [];
+  const step = (event: Event<unknown>): void => {
     for (const effect of replica.step(event)) {
       if (effect.type === 'send' && effect.to.includes(self)) {
         own.push({ type: 'receive', from: self, message: effect.message });
@@ -147,10 +158,6 @@ async function lyingLife(protocol: ProtocolName, life: Life, what: string): Prom
       }
     }
   };
-  const events = stepsOf(life)
-    .map(({ event }) => event)
-    .filter((event) => event.type !== 'receive' || event.from !== self)
-    .slice(0, 120);
   for (const [i, event] of events.entries()) {
     if (i === events.length >> 1) {
       const disk = new Map([['a record', 'of the disk']]);

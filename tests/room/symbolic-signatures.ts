@@ -1,10 +1,8 @@
 /** Symbolic signatures instead of Ed25519, which would take most of a test's time. Nobody here forges them. */
-import { sha256 } from '@noble/hashes/sha2.js';
-import { concatBytes } from '@noble/hashes/utils.js';
+import { createHash } from 'node:crypto';
 
 export function signatureOf(publicKey: Uint8Array, message: Uint8Array): Uint8Array {
-  const half = sha256(concatBytes(publicKey, message));
-  return concatBytes(half, sha256(half));
+  return new Uint8Array(createHash('sha512').update(publicKey).update(message).digest());
 }
 
 export const verifySignature = (

@@ -35,15 +35,17 @@ test('the random runs have every fault, elections and commits', () => {
   const sum = noFaults();
   let leaders = 0;
   let commits = 0;
-  for (let seed = 1; seed <= 60; seed++) {
+  const onRequestOnly: FaultId[] = ['turned', 'refused', 'lies'];
+  const missing = () => Object.entries(sum).flatMap(([id, count]) => (count === 0 ? id : []));
+  const isEnough = () =>
+    missing().length <= onRequestOnly.length && leaders > 100 && commits > 1_000;
+  for (let seed = 1; seed <= 60 && !isEnough(); seed++) {
     const outcome = honest(seed, 5, 'safety', 5_000);
     addFaults(sum, outcome.faults);
     leaders += outcome.leaders;
     commits += outcome.commits;
   }
-  const onRequestOnly: FaultId[] = ['turned', 'refused', 'lies'];
-  const missing = Object.entries(sum).filter(([, count]) => count === 0);
-  expect(missing.map(([id]) => id)).toEqual(onRequestOnly);
+  expect(missing()).toEqual(onRequestOnly);
   expect(leaders).toBeGreaterThan(100);
   expect(commits).toBeGreaterThan(1_000);
 });

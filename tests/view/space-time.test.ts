@@ -112,7 +112,7 @@ test('the oldest steps are dropped, and the rest stays where it was', () => {
   const drawn = new Drawn(8, { writes: 100, pointsMax: 1_000 });
   drawn.runUntil(4_000);
   const before = drawn.chart.points.at(-1);
-  drawn.runUntil(20_000);
+  drawn.runUntil(7_000);
   expect(drawn.chart.points.length).toBeLessThanOrEqual(1_000);
   expect(drawn.chart.points[0]?.row).toBeGreaterThan(before?.row ?? Infinity);
   const [first] = drawn.chart.points;

@@ -21,6 +21,8 @@ export interface HuntOptions {
   readonly bug: Bug<unknown, unknown, unknown>;
   readonly secondsMax: number;
   readonly seedsMax: number;
+  /** The seed to try first. After `seedsMax` comes 1. */
+  readonly firstSeed?: number;
   /** Seconds spent since any fixed start. */
   readonly clock: () => number;
 }
@@ -32,7 +34,7 @@ const eventsPerSeed = 10_000;
 const chancePart = 0.25;
 
 export function hunt(options: HuntOptions): Hunt {
-  const { harness, bug, secondsMax, seedsMax, clock } = options;
+  const { harness, bug, secondsMax, seedsMax, firstSeed = 1, clock } = options;
   const begun = clock();
   let events = 0;
   let seeds = 0;
@@ -45,7 +47,7 @@ export function hunt(options: HuntOptions): Hunt {
   const isChanceAll = bug.scripts.length === 0 && !findLivelock;
   const timeForChance = isChanceAll ? secondsMax : secondsMax * chancePart;
   while (seeds < seedsMax && clock() - begun < timeForChance) {
-    const seed = ++seeds;
+    const seed = 1 + ((firstSeed - 1 + seeds++) % seedsMax);
     const nodes = sizes[seed % sizes.length] as number;
     // Liars expose some bugs and hide others. So every second round has liars, if the protocol tolerates them.
     const liars = Math.floor(seed / sizes.length) % 2 === 0 ? 0 : 'tolerated';

@@ -27,9 +27,8 @@ function play(list: readonly Change[]): void {
       model.delete(number);
     }
     expect(table.size).toBe(model.size);
-    for (const known of [number, number + 16, ...model.keys()]) {
-      expect(table.get(known)).toBe(model.get(known));
-    }
+    const known = [number, number + 16, ...model.keys()];
+    expect(known.filter((one) => table.get(one) !== model.get(one))).toEqual([]);
   }
   expect(table.entries()).toEqual([...model].sort(([a], [b]) => a - b));
   const pairs = table.keys().map((number, i) => [number, table.values()[i]] as const);

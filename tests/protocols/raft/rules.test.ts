@@ -10,7 +10,8 @@ import { storm } from '../fixtures/storm.ts';
 type Rules = honest.Rules;
 const seedsMax = 400;
 
-test.each<[string, Partial<Rules>, string[]]>([
+// A number is the seed that found the violation last time. The search begins there.
+test.each<[string, Partial<Rules>, string[], number?]>([
   ['[R3] the vote is given back within a term', { votedForAfter: () => null }, ['I12']],
   ['[R4] nobody compares logs', { mayGrantVote: mayVoteBlindly }, ['I4', 'I7']],
   ['[R5] votes are not written', { hardStateWrites: () => [] }, ['K2']],
@@ -24,6 +25,7 @@ test.each<[string, Partial<Rules>, string[]]>([
     '[R12] prevLogTerm is not compared',
     { matches: (log, index) => index <= lastIndexOf(log) },
     ['I3', 'I7', 'I11', 'I14'],
+    246,
   ],
   [
     '[R13] every append truncates',
@@ -48,25 +50,27 @@ test.each<[string, Partial<Rules>, string[]]>([
     },
     ['I6'],
   ],
-  ['[R36] a fresh leader gives its index at once', { mayGiveReadIndex: () => true }, ['I16']],
+  ['[R36] a fresh leader gives its index at once', { mayGiveReadIndex: () => true }, ['I16'], 28],
   ['[R39] a lease outlasts a transfer', { mayTakeLease: () => true }, ['R39']],
-  ['[R29] changes do not wait for each other', { isChangeUnderWay: () => false }, ['I15']],
+  ['[R29] changes do not wait for each other', { isChangeUnderWay: () => false }, ['I15'], 14],
   ['[R31] nothing goes through a joint configuration', { mustBeJoint: () => false }, ['I15']],
   [
     '[R31] the new half alone commits',
     { quorumReached: (of, { voters }) => honest.quorumReached(of, alone(voters)) },
     ['I6'],
+    50,
   ],
   [
     '[§7] every snapshot is taken over, older ones too',
     { coversSnapshot: () => false },
     ['I6', 'I10', 'I11'],
+    55,
   ],
-])('%s', { timeout: 120_000 }, (_title, replaced, expected) => {
+])('%s', { timeout: 120_000 }, (_title, replaced, expected, firstSeed = 0) => {
   const rules: Rules = { ...honest, ...replaced };
-  for (let seed = 0; seed < seedsMax; seed++) {
+  for (let i = 0; i < seedsMax; i++) {
     try {
-      const problem = storm(seed, 0, rules).historyProblem();
+      const problem = storm((firstSeed + i) % seedsMax, 0, rules).historyProblem();
       if (problem !== null) throw new Violated({ id: 'I16', text: problem });
     } catch (error) {
       if (!(error instanceof Violated)) throw error;

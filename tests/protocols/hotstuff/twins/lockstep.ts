@@ -5,7 +5,7 @@
  * view, timeouts cross the split after all: otherwise the run would stop there.
  */
 import type { SignedRequest } from '#protocols/contract/client.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ClientId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { Event, Replica } from '#protocols/contract/replica.ts';
 import { Service } from '#protocols/contract/service.ts';
 import { profiles } from '#protocols/contract/timing.ts';
@@ -15,7 +15,7 @@ import type { HotStuffNote } from '#protocols/hotstuff/events.ts';
 import { createReplica } from '#protocols/hotstuff/replica.ts';
 import { leaderOf, type Rules } from '#protocols/hotstuff/rules.ts';
 import type { HotStuffEffect, HotStuffState } from '#protocols/hotstuff/state.ts';
-import { c, put, r, request } from '../../fixtures/ids.ts';
+import { c, put, roster } from '../../fixtures/ids.ts';
 import { showing, timeouts } from '../statements.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -43,10 +43,13 @@ interface Instance {
 }
 
 const proof = { key: '', signature: '' };
-const requestOf = (place: number, seq: number): SignedRequest => ({
-  ...request(seq, put('x', String(seq)), c(place)),
-  proof,
-});
+/** Made once, because a new string for each run would be hashed again. */
+const [ids, clients] = [roster(4), [0, 1, 2, 3, 4].map(c)];
+const r = (i: number) => ids[i] as ReplicaId;
+const requestOf = (place: number, seq: number): SignedRequest => {
+  const client = clients[place] as ClientId;
+  return { client, seq, ackedBelow: 1, command: put('x', String(seq)), proof };
+};
 
 /** Rounds without progress before timeouts cross the split. */
 const patience = 2;

@@ -20,11 +20,13 @@ test(
   () => {
     let [count, conflicts, commits] = [0, 0, 0];
     const leading = { order: [0, 1, 2, 3], keeps: 1, twinned: 1, pacemaker: 'certified' } as const;
+    // Each replica copies its rules, and copying a module is slow.
+    const rules = { ...chained };
     for (const splits of everySequence(4)) {
       // If the two twins change places, everything else stays the same. So half of the pairs are enough.
       const [one, other] = [splits.join(), splits.map(exchanged).join()];
       if (other < one) continue;
-      const ending = new Twins(chained, { ...leading, splits }).run();
+      const ending = new Twins(rules, { ...leading, splits }).run();
       count += one === other ? 1 : 2;
       if (ending.conflict) conflicts++;
       if (ending.committed > 0) commits++;
@@ -53,7 +55,8 @@ describe('8 to 12 views, sampled', () => {
     ['[C6] gaps do not matter', { committedBy: (certified) => certified.parent?.parent ?? null }],
     ['[C6] two chains commit under the lock of three', { committedBy: committedByTwo }],
   ])('where timeouts prove nothing and %s, two commits conflict', (_name, wrong) => {
-    const { divergences } = playTwins([bare({ ...chained, ...wrong })], [1, 2_000]);
-    expect(divergences.length).toBeGreaterThan(0);
+    const among = [bare({ ...chained, ...wrong })];
+    const seeds = Array.from({ length: 2_000 }, (_, i) => i + 1);
+    expect(seeds.some((seed) => playTwins(among, [seed, seed]).divergences.length > 0)).toBe(true);
   });
 });

@@ -31,6 +31,8 @@ export default defineConfig({
             // Simulations create many short-lived objects.
             '--min-semi-space-size=32',
             '--max-semi-space-size=32',
+            // Six protocols run through the same code, so V8 compiles it again and again. Less inlining makes that cheaper.
+            '--max-inlined-bytecode-size-cumulative=150',
           ],
         },
       },

@@ -265,8 +265,13 @@ export class Participant {
     // A command that waits for the others to press counts as unanswered.
     const isDue = !this.#isPerformed && this.act?.does.some((one) => 'send' in one);
     return {
-      ...{ condition: state.condition, leads: role === 'leader', follows: leader, term },
-      ...{ committed: commitIndex, voters: configuration.voters, log: log.map(({ text }) => text) },
+      condition: state.condition,
+      leads: role === 'leader',
+      follows: leader,
+      term,
+      committed: commitIndex,
+      voters: configuration.voters,
+      log: log.map(({ text }) => text),
       store: Object.fromEntries(
         state.store.slice(0, listMax).map(([key, value]) => [key, short(value)]),
       ),

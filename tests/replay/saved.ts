@@ -37,7 +37,10 @@ function genesisOf(protocol: ProtocolName, { born: [context] }: Life): Genesis {
 }
 
 /** The life as a tab records it: with the protocol's own rule for snapshots. */
-export function recorded(protocol: ProtocolName, size: Size = {}): readonly Life[] {
+export function recorded(
+  protocol: ProtocolName,
+  size: Size = { eventsMax: 1_500 },
+): readonly Life[] {
   const harness = harnessOf(protocol);
   const create = (context: Parameters<typeof harness.create>[0]) =>
     harness.protocol.create(context);

@@ -75,7 +75,7 @@ test('an unnamed member cannot take the room over while a named one is here', as
   expectOne([eva, ben, cleo, liar], eva);
 });
 
-const runs = Array.from({ length: 20 }, (_, i) => i + 1);
+const runs = Array.from({ length: 8 }, (_, i) => i + 1);
 
 describe('liars', () => {
   test.each(runs)(

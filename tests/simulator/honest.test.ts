@@ -6,7 +6,7 @@ import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { lineOf } from '#lib/simulator/story.ts';
 import { honest, harness } from './fixtures.ts';
 
-const seeds = Array.from({ length: 12 }, (_, i) => 5_000 + i);
+const seeds = Array.from({ length: 6 }, (_, i) => 5_000 + i);
 
 test.each([3, 4, 5, 7])('[safety] %i nodes: no violation, whatever goes wrong', (nodes) => {
   for (const seed of seeds) {

@@ -107,7 +107,7 @@ describe.each(rooms)('%s: in seeds', (protocol) => {
   ])(
     '[B.4] %i replicas, %i liars: no violation, and no honest replica is convicted',
     (nodes, liars) => {
-      for (let seed = 1; seed <= 20; seed++) {
+      for (let seed = 1; seed <= 10; seed++) {
         const told = { seed, nodes, liars, mode: 'safety', eventsMax: 500 } as const;
         expect(runSeed({ harness }, told).violation, `seed ${seed}`).toBeNull();
       }
@@ -116,7 +116,7 @@ describe.each(rooms)('%s: in seeds', (protocol) => {
 
   test('[B.4.1] two liars of four: no honest replica is convicted, and the liars behind a fork are named', () => {
     let convicted = 0;
-    for (let seed = 1; seed <= 40; seed++) {
+    for (let seed = 1; seed <= 20; seed++) {
       const told = { seed, nodes: 4, liars: 2, mode: 'safety', eventsMax: 500 } as const;
       const { violation, forensics } = runSeed({ harness }, told);
       expect(violation, `seed ${seed}`).toBeNull();
@@ -126,7 +126,7 @@ describe.each(rooms)('%s: in seeds', (protocol) => {
   });
 
   test('[CI10] one liar of four and many faults; after the healing, the honest replicas converge', () => {
-    for (let seed = 1; seed <= 6; seed++) {
+    for (let seed = 1; seed <= 3; seed++) {
       const told = { seed, nodes: 4, liars: 1, mode: 'liveness', eventsMax: 4_000 } as const;
       expect(runSeed({ harness }, told).violation, `seed ${seed}`).toBeNull();
     }

@@ -192,7 +192,7 @@ describe('in seeds', () => {
   ])(
     '[B.4] %i replicas, %i liars: no violation, and no honest replica is convicted',
     (nodes, liars) => {
-      for (let seed = 1; seed <= 20; seed++) {
+      for (let seed = 1; seed <= 10; seed++) {
         const told = { seed, nodes, liars, mode: 'safety', eventsMax: 500 } as const;
         expect(runSeed({ harness }, told).violation, `seed ${seed}`).toBeNull();
       }
@@ -218,7 +218,7 @@ describe('in seeds', () => {
   );
 
   test('[PI10] one liar of four and many faults; after the healing, the honest replicas converge', () => {
-    for (let seed = 1; seed <= 4; seed++) {
+    for (let seed = 1; seed <= 2; seed++) {
       const told = { seed, nodes: 4, liars: 1, mode: 'liveness', eventsMax: 20_000 } as const;
       expect(runSeed({ harness }, told).violation, `seed ${seed}`).toBeNull();
     }

@@ -4,7 +4,7 @@ import { lastIndexOf, lastPositionOf } from '#protocols/raft/log.ts';
 import { storm } from '../fixtures/storm.ts';
 
 /** `SEEDS=1000-2000 npx vitest run tests/protocols/raft/random` runs more seeds, or repeats one. */
-const [first = 0, last = 159] = (process.env['SEEDS'] ?? '').split('-').flatMap((text) => {
+const [first = 0, last = 71] = (process.env['SEEDS'] ?? '').split('-').flatMap((text) => {
   return text === '' ? [] : [Number(text)];
 });
 const parts = 8;

@@ -21,6 +21,7 @@ export default defineConfig({
           testTimeout: 20_000,
           // So each module is compiled once, not once for each file.
           isolate: false,
+          setupFiles: 'tests/setup/timers.ts',
           // Node imports the modules itself. With Vite's runner, each call of an imported function calls a getter.
           experimental: { viteModuleRunner: false, nodeLoader: false },
           execArgv: [
@@ -30,6 +31,8 @@ export default defineConfig({
             // Simulations create many short-lived objects.
             '--min-semi-space-size=32',
             '--max-semi-space-size=32',
+            // Six protocols run through the same code, so V8 compiles it again and again. Less inlining makes that cheaper.
+            '--max-inlined-bytecode-size-cumulative=150',
           ],
         },
       },

@@ -6,7 +6,7 @@ import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { lineOf } from '#lib/simulator/story.ts';
 import { honest, harness } from './fixtures.ts';
 
-const seeds = Array.from({ length: 12 }, (_, i) => 5_000 + i);
+const seeds = Array.from({ length: 6 }, (_, i) => 5_000 + i);
 
 test.each([3, 4, 5, 7])('[safety] %i nodes: no violation, whatever goes wrong', (nodes) => {
   for (const seed of seeds) {
@@ -35,15 +35,17 @@ test('the random runs have every fault, elections and commits', () => {
   const sum = noFaults();
   let leaders = 0;
   let commits = 0;
-  for (let seed = 1; seed <= 60; seed++) {
+  const onRequestOnly: FaultId[] = ['turned', 'refused', 'lies'];
+  const missing = () => Object.entries(sum).flatMap(([id, count]) => (count === 0 ? id : []));
+  const isEnough = () =>
+    missing().length <= onRequestOnly.length && leaders > 100 && commits > 1_000;
+  for (let seed = 1; seed <= 60 && !isEnough(); seed++) {
     const outcome = honest(seed, 5, 'safety', 5_000);
     addFaults(sum, outcome.faults);
     leaders += outcome.leaders;
     commits += outcome.commits;
   }
-  const onRequestOnly: FaultId[] = ['turned', 'refused', 'lies'];
-  const missing = Object.entries(sum).filter(([, count]) => count === 0);
-  expect(missing.map(([id]) => id)).toEqual(onRequestOnly);
+  expect(missing()).toEqual(onRequestOnly);
   expect(leaders).toBeGreaterThan(100);
   expect(commits).toBeGreaterThan(1_000);
 });

@@ -6,7 +6,7 @@ import {
   hotStuffHarness,
   jolteonHarness,
 } from '#protocols/hotstuff/testing/index.ts';
-import { countByKind, decisionsFor, inTotal, type Counts } from '../fixtures/counts.ts';
+import { countByKind, inTotal, type Counts } from '../fixtures/counts.ts';
 import { HotStuffWorld } from './world.ts';
 
 const sizes = [4, 7, 10, 13, 16];
@@ -49,9 +49,9 @@ test.each([
 });
 
 describe.each(sizes)('n = %i', (n) => {
-  test('blocks cost 2(n-1) each; nothing is sent twice, nobody gives up', () => {
+  test('1,000 blocks cost 2(n-1) each; nothing is sent twice, nobody gives up', () => {
     const world = new HotStuffWorld(n, { checkers: 'off' });
-    while (proposedIn(world) < decisionsFor(n)) {
+    while (proposedIn(world) < 1_000) {
       world.write();
       world.run(2);
     }
@@ -63,15 +63,14 @@ describe.each(sizes)('n = %i', (n) => {
   });
 });
 
-test.each(sizes)('[BH1] basic, n = %i: decisions cost 8(n-1) each', (n) => {
-  const decisions = decisionsFor(n);
+test.each(sizes)('[BH1] basic, n = %i: 1,000 decisions cost 8(n-1) each', (n) => {
   const world = new HotStuffWorld(n, { harness: basicHotStuffHarness, checkers: 'off' });
-  world.writeEach(decisions);
+  world.writeEach(1_000);
   world.run(2_000);
-  expect(counted(world)).toEqual(inTotal([messagesPer('decision', n), decisions]));
+  expect(counted(world)).toEqual(inTotal([messagesPer('decision', n), 1_000]));
   const total = Object.values(messagesPer('decision', n)).reduce((sum, count) => sum + count, 0);
   expect(total).toBe(8 * (n - 1));
-  expect(world.heights()).toEqual(world.heights().map(() => decisions));
+  expect(world.heights()).toEqual(world.heights().map(() => 1_000));
 });
 
 test('a crashed leader costs a view of n(n-1) timeouts, minus its own', () => {

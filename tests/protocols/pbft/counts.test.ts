@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { byzantineQuorum } from '#protocols/contract/quorum.ts';
 import { counts as counting, messagesPer } from '#protocols/pbft/summary.ts';
-import { countByKind, decisionsFor, inTotal, type Counts } from '../fixtures/counts.ts';
+import { countByKind, inTotal, type Counts } from '../fixtures/counts.ts';
 import { settingOf } from '#protocols/pbft/setting.ts';
 import { roster } from '../fixtures/ids.ts';
 import { PbftWorld } from './world.ts';
@@ -23,19 +23,18 @@ test('[PS1] n = 4: 24 messages, n replies, and the client accepts at delay 5', (
 });
 
 describe.each(sizes)('n = %i', (n) => {
-  test('decisions cost 2n(n-1) each and n(n-1) every K; nothing is sent twice', () => {
-    const decisions = decisionsFor(n);
+  test('1,000 decisions cost 2n(n-1) each and n(n-1) every K; nothing is sent twice', () => {
     const world = new PbftWorld(n, { checkers: 'off' });
     const { checkpointEvery } = settingOf(roster(n), {});
-    world.writeEach(decisions);
+    world.writeEach(1_000);
     world.run(2_000);
     const theory = inTotal(
-      [messagesPer('decision', n), decisions],
-      [messagesPer('checkpoint', n), Math.floor(decisions / checkpointEvery)],
+      [messagesPer('decision', n), 1_000],
+      [messagesPer('checkpoint', n), Math.floor(1_000 / checkpointEvery)],
     );
     expect(sum(messagesPer('decision', n))).toBe(2 * n * (n - 1));
     expect(counted(world)).toEqual(theory);
-    expect(world.states().every(({ executed }) => executed === decisions)).toBe(true);
+    expect(world.states().every(({ executed }) => executed === 1_000)).toBe(true);
   });
 
   test('with a crashed backup, exactly its prepares and commits are missing', () => {

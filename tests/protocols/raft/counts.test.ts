@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ReadMode } from '#protocols/contract/client.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { messagesPer } from '#protocols/raft/summary.ts';
-import { countByKind, decisionsFor, inTotal, type Counts } from '../fixtures/counts.ts';
+import { countByKind, inTotal, type Counts } from '../fixtures/counts.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { profiles } from '#protocols/contract/timing.ts';
@@ -176,7 +176,9 @@ test('the leader commits after one round trip; the others one hop after the long
   expect([commits(3), commits(4), commits(7), commits(8)]).toEqual([0, 1, 1, 5]);
 });
 
-describe('theory and measurement over many decisions', () => {
+describe('theory and measurement over 1,000 decisions', () => {
+  const lonely = 200;
+  const streaming = 800;
   const every = Array.from({ length: limits.votersMax }, (_, i) => i + 1);
 
   /** Counts the messages sent since the last call, and checks that no replica got an entry twice. */
@@ -198,8 +200,6 @@ describe('theory and measurement over many decisions', () => {
     Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));
 
   test.each(every)('[R20] [R21] n = %i: measured = theory, and nothing is sent twice', (n) => {
-    const lonely = decisionsFor(n) / 5;
-    const streaming = decisionsFor(n) - lonely;
     const counted = new Counted(n).elect();
     const noop = messagesPer('lone command', n);
     const election = inTotal([messagesPer('election', n), 1], [noop, 1]);

@@ -3,15 +3,15 @@ import { expect, test } from './fixtures.ts';
 import { at, lever, openLobby, press, startEpoch, waitCommitted } from './room.ts';
 import { waitForLeader, without, write } from './room.ts';
 
-test('three tabs run the Multi-Paxos of the tests, and survive a crash of their leader', async ({
+test('three tabs run the small protocol of the tests, and survive a crash of their leader', async ({
   context,
 }) => {
   test.setTimeout(180_000);
   const room = await openLobby(context, 3);
   const { page } = at(room.tabs, 0);
-  await press(page.getByRole('radio', { name: /^Multi-Paxos/ }));
+  await press(page.getByRole('radio', { name: /^Small protocol/ }));
   await startEpoch(room);
-  await expect(page.getByText(/Epoch 1, Multi-Paxos/)).toBeVisible();
+  await expect(page.getByText(/Epoch 1, Small protocol/)).toBeVisible();
   const leader = await waitForLeader(room.tabs);
   await write(at(room.tabs, 1).page, 'chosen', 'once');
   await waitCommitted(room.tabs, 'chosen', 'once');

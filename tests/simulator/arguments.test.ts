@@ -37,7 +37,7 @@ test.each([
   [['--events', '-1'], '--events'],
   [['--mode', 'hope'], '--mode'],
   [['--liars', '-1'], '--liars'],
-  [['--protocol', 'paxos'], '--protocol'],
+  [['--protocol', 'gossip'], '--protocol'],
   [['--bug', 'none such'], 'planted bug'],
   [['--switches', 'read-only'], 'no switches'],
   [['--protocol', 'pbft', '--switches', 'speed'], '--switches'],

@@ -73,7 +73,7 @@ interface State {
 /** Slots above the chosen ones that a replica accepts: a leader must fill every gap below the highest. */
 const windowMax = limits.entriesPerAppendMax;
 
-class MultiPaxos implements Replica<Message, State, Note> {
+class SmallReplica implements Replica<Message, State, Note> {
   readonly state: State;
   readonly #context: ReplicaContext;
   #effects: Effect<Message, Note>[] = [];
@@ -369,9 +369,9 @@ function summarize(state: Readonly<State>): ReplicaSummary {
   };
 }
 
-export const multiPaxos: Protocol<Message, State, Note> = {
-  name: 'multipaxos',
-  title: 'Multi-Paxos',
+export const small: Protocol<Message, State, Note> = {
+  name: 'small',
+  title: 'Small protocol',
   promise: 'Whoever promises a ballot answers no lower one.',
   terms: {
     ...crashTerms,
@@ -392,8 +392,8 @@ export const multiPaxos: Protocol<Message, State, Note> = {
   repliesNeeded: () => 1,
   reads: () => [],
   operations: [],
-  create: (context) => new MultiPaxos(context),
-  harness: () => Promise.resolve(harnessOf(multiPaxos, { milestoneOf })),
+  create: (context) => new SmallReplica(context),
+  harness: () => Promise.resolve(harnessOf(small, { milestoneOf })),
   summarize,
   summarizeMessage: ({ type: name, ...message }) => ({
     name,

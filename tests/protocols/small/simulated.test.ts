@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { runSeed, type Mode } from '#lib/simulator/run.ts';
 
-const harness = await protocolNamed('multipaxos' as ProtocolName).harness();
+const harness = await protocolNamed('small' as ProtocolName).harness();
 
 test.each<[Mode, number]>([
   ['safety', 5],

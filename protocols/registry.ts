@@ -2,11 +2,15 @@
 import { more } from '#more-protocols';
 import type { Form, Protocol } from './contract/protocol.ts';
 import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
+import { fastPaxos, multiPaxos, paxos } from './paxos/protocol.ts';
 import { pbft } from './pbft/protocol.ts';
 import { raft } from './raft/protocol.ts';
 
 export const protocols = {
   raft,
+  paxos,
+  multipaxos: multiPaxos,
+  fastpaxos: fastPaxos,
   pbft,
   hotstuff: hotStuff,
   jolteon,

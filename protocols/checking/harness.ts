@@ -59,9 +59,10 @@ export interface TestHarness<M, S, N> {
   faultsTolerated(n: number): number;
   /**
    * Which replicas must follow one leader after all faults have ended. `quorum`: a replica that gave up on a leader
-   * alone may stay without one until others do the same, and only learn their decisions.
+   * alone may stay without one until others do the same, and only learn their decisions. `none`: the
+   * protocol has no leader.
    */
-  readonly convergence: 'all' | 'quorum';
+  readonly convergence: 'all' | 'quorum' | 'none';
   /** Creates a checker for one cluster, used from its first step. */
   createChecker(diskOf: DiskOf): Checker<M, S, N>;
   /**

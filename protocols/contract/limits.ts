@@ -57,6 +57,12 @@ export const limits = {
   chunksInFlightMax: 8,
   /** A whole snapshot as text. Every honest one is smaller, and a liar's must not fill the follower's memory. */
   snapshotCharactersMax: 16_777_216,
+  /** Paxos slots in use above the executed ones (MP5): a liar must not make a new leader fill endless gaps. */
+  slotsUndecidedMax: 1_024,
+  /** Decided Paxos slots kept before a snapshot, so that a replica that is slightly behind needs no snapshot. */
+  slotsBehindSnapshot: 256,
+  /** Characters of a fetched piece of a snapshot: at 6 bytes each, below the limit of a message. */
+  pieceCharactersMax: 131_072,
   /** Slots between PBFT's stable checkpoint and its high water mark (L): the most that one view change may list. */
   slotsInWindowMax: 32,
   /** Votes and proposals that a watch keeps of one signer: a flood displaces only the signer's own. */

@@ -97,7 +97,8 @@ export interface Terms {
   /** For the legend. */
   readonly letters: readonly LetterMeaning[];
   readonly dots: readonly DotMeaning[];
-  readonly legend: Readonly<Record<'leader' | 'candidate' | 'follower', string>>;
+  /** `null` for a role that the protocol does not have. */
+  readonly legend: Readonly<Record<'leader' | 'candidate' | 'follower', string | null>>;
   /** The timers that the arc round a node shows: how long it waits for a leader. */
   readonly patience: readonly string[];
   /** What the sender of a message does, for its receiver: `asks for your vote`. Screens show others by name. */

@@ -91,9 +91,11 @@ export class Convergence {
     const { machines, convergence, quorum, liars, idOf } = this.#simulation;
     const all = machines.map((_, i) => this.#simulation.summary(i));
     const summaries = this.#core.flatMap((i) => all[i] ?? []);
-    const { name: leader, following } = mostFollowed(
-      convergence === 'all' ? summaries : all.filter((_, i) => !liars.has(idOf(i))),
-    );
+    const honest = all.filter((_, i) => !liars.has(idOf(i)));
+    const { name: leader, following } =
+      convergence === 'none'
+        ? { name: 'nobody', following: summaries }
+        : mostFollowed(convergence === 'all' ? summaries : honest);
     const lacks = (missing: string) => ({ leader, missing });
     if (summaries.length < this.#core.length) return lacks('a machine of the core is down');
     const first = following.find(({ role }) => role === 'leader') ?? following[0];
@@ -104,7 +106,7 @@ export class Convergence {
     // A lying leader may have left out some replicas; the next view includes them again. An honest leader needs a
     // quorum. Liars may count towards it, and so does every honest machine, in the core or not.
     const isLed =
-      convergence === 'all'
+      convergence !== 'quorum'
         ? followers.length === inside.length
         : liars.has(first.leader as ReplicaId) || following.length >= quorum - liars.size;
     if (!isLed) return lacks('the healthy replicas do not agree on a leader');

@@ -116,7 +116,7 @@ export class Healing implements Source {
     const steps = outside.map((machine) => this.#exclude(machine, core));
     if (this.#isBusy) return [...steps, { type: 'heal', at, core, writeEvery }];
     const heal = { type: 'heal', at, core } as const;
-    if (this.#convergence === 'all') return [...steps, heal];
+    if (this.#convergence !== 'quorum') return [...steps, heal];
     const command = { op: 'put', key: 'healed', value: 'yes' } as const;
     const asked = requestsAfter.map((ticks): Step => {
       return { type: 'request', at: at + ticks, client: 0, command };

@@ -1,0 +1,93 @@
+/** The acceptor of all three forms: it promises and it votes. Both are on the disk before anybody hears of them (K2). */
+import type { ReplicaId } from '../contract/ids.ts';
+import { limits } from '../contract/limits.ts';
+import { cutIntoBatches } from '../kit/batches.ts';
+import { fetchUpTo, tellDecided } from './catching-up.ts';
+import { persist, promiseWrite, voteWrite } from './durable.ts';
+import { follow, hearsLeader } from './leader.ts';
+import { valueBytes, type Message, type Vote } from './messages.ts';
+import { onHigherBallot } from './proposer.ts';
+import { ownerOf, promisedIn, record, send, tell, type Paxos } from './state.ts';
+
+/** Phase 1b (SP1). */
+export function onPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'Prepare'>): void {
+  const { state, rules } = paxos;
+  const { ballot, slot } = prepare;
+  const { isLed } = state.setting;
+  if (ownerOf(state, ballot) !== from) return;
+  if (!isLed && !isOpen(paxos, from, slot)) return;
+  const promised = promisedIn(paxos, slot);
+  if (!rules.mayPromise(promised, ballot)) return refuse(paxos, from, prepare);
+  if (ballot > promised && from !== state.leader && !rules.mayElect(hearsLeader(state))) return;
+  promise(paxos, slot, ballot);
+  const votes = [...state.accepted.values()]
+    .filter((vote) => (isLed ? vote.slot >= slot : vote.slot === slot))
+    .map((vote) => rules.reported(vote, promised));
+  const pieces = cutIntoBatches(votes, ({ value }) => valueBytes(value), limits.slotsUndecidedMax);
+  const head = { ballot, slot, decidedUpTo: state.decidedUpTo, count: votes.length };
+  for (const piece of pieces.length > 0 ? pieces : [[]]) {
+    send(paxos, [from], { type: 'Promise', ...head, votes: piece });
+  }
+}
+
+/** Phase 2b (SP2). */
+export function onAccept(paxos: Paxos, from: ReplicaId, message: Message<'Accept'>): void {
+  const { state, rules } = paxos;
+  const { ballot, slot, values, round } = message;
+  const { isLed, fastSteps: step } = state.setting;
+  if (ownerOf(state, ballot) !== from) return;
+  if (!isLed && (values.length !== 1 || !isOpen(paxos, from, slot))) return;
+  if (!rules.mayAccept(promisedIn(paxos, slot), ballot)) return refuse(paxos, from, message);
+  promise(paxos, slot, ballot);
+  if (isLed && from !== state.self) follow(paxos, from, message);
+  if (values.length > 0 && slot <= state.decidedUpTo) tellDecided(paxos, from, slot);
+  const votes = values
+    .map((value, i) => ({ slot: slot + i, ballot, step, value }))
+    .filter((vote) => rules.isInWindow(state.decidedUpTo, vote.slot));
+  accept(paxos, votes);
+  let last = state.decidedUpTo;
+  for (const vote of step > 0 ? state.accepted.values() : []) {
+    if (vote.ballot === ballot) last = Math.max(last, vote.slot);
+  }
+  const slots = { slot: votes[0]?.slot ?? slot, count: votes.length };
+  send(paxos, [from], { type: 'Accepted', ballot, ...slots, round, last });
+}
+
+/** Without a leader: whether to answer a ballot in `slot`. If one of the two lacks decisions, it gets them. */
+function isOpen(paxos: Paxos, from: ReplicaId, slot: number): boolean {
+  if (slot <= paxos.state.decidedUpTo) tellDecided(paxos, from, slot);
+  else fetchUpTo(paxos, from, slot - 1);
+  return paxos.rules.isInWindow(paxos.state.decidedUpTo, slot);
+}
+
+export function promise(paxos: Paxos, slot: number, ballot: number): void {
+  const { state, rules } = paxos;
+  if (ballot <= promisedIn(paxos, slot)) return;
+  const key = rules.promiseKey(state.setting, slot);
+  state.promises.set(key, ballot);
+  persist(paxos, [promiseWrite(key, ballot)]);
+  record(paxos, { did: 'promise', slot, ballot });
+  onHigherBallot(paxos, slot, ballot);
+}
+
+export function accept(paxos: Paxos, votes: readonly Vote[]): void {
+  const { state, rules } = paxos;
+  const fresh = votes.filter((vote) => {
+    const last = state.accepted.get(vote.slot);
+    return !last || rules.compareVotes(vote, last) !== 0;
+  });
+  if (fresh.length === 0) return;
+  for (const vote of fresh) {
+    state.accepted.set(vote.slot, vote);
+    record(paxos, { did: 'accept', ...vote });
+  }
+  persist(paxos, fresh.map(voteWrite));
+  const { slot, ballot } = fresh[0] as Vote;
+  if (!state.setting.isLed) tell(paxos, { note: 'accepted', slot, ballot });
+}
+
+function refuse(paxos: Paxos, from: ReplicaId, { ballot, slot }: Message<'Prepare' | 'Accept'>) {
+  const promised = promisedIn(paxos, slot);
+  if (from !== paxos.state.self) tell(paxos, { note: 'ballotRefused', from, ballot, promised });
+  send(paxos, [from], { type: 'Refused', ballot, slot, promised });
+}

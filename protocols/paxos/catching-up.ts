@@ -1,0 +1,118 @@
+/** A replica that lacks decisions fetches them: as votes, or as a snapshot if the other has forgotten those. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import { limits } from '../contract/limits.ts';
+import { serviceCheckpointSchema } from '../contract/service.ts';
+import { listBytesMax } from '../kit/batches.ts';
+import { parseSlices, sliceOf } from '../kit/slices.ts';
+import { persistSnapshot } from './durable.ts';
+import { forgetUpTo, learn } from './execution.ts';
+import { stepDown } from './leader.ts';
+import { valueBytes, type Message, type Vote } from './messages.ts';
+import { arm, disarm, officeOf, send, tell, timers, type Paxos } from './state.ts';
+
+/** `from` knows all slots up to `upTo`. Only one Fetch is on its way at a time. */
+export function fetchUpTo(paxos: Paxos, from: ReplicaId, upTo: number): void {
+  const { state, context } = paxos;
+  if (upTo <= state.decidedUpTo || state.running.has(timers.fetch)) return;
+  arm(paxos, timers.fetch, 2 * (context.timing.heartbeatTicks + context.timing.flightTicks));
+  fetchFrom(paxos, from);
+}
+
+export function fetchFrom(paxos: Paxos, from: ReplicaId): void {
+  const { decidedUpTo, incoming } = paxos.state;
+  const [of, offset] = [incoming?.of ?? 0, incoming?.data.length ?? 0];
+  send(paxos, [from], { type: 'Fetch', slot: decidedUpTo + 1, of, offset });
+}
+
+/** Sends one message of what is decided from `slot` on, if anything is. */
+export function tellDecided(paxos: Paxos, to: ReplicaId, slot: number, has?: Message<'Fetch'>) {
+  const { state } = paxos;
+  const { decided, decidedUpTo } = state;
+  if (slot > decidedUpTo || to === state.self) return;
+  const votes: Vote[] = [];
+  let bytes = 0;
+  for (let at = slot; at <= decidedUpTo && votes.length < limits.slotsUndecidedMax; at++) {
+    const vote = decided.get(at);
+    if (!vote || ((bytes += valueBytes(vote.value)) > listBytesMax && at > slot)) break;
+    votes.push(vote);
+  }
+  if (votes.length > 0) return send(paxos, [to], { type: 'Decided', votes, decidedUpTo });
+  // A transfer goes on with its snapshot, even if there is a newer one.
+  const snapshot = state.lent && state.lent.slot === has?.of ? state.lent : state.snapshot;
+  if (!snapshot) return;
+  state.lent = snapshot;
+  const { slot: of, data: whole } = snapshot;
+  const offset = has?.of === of ? Math.min(has.offset, whole.length) : 0;
+  const data = sliceOf(whole, offset, limits.pieceCharactersMax).toWellFormed();
+  send(paxos, [to], { type: 'Snapshot', of, offset, length: whole.length, data });
+}
+
+export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decided'>): void {
+  const before = paxos.state.decidedUpTo;
+  learn(paxos, message.votes);
+  if (paxos.state.decidedUpTo > before) disarm(paxos, timers.fetch);
+  if (paxos.state.decidedUpTo >= (paxos.state.incoming?.of ?? 0)) paxos.state.incoming = null;
+  fetchUpTo(paxos, from, message.decidedUpTo);
+}
+
+/** Snapshots of one slot are equal on all replicas, so the pieces may come from several. */
+export function onSnapshot(paxos: Paxos, from: ReplicaId, piece: Message<'Snapshot'>): void {
+  const { state } = paxos;
+  const { of, offset, length, data } = piece;
+  if (of <= state.decidedUpTo) return;
+  if (offset === 0 && state.incoming?.of !== of) state.incoming = { of, data: '' };
+  const { incoming } = state;
+  if (incoming?.of !== of || incoming.data.length !== offset || data === '') return;
+  incoming.data += data;
+  if (incoming.data.length >= length) {
+    state.incoming = null;
+    if (!restore(paxos, incoming.data)) return;
+    persistSnapshot(paxos);
+    tell(paxos, { note: 'snapshotRestored', slot: state.decidedUpTo, from });
+    learn(paxos, []);
+  }
+  disarm(paxos, timers.fetch);
+  fetchUpTo(paxos, from, state.decidedUpTo + 1);
+}
+
+/** K7: leaves room to count on. */
+const countSchema = v.pipe(integerSchema, v.maxValue(limits.integerMax / 2));
+const snapshotSchema = v.strictObject({
+  slot: countSchema,
+  index: countSchema,
+  service: serviceCheckpointSchema,
+});
+
+/** Loads the snapshot in `data`. `false` if no replica can have written it, or if it is not ahead. */
+export function restore(paxos: Paxos, data: string): boolean {
+  const { state, context, effects } = paxos;
+  const parsed = parseSlices(snapshotSchema, [data]);
+  if (!parsed || parsed.slot <= state.decidedUpTo || parsed.index <= state.lastApplied) return false;
+  const { slot, index, service } = parsed;
+  const wasStopped = context.service.stopped;
+  // MP8: a leader cannot tell whether these slots have the values that it proposed.
+  if (officeOf(state)) stepDown(paxos, 'outbid');
+  context.service.resume(service);
+  Object.assign(state, { snapshot: { slot, index, data }, decidedUpTo: slot, lastApplied: index });
+  const slots = [state.accepted, state.promises, state.tallies].flatMap((map) => [...map.keys()]);
+  forgetUpTo(paxos, slot, slots);
+  for (const old of state.decided.keys()) if (old <= slot) state.decided.delete(old);
+  effects.push({ type: 'restore', index });
+  if (service.stoppedAt !== null && !wasStopped) {
+    tell(paxos, { note: 'epochEnded', index: service.stoppedAt, digest: context.service.digest() });
+  }
+  return true;
+}
+
+/** Replaces the executed slots by a snapshot. */
+export function compact(paxos: Paxos): void {
+  const { state, context, rules } = paxos;
+  const { decidedUpTo: slot, lastApplied: index, decided } = state;
+  const data = JSON.stringify({ slot, index, service: context.service.checkpoint() });
+  state.snapshot = { slot, index, data };
+  for (const old of decided.keys()) if (old <= slot - rules.slotsKept) decided.delete(old);
+  persistSnapshot(paxos);
+  tell(paxos, { note: 'compacted', slot });
+}

@@ -1,0 +1,63 @@
+/** Clients' requests: a replica takes them, and keeps them until a slot or a leader has them. */
+import type { ClientRequest } from '../contract/client.ts';
+import { limits } from '../contract/limits.ts';
+import { cutIntoBatches, requestBytes } from '../kit/batches.ts';
+import { requestKey } from '../kit/signed-batch.ts';
+import { freeSlot, offer } from './fast.ts';
+import type { Value } from './messages.ts';
+import { prepare, propose } from './proposer.ts';
+import { officeOf, send, tell, timers, type Paxos } from './state.ts';
+
+/** Adds the requests to those that wait, unless they are among them. The later ones of a taker share a slot. */
+export function take(paxos: Paxos, { taker, requests }: Value): void {
+  const { waiting, voters, self, stopped } = paxos.state;
+  const count = waiting.reduce((sum, value) => sum + value.requests.length, 0);
+  if (stopped !== null || count >= limits.requestsWaitingMax) {
+    if (voters[taker] === self) refuse(paxos, requests, stopped ? 'stopped-voting' : 'overloaded');
+    return;
+  }
+  let fresh = requests;
+  if (count > 0) {
+    const same = waiting.filter((value) => value.taker === taker);
+    const known = new Set(same.flatMap((value) => value.requests.map(requestKey)));
+    fresh = requests.filter((request) => !known.has(requestKey(request)));
+    const last = waiting.findLastIndex((value) => value.taker === taker);
+    if (last > 0) fresh = [...(waiting.splice(last, 1)[0] as Value).requests, ...fresh];
+  }
+  for (const batch of cutIntoBatches(fresh, requestBytes, limits.requestsPerMessageMax)) {
+    waiting.push({ taker, requests: batch });
+  }
+}
+
+function refuse(
+  paxos: Paxos,
+  requests: readonly ClientRequest[],
+  reason: 'stopped-voting' | 'overloaded',
+): void {
+  const { leader } = paxos.state;
+  tell(paxos, { note: 'requestsRefused', reason, count: requests.length });
+  for (const { client: to, seq } of requests) {
+    paxos.effects.push({ type: 'reply', to, reply: { type: 'refused', seq, reason, leader } });
+  }
+}
+
+/** After every step: proposes or forwards the waiting values, as far as that is possible now. */
+export function proposeWaiting(paxos: Paxos): void {
+  const { state, rules } = paxos;
+  const { waiting, leader } = state;
+  if (waiting.length === 0 || state.offeredIn !== null) return;
+  if (!state.setting.isLed) return state.running.has(timers.retry) ? undefined : prepare(paxos);
+  if (leader === null) return;
+  const anyFrom = state.anyFrom ?? Infinity;
+  const office = officeOf(state);
+  if (office && office.last + 1 < anyFrom) {
+    const end = Math.min(anyFrom - 1, state.decidedUpTo + limits.slotsUndecidedMax);
+    propose(paxos, office, office.last + 1, waiting.splice(0, end - office.last));
+  }
+  const [first] = waiting;
+  if (!first || (office && office.last + 1 < anyFrom)) return;
+  const slot = Math.max(freeSlot(paxos), office ? anyFrom : 0);
+  if (slot < anyFrom) {
+    for (const value of waiting.splice(0)) send(paxos, [leader], { type: 'Forward', value });
+  } else if (rules.isInWindow(state.decidedUpTo, slot)) offer(paxos, slot, first);
+}

@@ -1,0 +1,136 @@
+/** What a Paxos replica reports to the screens. */
+import { count, epochEnded, event, eventTable, number, oneOf } from '../contract/events.ts';
+import { operation, optional, repeated, replica, text, type NoteOf } from '../contract/events.ts';
+import { reasons } from './reasons.ts';
+
+const ballot = { slot: number, ballot: number };
+/** Without a leader, every decision has a ballot with these events. */
+const routine = { decision: ['slot'] } as const;
+
+const kinds = {
+  prepared: event(
+    'election',
+    { ...ballot, wanted: text },
+    '{who} wants {wanted} in slot {slot}, and asks for promises for ballot {ballot}',
+    { ...routine, rule: 'SP1' },
+  ),
+  proposed: event(
+    'plain',
+    { ...ballot, value: text },
+    '{who} has a majority of promises, and proposes {value} in ballot {ballot}',
+    { ...routine, rule: 'SP4' },
+  ),
+  inherited: event(
+    'warning',
+    { ...ballot, wanted: text, value: text, acceptedIn: number },
+    '{who} wanted {wanted}, but must propose {value}: an acceptor accepted it in ballot {acceptedIn}',
+    { ...routine, rule: 'SP4' },
+  ),
+  accepted: event('plain', ballot, '{who} accepts the proposal of ballot {ballot} for slot {slot}', {
+    ...routine,
+    rule: 'SP2',
+  }),
+  chosen: event(
+    'commit',
+    { ...ballot, value: text },
+    '{who} learns that a majority accepted ballot {ballot}: {value} is chosen for slot {slot}',
+    { ...routine, rule: 'SP6' },
+  ),
+  ballotRefused: event(
+    'election',
+    { from: replica, ballot: number, promised: number },
+    '{who} refuses ballot {ballot} of {from}: it has promised ballot {promised}',
+    { decision: ['ballot'], rule: 'SP2' },
+  ),
+  ballotLost: event(
+    'election',
+    { ...ballot, by: optional({ ...number, say: (by) => `ballot ${by} is higher` }, 'too few answered') },
+    '{who} gives up ballot {ballot} in slot {slot}: {by}',
+    { ...routine, rule: 'SP7' },
+  ),
+  slotLost: event(
+    'plain',
+    { slot: number, wanted: text, value: text },
+    '{who} learns that slot {slot} has {value}, and tries {wanted} in a later slot',
+    { ...routine, rule: 'SP9' },
+  ),
+  preVoteStarted: event(
+    'election',
+    { ballot: number },
+    '{who} heard no leader[ for {waited}], and asks who would promise ballot {ballot}',
+    { rule: 'MP10' },
+  ),
+  electionStarted: event(
+    'election',
+    { ballot: number },
+    '{who} asks for promises for ballot {ballot}, for all undecided slots at once',
+    { rule: 'MP1' },
+  ),
+  becameLeader: event(
+    'election',
+    {
+      ballot: number,
+      kept: count('one value', '# values', ''),
+      gaps: count('one gap with a no-op', '# gaps with no-ops', ''),
+    },
+    '{who} leads ballot {ballot}[, proposes {kept} again][, and fills {gaps}]',
+    { rule: 'MP4' },
+  ),
+  steppedDown: event(
+    'election',
+    {
+      ballot: number,
+      reason: oneOf({
+        outbid: 'there is a higher ballot',
+        'quorum-lost': 'it hears no majority',
+        slept: 'it was asleep for too long',
+      }),
+    },
+    '{who} no longer leads ballot {ballot}: {reason}',
+    { rule: 'MP9' },
+  ),
+  collided: event(
+    'warning',
+    { ...ballot, needed: number },
+    'Values collide in slot {slot}: none can get the {needed} votes of a fast quorum',
+    { once: ['slot', 'ballot'], rule: 'FP5' },
+  ),
+  fastPathClosed: event(
+    'warning',
+    {
+      slots: number,
+      reason: oneOf({
+        collisions: 'values collide too often',
+        'too-few': 'it hears fewer than a fast quorum',
+      }),
+    },
+    '{who} orders the next {slots} slots itself: {reason}',
+    { rule: 'FP8' },
+  ),
+  compacted: event('plain', { slot: number }, '{who} replaces the slots up to {slot} by a snapshot'),
+  snapshotRestored: event(
+    'plain',
+    { slot: number, from: replica },
+    '{who} gets the slots up to {slot} as a snapshot from {from}',
+  ),
+  recovered: event(
+    'fault',
+    { slot: number, votes: count('one vote', '# votes', 'no vote') },
+    '{who} reads its disk: its promises, decisions up to slot {slot}, and {votes} above them',
+  ),
+  requestsRefused: event(
+    'warning',
+    {
+      count: count('a command', '# commands'),
+      reason: oneOf({ overloaded: 'too many wait', 'stopped-voting': 'it has stopped voting' }),
+    },
+    '{who} cannot take {count}: {reason}',
+  ),
+  operationRefused: event('warning', { operation }, '{who} cannot {operation} in Paxos'),
+  assumptionBroken: event('fault', { why: text }, '{who} stops voting: {why}'),
+  repeated,
+  epochEnded,
+};
+
+export type PaxosNote = NoteOf<typeof kinds>;
+export const paxosEvents = eventTable(kinds, reasons);

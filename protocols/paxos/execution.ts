@@ -1,0 +1,93 @@
+/** The learner: it keeps decided slots, executes them in order (MP7), and answers the requests that it took. */
+import type { ClientRequest } from '../contract/client.ts';
+import { isRepeat } from '../contract/service.ts';
+import { isSame } from '../kit/same.ts';
+import { stepDown } from './leader.ts';
+import type { Vote } from './messages.ts';
+import { disarm, officeOf, tell, timers, type Paxos } from './state.ts';
+import { textOf } from './summary.ts';
+
+/** These votes are chosen. */
+export function learn(paxos: Paxos, chosen: readonly Vote[]): void {
+  const { state, rules } = paxos;
+  const { decided, accepted } = state;
+  for (const vote of chosen) {
+    if (!rules.isInWindow(state.decidedUpTo, vote.slot) || decided.has(vote.slot)) continue;
+    decided.set(vote.slot, vote);
+  }
+  for (;;) {
+    const vote = rules.nextToExecute(decided, state.decidedUpTo);
+    if (!vote) return;
+    if (!isSame(accepted.get(vote.slot)?.value, vote.value)) state.unstored.push(vote);
+    settle(paxos, vote);
+    execute(paxos, vote, state.voters[vote.value.taker] === state.self ? 'answer' : 'silent');
+  }
+}
+
+/** What the decision means for this replica's own proposals. */
+function settle(paxos: Paxos, { slot, value }: Vote): void {
+  const { state } = paxos;
+  const office = officeOf(state);
+  if (office) {
+    // MP8: a higher ballot decided something else. Followers would take this leader's proposal for the decision.
+    const own = office.open.get(slot)?.vote.value;
+    const isForeign = own ? !isSame(own, value) : slot < (state.anyFrom ?? Infinity);
+    if (isForeign) stepDown(paxos, 'outbid');
+    office.open.delete(slot);
+    office.last = Math.max(office.last, slot);
+  }
+  const [wanted] = state.waiting;
+  const wasProposed = state.setting.isLed ? state.offeredIn === slot : wanted !== undefined;
+  if (wanted && isSame(wanted, value)) {
+    state.waiting.shift();
+    Object.assign(state, { slotsLost: 0, offeredIn: null });
+  } else if (wanted && wasProposed) {
+    if (state.proposer && !state.setting.isLed) state.slotsLost++;
+    else if (state.failures > 0) state.slotsLost++;
+    tell(paxos, { note: 'slotLost', slot, wanted: textOf(wanted), value: textOf(value) });
+  }
+  forgetUpTo(paxos, slot, [slot]);
+}
+
+/** The `slots` up to `upTo` are decided, so their votes and ballots have ended. */
+export function forgetUpTo(paxos: Paxos, upTo: number, slots: Iterable<number>): void {
+  const { state } = paxos;
+  for (const slot of slots) {
+    if (slot > upTo) continue;
+    state.accepted.delete(slot);
+    state.tallies.delete(slot);
+    if (!state.setting.isLed) state.promises.delete(slot);
+  }
+  if ((state.offeredIn ?? Infinity) <= upTo) state.offeredIn = null;
+  if (state.offeredIn === null) disarm(paxos, timers.retry);
+  if (state.setting.isLed) return;
+  Object.assign(state, { proposer: null, seen: 0, failures: 0, idleSince: state.polls });
+}
+
+export function execute(paxos: Paxos, { slot, value }: Vote, mode: 'answer' | 'silent'): void {
+  const { state, effects } = paxos;
+  state.decidedUpTo = slot;
+  if (value.requests.length === 0) {
+    const result = { ok: true, value: null } as const;
+    effects.push({ type: 'apply', index: ++state.lastApplied, command: null, result });
+  }
+  for (const request of value.requests) {
+    const { index, result } = apply(paxos, request);
+    if (mode === 'silent') continue;
+    const reply = { type: 'done', seq: request.seq, index, result, leader: state.leader } as const;
+    effects.push({ type: 'reply', to: request.client, reply });
+  }
+}
+
+/** SP9: a request may win two slots, and executes once. */
+function apply(paxos: Paxos, request: ClientRequest) {
+  const { service } = paxos.context;
+  const index = ++paxos.state.lastApplied;
+  const outcome = service.execute(request, index);
+  paxos.effects.push({ type: 'apply', index, command: request.command, result: outcome.result });
+  if (isRepeat(outcome, index)) tell(paxos, { note: 'repeated', index, first: outcome.index });
+  if (service.stoppedAt === index) {
+    tell(paxos, { note: 'epochEnded', index, digest: service.digest() });
+  }
+  return outcome;
+}

@@ -1,0 +1,100 @@
+/** The messages of all three forms. Each type follows from the schema that checks it. */
+import * as v from 'valibot';
+import { clientRequestSchema, integerSchema as int, wellFormed } from '../contract/client.ts';
+import type { ClientRequest, Command } from '../contract/client.ts';
+import { limits } from '../contract/limits.ts';
+import type { Frozen } from '../contract/summary.ts';
+import { requestBytes } from '../kit/batches.ts';
+import type { Codec } from '../kit/binary.ts';
+import { constant, integer, list, nullable, record, variant } from '../kit/binary-blocks.ts';
+import { clientId, text } from '../kit/binary-blocks.ts';
+
+/** The count is checked before the items: a list of a million must not cost a million checks. */
+const listOf = <T>(item: v.GenericSchema<unknown, T>, countMax: number) =>
+  v.pipe(
+    v.custom<unknown[]>((x) => Array.isArray(x) && x.length <= countMax),
+    v.array(item),
+  );
+
+const value = v.strictObject({
+  /** The place of the replica that took the requests from their clients. It answers when it has executed them. */
+  taker: v.pipe(int, v.maxValue(limits.votersMax)),
+  requests: listOf(clientRequestSchema, limits.requestsPerMessageMax),
+});
+/** What one slot decides. */
+export type Value = Frozen<v.InferOutput<typeof value>>;
+/** Fills a gap (MP4). */
+export const noop: Value = { taker: 0, requests: [] };
+
+/** `step` is 0 unless the ballot has fast steps (FP1). */
+export const voteSchema = v.strictObject({ slot: int, ballot: int, step: int, value });
+export type Vote = Frozen<v.InferOutput<typeof voteSchema>>;
+const votes = listOf(voteSchema, limits.slotsUndecidedMax);
+
+/** An upper bound for the bytes of a vote for this value. */
+export const valueBytes = ({ requests }: Value): number =>
+  requests.reduce((sum, request) => sum + requestBytes(request), 128);
+
+const message = <const T extends string, F extends v.ObjectEntries>(type: T, fields: F) =>
+  v.strictObject({ type: v.literal(type), ...fields });
+
+/** In all messages, `decidedUpTo` says that the sender knows all slots up to that one. */
+export const messageSchema = v.variant('type', [
+  /** Phase 1a, for `slot`; with a leader, for all slots from there on. */
+  message('Prepare', { ballot: int, slot: int }),
+  /** Phase 1b. It has `count` votes, and comes in several messages if they are large (MP2). */
+  message('Promise', { ballot: int, slot: int, decidedUpTo: int, count: int, votes }),
+  /**
+   * Phase 2a, for consecutive slots. Without values it is the heartbeat. `anyFrom` is the paper's *any* message: from
+   * this slot on, acceptors vote for the first value that they get (FP1).
+   */
+  message('Accept', {
+    ...{ ballot: int, slot: int, values: listOf(value, limits.slotsUndecidedMax) },
+    ...{ decidedUpTo: int, round: int, anyFrom: v.nullable(int) },
+  }),
+  /** Phase 2b, for `count` slots. `last` is the highest slot that the sender knows or has voted in with this ballot. */
+  message('Accepted', { ballot: int, slot: int, count: int, round: int, last: int }),
+  message('Refused', { ballot: int, slot: int, promised: int }),
+  message('Decided', { votes, decidedUpTo: int }),
+  /** Asks for the decided slots from `slot` on. The sender has `offset` characters of the snapshot of slot `of`. */
+  message('Fetch', { slot: int, of: int, offset: int }),
+  /** A piece of the snapshot of slot `of`, which has `length` characters. */
+  message('Snapshot', {
+    ...{ of: int, offset: int, length: v.pipe(int, v.maxValue(limits.snapshotCharactersMax)) },
+    data: v.pipe(v.string(), v.maxLength(limits.pieceCharactersMax), wellFormed),
+  }),
+  /** MP10: asks whether the receiver would promise, and its yes. */
+  message('PreVote', { ballot: int }),
+  message('PreVoteResponse', { ballot: int, promised: int }),
+  /** MP8: news of a decision that no Accept carries. It needs no answer. */
+  message('Commit', { ballot: int, decidedUpTo: int }),
+  message('Forward', { value }),
+  /** FP2: asks for this vote, and casts it. */
+  message('Propose', { vote: voteSchema }),
+  message('Vote', { vote: voteSchema }),
+]);
+export type PaxosMessage = Frozen<v.InferOutput<typeof messageSchema>>;
+export type Message<T extends PaxosMessage['type']> = Extract<PaxosMessage, { type: T }>;
+
+// The binary form of the messages that every decision of a leader needs. All others travel as JSON.
+
+const command = variant<Command, 'op'>('op', [
+  ['put', record({ op: constant('put'), key: text, value: text })],
+  ['get', record({ op: constant('get'), key: text })],
+]);
+const request = record<ClientRequest>({ client: clientId, seq: integer, ackedBelow: integer, command });
+const valueCodec = record<Value>({ taker: integer, requests: list(request) });
+const numbers = { ballot: integer, slot: integer, round: integer };
+
+export const codec = variant<PaxosMessage, 'type'>('type', [
+  [
+    'Accept',
+    record<Message<'Accept'>>({
+      ...{ type: constant('Accept'), ...numbers, values: list(valueCodec) },
+      ...{ decidedUpTo: integer, anyFrom: nullable(integer) },
+    }),
+  ],
+  ['Accepted', record({ type: constant('Accepted'), ...numbers, count: integer, last: integer })],
+  ['Commit', record({ type: constant('Commit'), ballot: integer, decidedUpTo: integer })],
+  ['Forward', record({ type: constant('Forward'), value: valueCodec })],
+]) satisfies Codec<PaxosMessage>;

@@ -1,0 +1,163 @@
+/** The three forms of Paxos as the registry knows them. */
+import { clientRequestSchema } from '../contract/client.ts';
+import { limits } from '../contract/limits.ts';
+import type { Protocol, ReplicaContext } from '../contract/protocol.ts';
+import { majority } from '../contract/quorum.ts';
+import { crashTerms, type LetterMeaning, type Terms } from '../contract/terms.ts';
+import { seconds } from '../contract/words.ts';
+import { paxosEvents, type PaxosNote } from './events.ts';
+import { codec, messageSchema, type PaxosMessage } from './messages.ts';
+import { createReplica } from './replica.ts';
+import { fastQuorum, type Setting } from './rules.ts';
+import { timers, type PaxosState } from './state.ts';
+import { detailSchema, fastCounts, multiCounts, singleCounts } from './summary.ts';
+import { summarize, summarizeMessage } from './summary.ts';
+
+export type PaxosProtocol = Protocol<PaxosMessage, PaxosState, PaxosNote>;
+
+const says: Readonly<Record<string, string>> = {
+  Prepare: 'asks for your promise',
+  Promise: 'promises, and reports its votes',
+  Accept: 'asks you to accept a value',
+  Accepted: 'has accepted your value',
+  Refused: 'has promised a higher ballot',
+  Decided: 'tells you what is decided',
+  Commit: 'tells you what is decided',
+  Fetch: 'asks what is decided',
+  Heartbeat: 'sends a heartbeat',
+  HeartbeatResponse: 'answers your heartbeat',
+  PreVote: 'asks if you would promise',
+  PreVoteResponse: 'would promise',
+  Forward: 'forwards a command',
+  Propose: 'asks for your vote',
+  Vote: 'tells you its vote',
+};
+
+const letter = (message: string, letters: string, means: string): LetterMeaning => ({
+  ...{ message, letters, name: message, means },
+});
+
+const ledTerms: Terms = {
+  ...crashTerms,
+  ...{ era: 'ballot', eras: 'ballots', logs: 'Slots', log: 'slots', done: 'decided' },
+  ...{ entry: 'slot', anEntry: 'a slot', entries: 'slots', countsCommands: false },
+  leads: (name, ballot) => `${name} leads ballot ${ballot}`,
+  led: (name, ballot) => `${name} led ballot ${ballot}`,
+  stillLeads: (name, ballot) => `${name} still believes it leads ballot ${ballot}`,
+  votes: (votes, quorum) => `${votes} of ${quorum} have answered`,
+  ...{ votedFor: 'Promised to', votesFor: 'Answered it', changes: 'Ballots', change: 'ballot' },
+  emptyLog: 'No slot is used yet.',
+  position: (index) => `command ${index}`,
+  executed: (index, command) => `Decided and executed: ${command} (command ${index})`,
+  executedMany: (count, upTo) =>
+    `${count === 1 ? '1 command is' : `${count} commands are`} decided and executed, up to ${upTo}`,
+  onDisk: 'its promises and its votes',
+  letters: [
+    letter('Prepare', '1a', 'a proposer asks for promises for its ballot'),
+    letter('Promise', '1b', 'an acceptor promises, and reports what it has accepted'),
+    letter('Accept', '2a', 'the proposer asks to accept a value'),
+    letter('Accepted', '2b', 'an acceptor has accepted it'),
+  ],
+  dots: [
+    { shape: 'request', heavy: false, means: 'Heartbeat, or a question for decisions' },
+    { shape: 'request', heavy: true, means: 'Brings a decision, a snapshot or a command' },
+    { shape: 'granted', heavy: false, means: 'Answer: yes' },
+    { shape: 'refused', heavy: true, means: 'Answer: it has promised a higher ballot' },
+  ],
+  legend: { ...crashTerms.legend, leader: 'Leader, with its ballot' },
+  says: ({ name }) => says[name],
+  timers: {
+    [timers.election]: { does: 'Begin a ballot', after: [timers.leaderHeard] },
+    [timers.leaderHeard]: { does: 'Allow an election' },
+    [timers.heartbeat]: { does: 'Send a heartbeat' },
+    [timers.commitNews]: { does: 'Announce the decision' },
+    [timers.checkQuorum]: { does: 'Check the majority' },
+    [timers.retry]: { does: 'Propose again' },
+    [timers.poll]: { does: 'Ask what is decided' },
+    [timers.fetch]: { does: 'Stop waiting for decisions' },
+  },
+};
+
+const singleTerms: Terms = {
+  ...ledTerms,
+  roles: { ...crashTerms.roles, follower: 'acceptor', candidate: 'proposer' },
+  nobodyLeads: 'Nobody leads: every replica proposes its own commands.',
+  withoutLeader: () => 'The others go on.',
+  pace: ({ electionTicksMin: ticks }) =>
+    `After a lost ballot, a proposer waits ${seconds(ticks)} to ${seconds(2 * ticks)}, and longer each time.`,
+  legend: {
+    leader: null,
+    candidate: 'Proposer: 2 answers of 5, the tick is the majority',
+    follower: 'Acceptor, with its promise; the arc is its wait before the next ballot',
+  },
+  patience: [timers.retry],
+};
+
+const fastTerms: Terms = {
+  ...ledTerms,
+  roles: { ...crashTerms.roles, leader: 'coordinator', follower: 'acceptor' },
+  letters: [
+    ...ledTerms.letters,
+    letter('Propose', 'P', 'a replica sends its command straight to all acceptors'),
+    letter('Vote', 'V', 'an acceptor votes for the first value that it got'),
+  ],
+  size(n) {
+    const { figures, text } = crashTerms.size(n);
+    const fast = { symbol: 'fast quorum', value: fastQuorum(n), meaning: 'decide without a leader' };
+    return {
+      figures: [...figures, fast],
+      text: `${text} The fast path needs ${fast.value}. Its two delays begin at the replica that takes a command.`,
+    };
+  },
+};
+
+const uncoordinated = 'uncoordinated';
+
+export function settingOf(name: string, { switches = [] }: ReplicaContext): Setting {
+  const fastSteps = name !== 'fastpaxos' ? 0 : switches.includes(uncoordinated) ? 2 : 1;
+  return { isLed: name !== 'paxos', fastSteps };
+}
+
+function formOf(
+  its: Pick<PaxosProtocol, 'name' | 'title' | 'terms'> & Partial<PaxosProtocol>,
+  [title, why]: readonly [string, string],
+): PaxosProtocol {
+  const protocol: PaxosProtocol = {
+    promise: 'For machines that crash: the original, in which any replica may propose at any time.',
+    form: { of: 'Paxos', title, why },
+    ...{ version: 1, message: messageSchema, codec, clientMessage: clientRequestSchema },
+    ...{ events: paxosEvents, signed: false, accountability: null, switches: [], operations: [] },
+    ...{ votersMin: 1, votersMax: limits.votersMax, quorum: majority },
+    ...{ detail: detailSchema, summarize, summarizeMessage },
+    repliesNeeded: () => 1,
+    reads: () => [],
+    create: (context) => createReplica(context, settingOf(its.name, context)),
+    harness: async () => (await import('./testing/index.ts')).paxosHarness(protocol),
+    ...its,
+  };
+  return protocol;
+}
+
+export const paxos = formOf(
+  { name: 'paxos', title: 'Paxos', terms: singleTerms, counts: singleCounts },
+  ['Single-decree', 'No leader. Each slot takes both phases, and proposers can duel.'],
+);
+
+export const multiPaxos = formOf(
+  { name: 'multipaxos', title: 'Multi-Paxos', terms: ledTerms, counts: multiCounts },
+  ['Multi-Paxos', 'A leader runs the first phase once, for all slots.'],
+);
+
+export const fastPaxos = formOf(
+  {
+    ...{ name: 'fastpaxos', title: 'Fast Paxos', terms: fastTerms, counts: fastCounts },
+    switches: [
+      {
+        name: uncoordinated,
+        title: 'Uncoordinated recovery',
+        why: 'After a collision, the acceptors vote again by themselves. That saves one delay, but they may collide again.',
+      },
+    ],
+  },
+  ['Fast Paxos', 'Commands skip the leader. That needs three quarters of the votes, and they can collide.'],
+);

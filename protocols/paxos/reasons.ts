@@ -1,0 +1,41 @@
+/** Why a Paxos replica refuses or gives up something: the purpose of each rule, in plain words. */
+import type { Why } from '../contract/events.ts';
+import { sharedReasons } from '../contract/reasons.ts';
+
+const [carry, duel] = ['whose-value-wins', 'two-stubborn-proposers'];
+
+export const reasons: Readonly<Record<string, Why>> = {
+  ...sharedReasons,
+  inherited: {
+    lesson: carry,
+    text: 'That value may be chosen already, and nobody can tell. So a proposer takes the value of the highest ballot that it is told of.',
+  },
+  ballotRefused: {
+    lesson: carry,
+    text: 'The owner of the higher ballot relies on what this acceptor reported. A later vote in a lower ballot could choose a value that it knows nothing of.',
+  },
+  ballotLost: {
+    lesson: duel,
+    text: 'The proposer waits a random time before its next ballot. If all asked again at once, each could spoil the ballot of another for ever.',
+  },
+  slotLost: {
+    lesson: carry,
+    text: 'A slot has only one value. The other command is not lost: it gets a later slot.',
+  },
+  steppedDown: {
+    lesson: duel,
+    text: 'Another replica may lead by now. If this one fought back at once, each could depose the other for ever.',
+  },
+  collided: {
+    lesson: 'what-a-leader-saves',
+    text: 'No leader put the values in order, so the acceptors got them in different orders. One more step now picks one of them.',
+  },
+  fastPathClosed: {
+    lesson: 'what-a-leader-saves',
+    text: 'The fast path needs three quarters of the replicas, and one value at a time. A leader needs only a majority.',
+  },
+  operationRefused: {
+    lesson: 'who-counts',
+    text: 'In this protocol, only a ballot makes a leader, and the seats change only with a new epoch.',
+  },
+};

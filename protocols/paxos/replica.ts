@@ -1,0 +1,145 @@
+/** One replica of any form of Paxos: passes each event to its handler and returns the effects. */
+import { isQuery, type ClientRequest } from '../contract/client.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import type { ReplicaContext } from '../contract/protocol.ts';
+import type { DurableState, Event, Replica, Ticks } from '../contract/replica.ts';
+import { onAccept, onPrepare } from './acceptor.ts';
+import { compact, onDecided, onSnapshot, tellDecided } from './catching-up.ts';
+import { proposeWaiting, take } from './clients.ts';
+import { recover } from './durable.ts';
+import type { PaxosNote } from './events.ts';
+import { offer, onPropose, onVote } from './fast.ts';
+import * as leader from './leader.ts';
+import type { PaxosMessage } from './messages.ts';
+import * as proposer from './proposer.ts';
+import * as honestRules from './rules.ts';
+import { armTimeout, initialState, officeOf, tell, timers } from './state.ts';
+import type { Paxos, PaxosState } from './state.ts';
+
+/** Replace `rules` only to see what happens without one of them. */
+export function createReplica(
+  context: ReplicaContext,
+  setting: honestRules.Setting,
+  rules: honestRules.Rules = honestRules,
+): Replica<PaxosMessage, PaxosState, PaxosNote> {
+  const state = initialState(context, setting);
+  // Copied, because in a bundle every read from a module's namespace calls a getter.
+  const paxos: Paxos = { state, context, rules: { ...rules }, effects: [] };
+  return {
+    state,
+    step(event) {
+      paxos.effects = [];
+      if (state.stopped === null || event.type === 'request') handle(paxos, event);
+      if (state.stopped !== null) return paxos.effects;
+      if (state.proposer?.phase === 'preparing') proposer.endPhaseOne(paxos, state.proposer);
+      proposeWaiting(paxos);
+      if (rules.isSnapshotDue(state.lastApplied - (state.snapshot?.index ?? 0))) compact(paxos);
+      return paxos.effects;
+    },
+  };
+}
+
+function handle(paxos: Paxos, event: Event<PaxosMessage>): void {
+  const { state } = paxos;
+  switch (event.type) {
+    case 'start':
+      return onStart(paxos, event.durable);
+    case 'receive':
+      if (state.voters.includes(event.from)) onReceive(paxos, event.from, event.message);
+      return;
+    case 'timeout':
+      if (state.running.delete(event.timer)) onTimeout(paxos, event.timer);
+      return;
+    case 'wake':
+      return onWake(paxos, event.elapsedTicks);
+    case 'request': {
+      const requests = event.requests.filter((one): one is ClientRequest => !isQuery(one));
+      return take(paxos, { taker: state.voters.indexOf(state.self), requests });
+    }
+    case 'operate':
+      return tell(paxos, { note: 'operationRefused', operation: event.operation.type });
+  }
+}
+
+/** MP11: a replica that led before its crash needs a new ballot. */
+function onStart(paxos: Paxos, durable: DurableState): void {
+  const { state } = paxos;
+  state.stopped = recover(paxos, durable);
+  if (state.stopped !== null) return tell(paxos, { note: 'assumptionBroken', why: state.stopped });
+  armTimeout(paxos, state.setting.isLed ? timers.election : timers.poll);
+}
+
+function onReceive(paxos: Paxos, from: ReplicaId, message: PaxosMessage): void {
+  switch (message.type) {
+    case 'Prepare':
+      return onPrepare(paxos, from, message);
+    case 'Promise':
+      return proposer.onPromise(paxos, from, message);
+    case 'Accept':
+      return onAccept(paxos, from, message);
+    case 'Accepted':
+      return proposer.onAccepted(paxos, from, message);
+    case 'Refused':
+      return proposer.onRefused(paxos, message);
+    case 'Decided':
+      return onDecided(paxos, from, message);
+    case 'Fetch':
+      return tellDecided(paxos, from, message.slot, message);
+    case 'Snapshot':
+      return onSnapshot(paxos, from, message);
+  }
+  if (!paxos.state.setting.isLed) return;
+  switch (message.type) {
+    case 'PreVote':
+      return leader.onPreVote(paxos, from, message);
+    case 'PreVoteResponse':
+      return leader.onPreVoteResponse(paxos, from, message);
+    case 'Commit':
+      return leader.onCommit(paxos, from, message);
+    case 'Forward':
+      // Only a replica with a ballot takes it: two others may each believe that the other leads.
+      if (paxos.state.proposer) take(paxos, message.value);
+      return;
+    case 'Propose':
+      return onPropose(paxos, from, message.vote);
+    case 'Vote':
+      return onVote(paxos, from, message.vote);
+  }
+}
+
+function onTimeout(paxos: Paxos, timer: string): void {
+  const { state } = paxos;
+  const office = officeOf(state);
+  switch (timer) {
+    case timers.retry:
+      if (!state.setting.isLed) return proposer.onRetryTimeout(paxos);
+      if (state.offeredIn !== null && state.waiting[0]) offer(paxos, state.offeredIn, state.waiting[0]);
+      return;
+    case timers.poll:
+      return proposer.onPollTimeout(paxos);
+    case timers.election:
+      return leader.onElectionTimeout(paxos);
+    case timers.heartbeat:
+      if (office) leader.onHeartbeatTimeout(paxos, office);
+      return;
+    case timers.checkQuorum:
+      if (office) leader.onCheckQuorumTimeout(paxos, office);
+      return;
+    case timers.commitNews:
+      if (office) leader.onCommitNewsTimeout(paxos, office);
+  }
+}
+
+/** K13: all timers begin again. A leader that may have been replaced steps down. */
+function onWake(paxos: Paxos, elapsedTicks: Ticks): void {
+  const { state, context } = paxos;
+  if (officeOf(state) && elapsedTicks >= context.timing.electionTicksMin) {
+    leader.stepDown(paxos, 'slept');
+  }
+  for (const timer of [...state.running]) {
+    if (timer !== timers.heartbeat) armTimeout(paxos, timer);
+    else if (state.running.delete(timer)) onTimeout(paxos, timer);
+  }
+  state.running.delete(timers.fetch);
+  state.running.delete(timers.commitNews);
+}

@@ -1,0 +1,171 @@
+/**
+ * The rules of Paxos as pure functions: SP for one decree ("Paxos Made Simple", §2), MP for Multi-Paxos (§3), and FP for
+ * "Fast Paxos". The README lists them by number.
+ */
+import { limits } from '../contract/limits.ts';
+import { majority } from '../contract/quorum.ts';
+import type { Ticks } from '../contract/replica.ts';
+import { isSame } from '../kit/same.ts';
+import type { Value, Vote } from './messages.ts';
+
+/** What tells the three forms apart. */
+export interface Setting {
+  /** Whether one ballot serves all slots. Otherwise each slot has its own ballots, and nobody leads. */
+  readonly isLed: boolean;
+  /** FP1: in each slot, a ballot has this many fast steps, counted from 0, and then one classic step. */
+  readonly fastSteps: number;
+}
+
+// Ballots
+
+/** The least ballot above `above` that belongs to the voter at `place`. Its owner is the ballot modulo n; 0 is none. */
+export function nextBallot(above: number, place: number, n: number): number {
+  const ballot = above - (above % n) + place;
+  return ballot > above ? ballot : ballot + n;
+}
+
+/** A proposer promises its own ballot before it asks, so its disk prevents a second use of that ballot. */
+export function ballotToOutbid(promised: number, seen: number): number {
+  return Math.max(promised, seen);
+}
+
+/** Orders the votes of one slot: positive if `a` is later than `b`. */
+export function compareVotes(a: Pick<Vote, 'ballot' | 'step'>, b: typeof a): number {
+  return a.ballot - b.ballot || a.step - b.step;
+}
+
+// The acceptor
+
+/** MP1: the key of the promise that holds for `slot`. With a leader, one promise holds for all slots, also future ones. */
+export function promiseKey({ isLed }: Setting, slot: number): number {
+  return isLed ? 0 : slot;
+}
+
+/** SP1. The same ballot gets the same answer again. */
+export function mayPromise(promised: number, ballot: number): boolean {
+  return ballot >= promised;
+}
+
+/** SP1: a promise reports a vote as it was cast, with the ballot of that time. */
+export function reported(vote: Vote, _promised: number): Vote {
+  return vote;
+}
+
+/** SP2. The acceptor need not have seen the Prepare. */
+export function mayAccept(promised: number, ballot: number): boolean {
+  return ballot >= promised;
+}
+
+/** FP2: one vote in each step. In a fast step several values arrive, so the promise alone is not enough. */
+export function mayVote(last: Vote | undefined, vote: Vote): boolean {
+  return last === undefined || compareVotes(vote, last) > 0;
+}
+
+// The proposer
+
+/** SP6: any two classic quorums share an acceptor. */
+export function classicQuorum(n: number): number {
+  return majority(n);
+}
+
+/** FP3: any two fast quorums and a classic one share an acceptor. */
+export function fastQuorum(n: number): number {
+  return Math.ceil((3 * n) / 4);
+}
+
+/** SP3: a promise for another ballot says nothing about what its acceptor has accepted since. */
+export function promiseCounts(ballot: number, promisedFor: number): boolean {
+  return promisedFor === ballot;
+}
+
+/** SP6, MP6: votes of different ballots do not add up. */
+export function acceptanceCounts(ballot: number, acceptedIn: number): boolean {
+  return acceptedIn === ballot;
+}
+
+/** MP3: an acceptor reports no votes for decided slots. Its promise counts once the proposer knows these slots too. */
+export function isInformed(decidedUpTo: number, promisersDecidedUpTo: number): boolean {
+  return decidedUpTo >= promisersDecidedUpTo;
+}
+
+export function votesFor(value: Value, votes: readonly Vote[]): number {
+  return votes.filter((vote) => isSame(vote.value, value)).length;
+}
+
+/**
+ * SP4, FP4: the vote whose value must be proposed, given the last `votes` of `asked` acceptors in one slot; `null` if
+ * any value may be. Only the latest step matters. If it was fast, it can have several values. At most one of them can
+ * reach `fast` votes together with the acceptors that were not asked. If none can, a fixed order decides.
+ */
+export function pick(votes: readonly Vote[], asked: number, n: number, fast: number): Vote | null {
+  const latest = votes.filter((vote) => votes.every((other) => compareVotes(vote, other) >= 0));
+  const mayBeChosen = latest.find(({ value }) => votesFor(value, latest) + n - asked >= fast);
+  return mayBeChosen ?? inFixedOrder(latest)[0] ?? null;
+}
+
+export function inFixedOrder(votes: readonly Vote[]): Vote[] {
+  return votes.toSorted(({ value: a }, { value: b }) => a.taker - b.taker);
+}
+
+/** FP5: no value of this step can get `fast` votes any more. */
+export function isCollision(votes: readonly Vote[], n: number, fast: number): boolean {
+  return votes.every(({ value }) => votesFor(value, votes) + n - votes.length < fast);
+}
+
+/** SP7: the wait after `failures` lost ballots in one slot. It is random, and doubles up to eight times `ticks`. */
+export function backOff(failures: number, ticks: Ticks): readonly [Ticks, Ticks] {
+  const least = ticks * 2 ** Math.min(3, Math.max(0, failures - 1));
+  return [least, 2 * least];
+}
+
+// The leader
+
+/** MP4: a new leader proposes every slot from this one to the highest that was reported. */
+export function firstToRecover(decidedUpTo: number, _highest: number): number {
+  return decidedUpTo + 1;
+}
+
+/** MP4: new commands go above all reported slots. */
+export function firstFree(decidedUpTo: number, highest: number): number {
+  return Math.max(decidedUpTo, highest) + 1;
+}
+
+/** MP5: nobody proposes, accepts or learns a slot further ahead, so a new leader has few gaps to fill. */
+export function isInWindow(decidedUpTo: number, slot: number): boolean {
+  return slot > decidedUpTo && slot <= decidedUpTo + limits.slotsUndecidedMax;
+}
+
+/** MP10: a replica that leads, or has heard its leader recently, helps nobody else to a ballot. */
+export function mayElect(hearsLeader: boolean): boolean {
+  return !hearsLeader;
+}
+
+/** FP8: two collisions within ten slots cost more than the fast path saves. */
+export function collidesOften(slot: number, collidedBefore: number | null): boolean {
+  return collidedBefore !== null && Math.abs(slot - collidedBefore) < 10;
+}
+
+/** FP8: the coordinator then orders this many slots itself. */
+export const classicSlots = 100;
+
+// The learner
+
+/** MP8: the leader of `ballot` says that the slot is decided. Only its own proposal is then known to be the value. */
+export function isLeadersValue(vote: Vote, ballot: number, { fastSteps }: Setting): boolean {
+  return vote.ballot === ballot && vote.step === fastSteps;
+}
+
+/** MP7: slots execute in order. A decided slot above a gap waits. */
+export function nextToExecute(decided: ReadonlyMap<number, Vote>, upTo: number): Vote | undefined {
+  return decided.get(upTo + 1);
+}
+
+/** Whether to take a snapshot, with `executed` commands since the last one. */
+export function isSnapshotDue(executed: number): boolean {
+  return executed >= limits.entriesPerSnapshot;
+}
+
+/** Decided slots that stay in memory behind a snapshot, for replicas that are slightly behind. */
+export const slotsKept: number = limits.slotsBehindSnapshot;
+
+export type Rules = Omit<typeof import('./rules.ts'), never>;

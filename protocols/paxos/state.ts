@@ -1,0 +1,189 @@
+/** The state of one replica, which is acceptor, proposer and learner at once; and the effects that all parts need. */
+import type { ReplicaId } from '../contract/ids.ts';
+import type { ReplicaContext } from '../contract/protocol.ts';
+import type { Effect, Ticks } from '../contract/replica.ts';
+import type { PaxosNote } from './events.ts';
+import type { PaxosMessage, Value, Vote } from './messages.ts';
+import type { Rules, Setting } from './rules.ts';
+
+/** The promise of one acceptor, as far as it has arrived. */
+export interface Report {
+  readonly decidedUpTo: number;
+  readonly count: number;
+  readonly votes: Map<number, Vote>;
+}
+
+/** A ballot of this replica. Without a leader, it ends with its slot. */
+export interface Proposer {
+  phase: 'asking' | 'preparing' | 'proposing';
+  readonly ballot: number;
+  /** The first slot of its Prepare. */
+  readonly slot: number;
+  /** FP8: how many new slots it orders itself before the fast path opens. */
+  readonly classicSlots: number;
+  /** Who answered its PreVote; later, who answered since it last checked its quorum. */
+  readonly heard: Set<ReplicaId>;
+  readonly reports: Map<ReplicaId, Report>;
+  /** Its proposals in slots that it has not executed. */
+  readonly open: Map<number, { readonly vote: Vote; readonly acceptors: Set<ReplicaId> }>;
+  /** The highest slot that is in use, as far as it knows. */
+  last: number;
+  /** `last` when it began to lead, and when it last looked for slots that take too long. */
+  recoveredUpTo: number;
+  overdueUpTo: number;
+  beats: number;
+  /** Counts its heartbeats and its rounds for reads. `rounds` has the newest that each replica has answered. */
+  round: number;
+  readonly rounds: Map<ReplicaId, number>;
+  /** The `decidedUpTo` that it last told all others. */
+  toldUpTo: number;
+  collidedAt: number | null;
+}
+
+/** The fast votes of one slot in the promised ballot. */
+export interface Tally {
+  readonly steps: Map<ReplicaId, Vote>[];
+  hasCollided: boolean;
+}
+
+export interface Snapshot {
+  /** It replaces all slots up to this one, with `index` commands. */
+  readonly slot: number;
+  readonly index: number;
+  /** JSON text, equal on all replicas. */
+  readonly data: string;
+}
+
+/** Something that this replica did, for the picture. No rule reads it. */
+export type Deed =
+  | { readonly did: 'promise'; readonly slot: number; readonly ballot: number }
+  | ({ readonly did: 'accept' } & Vote)
+  | ({ readonly did: 'want' } & Vote);
+
+export interface PaxosState {
+  readonly self: ReplicaId;
+  readonly voters: readonly ReplicaId[];
+  readonly setting: Setting;
+  /** Why it has stopped, or `null`. */
+  stopped: string | null;
+
+  /** On the disk, by `promiseKey`. A promise never falls. */
+  readonly promises: Map<number, number>;
+  /** On the disk: its last vote in each slot above `decidedUpTo`. No vote is above the promise. */
+  readonly accepted: Map<number, Vote>;
+
+  /** The vote that was chosen, by slot. It has gaps above `decidedUpTo`, and lacks slots far behind the snapshot. */
+  readonly decided: Map<number, Vote>;
+  /** All slots up to here are decided and executed. */
+  decidedUpTo: number;
+  /** `decidedUpTo` on the disk. It follows with the next write; `unstored` are the decisions that the disk lacks. */
+  storedUpTo: number;
+  readonly unstored: Vote[];
+  /** Counts executed commands; a no-op is one too. */
+  lastApplied: number;
+  snapshot: Snapshot | null;
+  /** The snapshot that it last sent a piece of, and the part of another's that it has. */
+  lent: Snapshot | null;
+  incoming: { readonly of: number; data: string } | null;
+
+  proposer: Proposer | null;
+  /** The highest ballot that others have told it of; without a leader, in the next slot. */
+  seen: number;
+  /** Values that wait for a slot. Only the first may have been proposed, so it never changes. */
+  readonly waiting: Value[];
+  /** The timers that run, of those that must not be set twice. */
+  readonly running: Set<string>;
+  /** Without a leader: ballots lost in the next slot, slots lost with the first waiting value, and polls so far. */
+  failures: number;
+  slotsLost: number;
+  polls: number;
+  /** `polls` when it last had no vote in the next slot, or began a ballot. */
+  idleSince: number;
+
+  /** The owner of the promised ballot, once it has proposed. */
+  leader: ReplicaId | null;
+  /** FP1: the first fast slot of the promised ballot; `null`: none is known. */
+  anyFrom: number | null;
+  /** The fast slot in which it has proposed the first waiting value. */
+  offeredIn: number | null;
+  readonly tallies: Map<number, Tally>;
+  readonly deeds: Deed[];
+}
+
+export type PaxosEffect = Effect<PaxosMessage, PaxosNote>;
+
+/** What every handler gets. */
+export interface Paxos {
+  readonly state: PaxosState;
+  readonly context: ReplicaContext;
+  readonly rules: Rules;
+  effects: PaxosEffect[];
+}
+
+export function initialState({ self, voters }: ReplicaContext, setting: Setting): PaxosState {
+  return {
+    ...{ self, voters, setting, stopped: null, promises: new Map(), accepted: new Map() },
+    ...{ decided: new Map(), decidedUpTo: 0, storedUpTo: 0, unstored: [], lastApplied: 0 },
+    ...{ snapshot: null, lent: null, incoming: null, proposer: null, seen: 0, waiting: [] },
+    ...{ running: new Set(), failures: 0, slotsLost: 0, polls: 0, idleSince: 0 },
+    ...{ leader: null, anyFrom: null, offeredIn: null, tallies: new Map(), deeds: [] },
+  };
+}
+
+export const timers = {
+  /** Without a leader: its ballot has failed, or its back-off is over. With one: its fast proposal may be lost. */
+  retry: 'retry',
+  /** Without a leader: it asks another replica for decisions that it has missed. */
+  poll: 'poll',
+  /** While it runs, a Fetch is on its way. */
+  fetch: 'fetch',
+  election: 'election',
+  /** While it runs, the replica helps nobody to depose its leader (MP10). */
+  leaderHeard: 'leader heard',
+  heartbeat: 'heartbeat',
+  checkQuorum: 'check quorum',
+  commitNews: 'commit news',
+} as const;
+
+export function arm(paxos: Paxos, timer: string, ticksMin: Ticks, ticksMax = ticksMin): void {
+  paxos.state.running.add(timer);
+  paxos.effects.push({ type: 'setTimer', timer, ticksMin, ticksMax });
+}
+
+/** Sets `timer` to a random election timeout. */
+export function armTimeout(paxos: Paxos, timer: string): void {
+  const { electionTicksMin, electionTicksMax } = paxos.context.timing;
+  arm(paxos, timer, electionTicksMin, electionTicksMax);
+}
+
+export function disarm({ state, effects }: Paxos, timer: string): void {
+  if (state.running.delete(timer)) effects.push({ type: 'cancelTimer', timer });
+}
+
+export function send({ effects }: Paxos, to: readonly ReplicaId[], message: PaxosMessage): void {
+  if (to.length > 0) effects.push({ type: 'send', to, message });
+}
+
+export function tell({ effects }: Paxos, note: PaxosNote): void {
+  effects.push({ type: 'note', note });
+}
+
+/** Enough for the ballots of a duel that fit on a screen. */
+export const deedsMax = 24;
+
+export function record({ state: { deeds } }: Paxos, deed: Deed): void {
+  if (deeds.push(deed) > deedsMax) deeds.shift();
+}
+
+export const othersOf = ({ voters, self }: PaxosState): ReplicaId[] =>
+  voters.filter((id) => id !== self);
+
+export const ownerOf = ({ voters }: PaxosState, ballot: number): ReplicaId =>
+  voters[ballot % voters.length] as ReplicaId;
+
+export const promisedIn = ({ state, rules }: Paxos, slot: number): number =>
+  state.promises.get(rules.promiseKey(state.setting, slot)) ?? 0;
+
+/** Its ballot, if it leads. */
+export const officeOf = ({ leader, self, proposer }: PaxosState): Proposer | null =>
+  leader === self ? proposer : null;

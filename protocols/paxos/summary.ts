@@ -1,0 +1,172 @@
+/** What screens show of a Paxos replica and of its messages, and how they count the messages. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import type { Counts, CountSorter } from '../contract/counts.ts';
+import { commandTextSchema, logTailMax, textSchema } from '../contract/summary.ts';
+import type { EntrySummary, Frozen, MessageSummary, ReplicaSummary } from '../contract/summary.ts';
+import { shortCommand, shorten } from '../contract/words.ts';
+import type { PaxosMessage, Value } from './messages.ts';
+import * as rules from './rules.ts';
+import { deedsMax, ownerOf, type PaxosState } from './state.ts';
+
+/** `put x=1 and 3 more`. */
+export function textOf({ requests }: Value): string {
+  const [first] = requests;
+  if (!first) return 'a no-op';
+  const more = requests.length > 1 ? ` and ${requests.length - 1} more` : '';
+  return shorten(shortCommand(first.command)) + more;
+}
+
+export const detailSchema = v.strictObject({
+  /** 0 without a leader; with one, the number of fast steps and one more. */
+  steps: integerSchema,
+  quorum: integerSchema,
+  fastQuorum: integerSchema,
+  /** What it did last, oldest first. `key` tells values apart; `key` and `text` are empty for a promise. */
+  deeds: v.pipe(
+    v.array(
+      v.strictObject({
+        did: v.picklist(['promise', 'accept', 'want']),
+        ...{ slot: integerSchema, ballot: integerSchema, step: integerSchema },
+        ...{ key: textSchema(80), text: commandTextSchema },
+      }),
+    ),
+    v.maxLength(deedsMax),
+  ),
+  /** With a leader: its promise for all slots. */
+  promised: integerSchema,
+  /** The slots above a gap that it knows to be decided. */
+  known: v.pipe(v.array(integerSchema), v.maxLength(logTailMax)),
+  /** Whether it waits before its next ballot (SP7). */
+  backsOff: v.boolean(),
+});
+export type BallotSummary = Frozen<v.InferOutput<typeof detailSchema>>;
+
+export const detailOf = ({ detail }: ReplicaSummary) => detail as BallotSummary | undefined;
+
+function summarizeBallots(state: Readonly<PaxosState>, log: readonly EntrySummary[]): BallotSummary {
+  const { setting, voters, deeds, promises, decided, decidedUpTo, proposer, failures } = state;
+  return {
+    steps: setting.isLed ? setting.fastSteps + 1 : 0,
+    quorum: rules.classicQuorum(voters.length),
+    fastQuorum: rules.fastQuorum(voters.length),
+    deeds: deeds.map((deed) => {
+      if (deed.did === 'promise') return { ...deed, step: 0, key: '', text: '' };
+      const { value, ...vote } = deed;
+      const [{ client = '', seq = 0 } = {}] = value.requests;
+      const key = `${value.taker} ${client.slice(0, 4)}${client.slice(-4)} ${seq} ${value.requests.length}`;
+      return { ...vote, key, text: textOf(value) };
+    }),
+    promised: promises.get(0) ?? 0,
+    known: log.map(({ index }) => index).filter((slot) => slot > decidedUpTo && decided.has(slot)),
+    backsOff: failures > 0 && !proposer && state.waiting.length > 0,
+  };
+}
+
+export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
+  const { self, voters, proposer, leader, decided, decidedUpTo, stopped } = state;
+  const term = state.promises.get(rules.promiseKey(state.setting, decidedUpTo + 1)) ?? 0;
+  // If a leader has not proposed an older vote again, its own values will replace it.
+  const open = [...state.accepted.values()].filter(({ ballot }) => !leader || ballot === term);
+  const lastIndex = Math.max(decidedUpTo, ...open.map(({ slot }) => slot));
+  const log: EntrySummary[] = [];
+  for (let index = Math.max(1, lastIndex - logTailMax + 1); index <= lastIndex; index++) {
+    const vote = decided.get(index) ?? state.accepted.get(index);
+    if (!vote) continue;
+    const isNoop = vote.value.requests.length === 0;
+    const text = isNoop ? '' : textOf(vote.value);
+    log.push({ index, term: vote.ballot, kind: isNoop ? 'noop' : 'command', text });
+  }
+  const role = leader === self ? 'leader' : proposer ? 'candidate' : 'follower';
+  const { phase, heard = [], reports, open: proposals, slot = 0 } = proposer ?? {};
+  const answered = phase === 'preparing' ? reports?.keys() : proposals?.get(slot)?.acceptors;
+  return {
+    role: stopped === null ? role : 'stopped',
+    ...{ term, leader, votedFor: term === 0 ? null : ownerOf(state, term) },
+    votes: role === 'candidate' ? [...(answered ?? heard)] : [],
+    ...{ commitIndex: decidedUpTo, lastIndex, log, match: {} },
+    snapshotIndex: state.snapshot?.slot ?? 0,
+    configuration: { voters, votersOld: [], learners: [] },
+    assumptionBroken: stopped,
+    detail: summarizeBallots(state, log),
+  };
+}
+
+const answers = new Set(['Promise', 'Accepted', 'Vote', 'PreVoteResponse', 'ReadIndexResponse']);
+
+export function summarizeMessage(message: PaxosMessage): MessageSummary {
+  const { type } = message;
+  const isBeat =
+    (type === 'Accept' && message.values.length === 0) || (type === 'Accepted' && message.count === 0);
+  const { ballot = null } = ('vote' in message ? message.vote : message) as { ballot?: number };
+  return {
+    name: isBeat ? (type === 'Accept' ? 'Heartbeat' : 'HeartbeatResponse') : type,
+    term: type.startsWith('PreVote') ? null : ballot,
+    shape: type === 'Refused' ? 'refused' : answers.has(type) ? 'granted' : 'request',
+    heavy: !isBeat && type !== 'Fetch' && type !== 'Commit',
+  };
+}
+
+/**
+ * The messages between distinct replicas that one decision takes, when all are up and nobody competes.
+ *
+ * @param titles of the messages that make up decisions, by name
+ * @param formulas each with its title, its text, and how many times n − 1 it has of each message
+ */
+function countsOf(
+  titles: Readonly<Record<string, string>>,
+  ...formulas: readonly (readonly [string, string, (n: number) => Record<string, number>])[]
+): Counts<PaxosMessage> {
+  const apart: Readonly<Record<string, string>> = {
+    ...{ Heartbeat: 'heartbeat', HeartbeatResponse: 'heartbeat', Refused: 'ballot' },
+    ...{ Prepare: 'ballot', Promise: 'ballot', PreVote: 'ballot', PreVoteResponse: 'ballot' },
+    ...{ Fetch: 'fetch', Decided: 'fetch', Snapshot: 'fetch' },
+    ...{ Accept: 'classic', Accepted: 'classic', Commit: 'classic' },
+  };
+  const sorter = (): CountSorter<PaxosMessage> => {
+    let cause: string | undefined;
+    return {
+      begin: (received) => void (cause = received?.message.type),
+      sort(_, message) {
+        const { name } = summarizeMessage(message);
+        if (name === 'Decided' && cause !== 'Accepted') return 'fetch';
+        return name in titles ? name : (apart[name] ?? 'client');
+      },
+    };
+  };
+  return {
+    kinds: Object.entries(titles).map(([id, title]) => ({ id, title })),
+    apart: [
+      { id: 'ballot', title: 'elections and refusals' },
+      { id: 'heartbeat', title: 'heartbeats and rounds for reads, with answers' },
+      ...('Vote' in titles ? [{ id: 'classic', title: 'classic steps and recoveries' }] : []),
+      { id: 'fetch', title: 'catching up' },
+      { id: 'client', title: 'forwarded for clients' },
+    ],
+    formulas: formulas.map(([title, text, times]) => ({
+      ...{ title, text },
+      perDecision: (n) =>
+        Object.fromEntries(Object.entries(times(n)).map(([id, k]) => [id, k * (n - 1)])),
+    })),
+    decided: ({ commitIndex }) => commitIndex,
+    sorter,
+  };
+}
+
+const phaseTwo = { Accept: 'accepts', Accepted: 'their answers' };
+const stream = { Accept: 1, Accepted: 1 };
+
+export const singleCounts = countsOf(
+  { Prepare: 'prepares', Promise: 'promises', ...phaseTwo, Decided: 'news of the decision' },
+  ['without a rival', '5(n − 1)', () => ({ Prepare: 1, Promise: 1, ...stream, Decided: 1 })],
+);
+export const multiCounts = countsOf(
+  { ...phaseTwo, Commit: 'news of the decision' },
+  ['by itself', '3(n − 1)', () => ({ ...stream, Commit: 1 })],
+  ['in a stream', '2(n − 1)', () => stream],
+);
+export const fastCounts = countsOf({ Propose: 'proposals', Vote: 'votes, from all to all' }, [
+  'without a collision',
+  '(n − 1)(n + 1)',
+  (n) => ({ Propose: 1, Vote: n }),
+]);

@@ -1,8 +1,8 @@
 /** Leader election (§5.2, §5.4.1), and the pre-vote before it (dissertation §9.6). */
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
+import { lastPositionOf } from '../log/log.ts';
 import type { VoteRefusal } from './events.ts';
-import { isVoter, lastPositionOf } from './log.ts';
 import type { RequestVote, RequestVoteResponse, TimeoutNow } from './messages.ts';
 import { becomeLeader } from './replication.ts';
 import {
@@ -14,6 +14,7 @@ import {
   type Raft,
   stopVoting,
 } from './state.ts';
+import { isVoter } from './voters.ts';
 
 /** `preVote` only asks (R23); `transfer` stands for election because the leader asked it to. */
 type Campaign = 'preVote' | 'vote' | 'transfer';

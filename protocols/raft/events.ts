@@ -1,8 +1,6 @@
 /** What a Raft replica tells the screens: what it did, and above all why it refused. */
-import type { Refusal } from '../contract/client.ts';
 import {
   count,
-  epochEnded,
   event,
   eventTable,
   type Field,
@@ -13,17 +11,16 @@ import {
   oneOf,
   operation,
   optional,
-  repeated,
+  type ReasonOf,
   replica,
   replicas,
-  text,
   type Turn,
-  type ReasonOf,
 } from '../contract/events.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import type { Operation } from '../contract/replica.ts';
-import type { LogPosition } from './log.ts';
-import { logPositionSchema } from './messages.ts';
+import { logEvents } from '../log/events.ts';
+import type { LogPosition } from '../log/log.ts';
+import { logPositionSchema } from '../log/messages.ts';
 import { reasons } from './reasons.ts';
 
 const position: Field<LogPosition> = {
@@ -31,21 +28,17 @@ const position: Field<LogPosition> = {
   say: ({ index }) => String(index),
 };
 
-const refusal = (verb: string) =>
-  oneOf({
-    'no-leader': `waits for a leader to ${verb} {count}`,
-    'not-leader': `cannot ${verb} {count}: it is not the leader`,
-    overloaded: `cannot ${verb} {count}: too many entries wait to be committed`,
-    'stopped-voting': `cannot ${verb} {count}: it stopped voting`,
-    transferring: `cannot ${verb} {count}: it is transferring leadership`,
-  } satisfies Record<Refusal, string>);
-
 const election = 'election {term}';
 const staleTerm = '{from} leads a term that is over';
 const secondLeader = 'this term has another leader, which Raft rules out';
 const impossible = 'their terms are out of order, which Raft rules out';
 
+const shared = logEvents('leader');
+
 const events = {
+  ...shared,
+  truncated: { ...shared.truncated, rule: 'R13' },
+  snapshotRestored: { ...shared.snapshotRestored, rule: 'R35' },
   preVoteStarted: event(
     'election',
     { term: number },
@@ -161,33 +154,10 @@ const events = {
     { from: replica, term: number, reason: oneOf({ 'second-leader': secondLeader, impossible }) },
     '{who} refuses entries of {from}: {reason}',
   ),
-  truncated: event(
-    'plain',
-    { from: number, to: number, leader: replica },
-    '{who} removes its log from entry {from} on: it has not committed this part, and its leader {leader} lacks it',
-    { rule: 'R13' },
-  ),
-  /** The entry at `index` is the request that was removed at `before`: its client sent it again. */
-  askedAgain: event(
-    'plain',
-    { index: number, before: number },
-    'Entry {index} repeats the write lost as entry {before}: its client got no answer and sent it again',
-    { once: ['index'] },
-  ),
   acknowledgementIgnored: event(
     'warning',
     { from: replica, matchIndex: number },
     '{who} ignores {from}, who acknowledges entries that were never sent',
-  ),
-  requestsRefused: event(
-    'plain',
-    { reason: refusal('take'), count: count('a command', '# commands') },
-    '{who} {reason}',
-  ),
-  queriesRefused: event(
-    'plain',
-    { reason: refusal('answer'), count: count('a read', '# reads') },
-    '{who} {reason}',
   ),
   operationRefused: event(
     'plain',
@@ -279,22 +249,10 @@ const events = {
     'The membership change is committed at {index}[. {promoted} can vote now][. {removed} can no longer vote][. {learners} cannot vote yet]',
     { rule: 'R31' },
   ),
-  compacted: event(
-    'plain',
-    { lastIncludedIndex: number, baseIndex: number },
-    '{who} takes a snapshot up to entry {lastIncludedIndex}',
-  ),
   snapshotNeeded: event(
     'plain',
     { to: replica, lastIncludedIndex: number },
     '{who} sends {to} its snapshot: the entries that {to} lacks are no longer in the log',
-  ),
-  /** `from` is `null` if it was on the replica's own disk. */
-  snapshotRestored: event(
-    'plain',
-    { lastIncludedIndex: number, from: optional(replica, 'its own disk') },
-    '{who} loads a snapshot up to entry {lastIncludedIndex} from {from}',
-    { rule: 'R35' },
   ),
   snapshotRefused: event(
     'warning',
@@ -309,15 +267,12 @@ const events = {
     },
     '{who} refuses a snapshot of {from}: {reason}',
   ),
-  assumptionBroken: event('warning', { text }, '{who} stops voting: {text}'),
   recovered: event(
     'plain',
     { term: number, lastIndex: count('one entry', '# entries', 'no entries') },
     '{who} is back with term {term} and {lastIndex} on its disk',
     { rule: 'R5' },
   ),
-  repeated,
-  epochEnded,
 };
 
 export const raftEvents = eventTable(events, reasons);

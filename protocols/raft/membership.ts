@@ -2,10 +2,18 @@
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import type { Operation } from '../contract/replica.ts';
-import { endLease } from './clients.ts';
 import {
-  becomeFollower,
+  type Configuration,
+  lastIndexOf,
+  latestConfiguration,
+  type NextMembers,
+  placedAt,
+} from '../log/log.ts';
+import type { OperationRefusal, TransferFailure } from './events.ts';
+import { appendAsLeader, endLease, sendCommitNews, sendFarewell } from './replication.ts';
+import {
   armTransfer,
+  becomeFollower,
   type CatchUp,
   type Change,
   configurationOf,
@@ -14,18 +22,7 @@ import {
   type Leader,
   type Raft,
 } from './state.ts';
-import type { OperationRefusal, TransferFailure } from './events.ts';
-import {
-  type Configuration,
-  isJoint,
-  isVoter,
-  lastIndexOf,
-  latestConfiguration,
-  membersOf,
-  type NextMembers,
-  placedAt,
-} from './log.ts';
-import { appendAsLeader, sendCommitNews, sendFarewell } from './replication.ts';
+import { isJoint, isVoter, membersOf } from './voters.ts';
 
 // Membership changes, the leader's part (dissertation, chapter 4). First, newcomers become learners. When they have
 // caught up, one entry names the new voters or the joint configuration. Once a joint configuration is committed,

@@ -1,127 +1,22 @@
 /** The messages of Raft: their fields, their schemas, and the binary form of the frequent ones. */
 import * as v from 'valibot';
-import {
-  clientId,
-  constant,
-  integer,
-  list,
-  nullable,
-  record,
-  text,
-  variant,
-} from '../kit/binary-blocks.ts';
+import { integerSchema, wellFormed } from '../contract/client.ts';
+import { limits } from '../contract/limits.ts';
+import { constant, integer, list, record, variant } from '../kit/binary-blocks.ts';
 import type { Codec } from '../kit/binary.ts';
 import {
-  clientIdSchema,
-  type ClientReply,
-  clientReplySchema,
-  type ClientRequest,
-  clientRequestSchema,
-  type Command,
-  integerSchema,
-  type ReadMode,
-  wellFormed,
-} from '../contract/client.ts';
-import type { ClientId } from '../contract/ids.ts';
-import { limits } from '../contract/limits.ts';
-import { type Configuration, configurationSchema, type LogEntry, type LogPosition } from './log.ts';
-
-// Messages between replicas on behalf of clients: forwarded requests, their answers, and reads (§8).
-
-/**
- * Identifies a request for a read index. The number alone is not enough: after a restart, a replica could take an
- * answer to its earlier incarnation for a new one, with an index that is too low.
- */
-export interface ReadContext {
-  readonly incarnation: number;
-  readonly number: number;
-}
-
-/** A follower asks the leader which index it must have applied to answer its queries (dissertation §6.4, R38). */
-export interface ReadIndex {
-  readonly type: 'ReadIndex';
-  readonly context: ReadContext;
-  /** Whether a lease is enough. */
-  readonly read: LeaderRead;
-}
-
-/** `success` is false from a replica that does not lead, or owes too many answers. */
-export type ReadIndexResponse =
-  | {
-      readonly type: 'ReadIndexResponse';
-      readonly success: true;
-      readonly context: ReadContext;
-      readonly served: LeaderRead;
-      readonly index: number;
-    }
-  | {
-      readonly type: 'ReadIndexResponse';
-      readonly success: false;
-      readonly context: ReadContext;
-    };
-
-/** The read modes of Raft. */
-export const raftReads = ['index', 'lease', 'local'] as const satisfies readonly ReadMode[];
-
-/** The read modes that need the leader. */
-export type LeaderRead = Exclude<(typeof raftReads)[number], 'local'>;
-
-/** A follower forwards its clients' requests to its leader (§8). Only once, so outdated hints cannot cause a loop. */
-interface ForwardRequests {
-  readonly type: 'ForwardRequests';
-  readonly requests: readonly ClientRequest[];
-}
-
-/** The leader returns the answers to the replica that forwarded the requests. */
-export interface ForwardReplies {
-  readonly type: 'ForwardReplies';
-  readonly replies: readonly AddressedReply[];
-}
-
-export interface AddressedReply {
-  readonly client: ClientId;
-  readonly reply: ClientReply;
-}
-
-type ClientMessage = ReadIndex | ReadIndexResponse | ForwardRequests | ForwardReplies;
-
-const readContextSchema = v.strictObject({ incarnation: integerSchema, number: integerSchema });
-const leaderReadSchema = v.picklist(['index', 'lease']);
-
-// The count is checked before the items, as for entries.
-const requestsSchema = v.pipe(
-  v.custom<unknown[]>((x) => Array.isArray(x) && x.length <= limits.requestsPerMessageMax),
-  v.array(clientRequestSchema),
-);
-
-const repliesSchema = v.pipe(
-  v.custom<unknown[]>((x) => Array.isArray(x) && x.length <= limits.requestsPerMessageMax),
-  v.array(v.strictObject({ client: clientIdSchema, reply: clientReplySchema })),
-);
-
-const clientMessageSchemas = [
-  v.strictObject({
-    type: v.literal('ReadIndex'),
-    context: readContextSchema,
-    read: leaderReadSchema,
-  }),
-  v.variant('success', [
-    v.strictObject({
-      type: v.literal('ReadIndexResponse'),
-      success: v.literal(true),
-      context: readContextSchema,
-      served: leaderReadSchema,
-      index: integerSchema,
-    }),
-    v.strictObject({
-      type: v.literal('ReadIndexResponse'),
-      success: v.literal(false),
-      context: readContextSchema,
-    }),
-  ]),
-  v.strictObject({ type: v.literal('ForwardRequests'), requests: requestsSchema }),
-  v.strictObject({ type: v.literal('ForwardReplies'), replies: repliesSchema }),
-] as const;
+  type Configuration,
+  configurationSchema,
+  type LogEntry,
+  type LogPosition,
+} from '../log/log.ts';
+import {
+  entriesSchema,
+  entryCodec,
+  type ForClients,
+  forClientsSchemas,
+  logPositionSchema,
+} from '../log/messages.ts';
 
 // The messages of Raft. Two fields of the paper are missing on purpose, `candidateId` and `leaderId`: the link proves
 // who the sender is (K9). No handler remembers which request an answer belongs to, so each answer contains all that is
@@ -268,32 +163,7 @@ export type RaftMessage =
   | InstallSnapshot
   | InstallSnapshotResponse
   | TimeoutNow
-  | ClientMessage;
-
-export const logEntrySchema: v.GenericSchema<unknown, LogEntry> = v.variant('kind', [
-  v.strictObject({
-    kind: v.literal('command'),
-    term: integerSchema,
-    request: clientRequestSchema,
-  }),
-  v.strictObject({ kind: v.literal('noop'), term: integerSchema }),
-  v.strictObject({
-    kind: v.literal('config'),
-    term: integerSchema,
-    configuration: configurationSchema,
-  }),
-]);
-
-export const logPositionSchema: v.GenericSchema<unknown, LogPosition> = v.strictObject({
-  index: integerSchema,
-  term: integerSchema,
-});
-
-// The count is checked before the items: a list of a million must not cost a million checks.
-const entriesSchema = v.pipe(
-  v.custom<unknown[]>((x) => Array.isArray(x) && x.length <= limits.entriesPerAppendMax),
-  v.array(logEntrySchema),
-);
+  | ForClients;
 
 export const messageSchema: v.GenericSchema<unknown, RaftMessage> = v.variant('type', [
   v.strictObject({
@@ -354,7 +224,7 @@ export const messageSchema: v.GenericSchema<unknown, RaftMessage> = v.variant('t
     installed: v.boolean(),
   }),
   v.strictObject({ type: v.literal('TimeoutNow'), term: integerSchema }),
-  ...clientMessageSchemas,
+  ...forClientsSchemas,
 ]);
 
 // The binary form of the messages that every commit needs: at most a quarter of the size of their JSON. All other kinds
@@ -365,26 +235,6 @@ export const messageSchema: v.GenericSchema<unknown, RaftMessage> = v.variant('t
 
 type HotMessage = AppendEntries | AppendEntriesResponse;
 
-const command = variant<Command, 'op'>('op', [
-  ['put', record({ op: constant('put'), key: text, value: text })],
-  ['get', record({ op: constant('get'), key: text })],
-  ['cas', record({ op: constant('cas'), key: text, expected: nullable(text), value: text })],
-  ['delete', record({ op: constant('delete'), key: text })],
-  ['stop', record({ op: constant('stop'), successor: text })],
-]);
-
-const request = record<ClientRequest>({
-  client: clientId,
-  seq: integer,
-  ackedBelow: integer,
-  command,
-});
-
-const entry = variant<LogEntry, 'kind'>('kind', [
-  ['command', record({ kind: constant('command'), term: integer, request })],
-  ['noop', record({ kind: constant('noop'), term: integer })],
-]);
-
 const position = record<LogPosition>({ index: integer, term: integer });
 
 const appendEntries = record<AppendEntries>({
@@ -392,7 +242,7 @@ const appendEntries = record<AppendEntries>({
   term: integer,
   prevLogIndex: integer,
   prevLogTerm: integer,
-  entries: list(entry),
+  entries: list(entryCodec),
   leaderCommit: integer,
   round: integer,
 });

@@ -5,11 +5,12 @@ import { limits } from '../contract/limits.ts';
 import type { Protocol } from '../contract/protocol.ts';
 import { majority } from '../contract/quorum.ts';
 import { crashTerms } from '../contract/terms.ts';
-import { codec, messageSchema, type RaftMessage, raftReads } from './messages.ts';
+import { logReads } from '../log/messages.ts';
 import { raftEvents, type RaftNote, turnOf } from './events.ts';
-import { counts, summarize, summarizeMessage } from './summary.ts';
+import { codec, messageSchema, type RaftMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
-import { timers, type RaftState } from './state.ts';
+import { type RaftState, timers } from './state.ts';
+import { counts, summarize, summarizeMessage } from './summary.ts';
 
 export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   name: 'raft',
@@ -42,7 +43,7 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   message: messageSchema,
   codec,
   counts,
-  clientMessage: v.union([clientRequestSchema, clientQuerySchema(raftReads)]),
+  clientMessage: v.union([clientRequestSchema, clientQuerySchema(logReads)]),
   events: raftEvents,
   turnOf,
   // The links prove who the sender is. Without signatures there is no evidence against a liar.
@@ -54,7 +55,7 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   // Replicas crash but do not lie: one answer is enough.
   switches: [],
   repliesNeeded: () => 1,
-  reads: () => raftReads,
+  reads: () => logReads,
   operations: ['transferLeadership', 'changeMembership'],
   create: (context) => createReplica(context),
   harness: async () => (await import('./testing/index.ts')).raftHarness,

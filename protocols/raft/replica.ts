@@ -1,25 +1,10 @@
 /** One Raft replica: passes each event to its handler and returns the effects. */
-import { damage } from '../kit/damage.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { DurableState, Event, Replica, Ticks } from '../contract/replica.ts';
-import {
-  endLease,
-  onForwardReplies,
-  onForwardRequests,
-  onReadIndex,
-  onReadIndexResponse,
-  onRequest,
-  updateReads,
-} from './clients.ts';
-import { compact, onInstallSnapshot, restore } from './snapshots.ts';
-import {
-  appendTo,
-  isSameChange,
-  lastIndexOf,
-  latestConfiguration,
-  type PlacedConfiguration,
-  restartLog,
-} from './log.ts';
+import { onForClients, onRequest, updateReads } from '../log/clients.ts';
+import { stoppedIn } from '../log/durable.ts';
+import { lastIndexOf, latestConfiguration, type PlacedConfiguration } from '../log/log.ts';
+import { compact } from '../log/snapshots.ts';
 import { recover } from './durable.ts';
 import {
   onElectionTimeout,
@@ -27,20 +12,12 @@ import {
   onRequestVoteResponse,
   onTimeoutNow,
 } from './election.ts';
+import type { RaftNote } from './events.ts';
+import { abortTransfer, onOperate, updateMembership, updateTransfer } from './membership.ts';
+import type { RaftMessage } from './messages.ts';
 import {
-  becomeFollower,
-  stopVoting,
-  armCheckQuorum,
-  armElection,
-  armLeaderHeard,
-  configurationOf,
-  initialState,
-  type Raft,
-  type RaftEffect,
-  type RaftState,
-  timers,
-} from './state.ts';
-import {
+  endLease,
+  office,
   onAppendEntries,
   onAppendEntriesResponse,
   onCheckQuorumTimeout,
@@ -48,9 +25,20 @@ import {
   onHeartbeatTimeout,
   onInstallSnapshotResponse,
 } from './replication.ts';
-import type { RaftNote } from './events.ts';
-import { abortTransfer, onOperate, updateTransfer, updateMembership } from './membership.ts';
-import type { RaftMessage } from './messages.ts';
+import { newBase, onInstallSnapshot } from './snapshots.ts';
+import {
+  armCheckQuorum,
+  armElection,
+  armLeaderHeard,
+  becomeFollower,
+  initialState,
+  type Raft,
+  type RaftEffect,
+  type RaftState,
+  stopVoting,
+  timers,
+} from './state.ts';
+import { isSameChange } from './voters.ts';
 import * as honestRules from './rules.ts';
 
 /** Replace `rules` only to see what happens without one of them. */
@@ -60,7 +48,7 @@ export function createReplica(
 ): Replica<RaftMessage, RaftState, RaftNote> {
   const state = initialState(context);
   // Copied, because in a bundle every read from a module's namespace calls a getter.
-  const raft: Raft = { state, context, rules: { ...rules }, effects: [] };
+  const raft: Raft = { state, context, rules: { ...rules }, office, effects: [] };
   let started = false;
   return {
     state,
@@ -75,7 +63,8 @@ export function createReplica(
       // The leader may just have removed itself.
       if (state.role.name === 'leader') updateTransfer(raft, state.role);
       if (state.role.name === 'leader' || state.queries.size > 0) updateReads(raft);
-      if (state.role.name !== 'stopped' && raft.rules.isSnapshotDue(state)) compact(raft);
+      if (state.role.name !== 'stopped' && raft.rules.isSnapshotDue(state))
+        compact(raft, newBase(raft));
       noteConfiguration(raft, before);
       return effects;
     },
@@ -143,15 +132,9 @@ function onTimeout(raft: Raft, timer: string): void {
 /** §5.6: term, vote and log come back from the disk; everything else is learnt again. */
 function onStart(raft: Raft, durable: DurableState): void {
   const { state, effects } = raft;
-  const recovered = recover(durable, configurationOf(state));
-  if (!recovered.ok) return stopVoting(raft, recovered.error);
-  const { currentTerm, votedFor, log, snapshot, stopped } = recovered;
-  if (snapshot && !restore(raft, snapshot)) return stopVoting(raft, damage('snapshot'));
-  state.currentTerm = currentTerm;
-  state.votedFor = votedFor;
-  const base = { index: log.baseIndex, term: log.baseTerm };
-  if (snapshot) restartLog(state.log, base, snapshot.configuration);
-  appendTo(state.log, log.entries);
+  const error = recover(raft, durable);
+  if (error !== null) return stopVoting(raft, error);
+  const { currentTerm, log, snapshot } = state;
   if (durable.has('term')) {
     const note = { note: 'recovered', term: currentTerm, lastIndex: lastIndexOf(log) } as const;
     effects.push({ type: 'note', note });
@@ -161,6 +144,7 @@ function onStart(raft: Raft, durable: DurableState): void {
     const note = { note: 'snapshotRestored', lastIncludedIndex, from: null } as const;
     effects.push({ type: 'note', note });
   }
+  const stopped = stoppedIn(durable);
   if (stopped !== null) return stopVoting(raft, stopped);
   armElection(raft);
   // R24, R39: a leader may still rely on what this replica promised before the crash.
@@ -192,14 +176,8 @@ function onReceive(
       return onInstallSnapshotResponse(raft, from, message);
     case 'TimeoutNow':
       return onTimeoutNow(raft, from, message);
-    case 'ReadIndex':
-      return onReadIndex(raft, from, message);
-    case 'ReadIndexResponse':
-      return onReadIndexResponse(raft, from, message);
-    case 'ForwardRequests':
-      return onForwardRequests(raft, from, message.requests);
-    case 'ForwardReplies':
-      return onForwardReplies(raft, message);
+    default:
+      return onForClients(raft, from, message);
   }
 }
 

@@ -1,46 +1,43 @@
 /** Log replication: a leader sends entries, followers store them, and all apply committed entries (§5.3, §5.4.2). */
 import type { ReplicaId } from '../contract/ids.ts';
-import { limits } from '../contract/limits.ts';
-import type { Write } from '../contract/replica.ts';
-import { requestKey } from '../kit/signed-batch.ts';
-import { truncationWrite } from './durable.ts';
+import { refuseRequests } from '../log/clients.ts';
+import { replaceFrom } from '../log/durable.ts';
+import { applyCommitted } from '../log/execution.ts';
 import {
-  becomeFollower,
-  follow,
-  followTerm,
-  stopVoting,
+  appendTo,
+  entriesFrom,
+  lastIndexOf,
+  type LogEntry,
+  type LogPosition,
+  placedAt,
+  termAt,
+} from '../log/log.ts';
+import { initialLeading, type Office } from '../log/state.ts';
+import type { RaftNote } from './events.ts';
+import type { AppendEntries, AppendEntriesResponse, InstallSnapshotResponse } from './messages.ts';
+import { needSnapshot, onRefusalDuringTransfer, recordPiece, sendPieces } from './snapshots.ts';
+import {
   armCheckQuorum,
   armCommitNews,
   armHeartbeat,
+  armLease,
+  becomeFollower,
   configurationOf,
   disarm,
+  follow,
   followersOf,
+  followTerm,
   hasRoom,
   initialProgress,
   type Leader,
   type Progress,
   type Raft,
-  type RaftState,
   recordMatch,
   recordSent,
   startProbe,
+  stopVoting,
 } from './state.ts';
-import type { RaftNote } from './events.ts';
-import { applyCommitted } from './execution.ts';
-import {
-  appendTo,
-  entriesFrom,
-  entryAt,
-  lastIndexOf,
-  type LogEntry,
-  type LogPosition,
-  membersOf,
-  placedAt,
-  termAt,
-  truncateFrom,
-} from './log.ts';
-import type { AppendEntries, AppendEntriesResponse, InstallSnapshotResponse } from './messages.ts';
-import { needSnapshot, onRefusalDuringTransfer, recordPiece, sendPieces } from './snapshots.ts';
+import { membersOf } from './voters.ts';
 
 // The leader appends entries, tracks what its followers hold, commits, and sends news of commits (§5.3, §5.4.2).
 
@@ -59,15 +56,11 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
   }
   progress.set(state.self, initialProgress(lastIndex));
   const leader: Leader = {
-    name: 'leader',
+    ...initialLeading(),
     progress,
     change: null,
-    taken: [],
     settledIndex,
-    round: 0,
     recentActive: new Set(),
-    owed: [],
-    readRound: 0,
     leaseRound: null,
     transfer: null,
     toldSuccessor: false,
@@ -111,7 +104,7 @@ export function onHeartbeatTimeout(raft: Raft): void {
 }
 
 /** Sends one message to every follower. The answers prove that they still follow (R36). */
-export function beginRound(raft: Raft, leader: Leader): void {
+function beginRound(raft: Raft, leader: Leader): void {
   leader.round++;
   sendHeartbeats(raft, leader);
 }
@@ -401,32 +394,12 @@ function store(
   entries: AppendEntries['entries'],
 ): boolean {
   const { state, rules, effects } = raft;
-  const lastIndex = lastIndexOf(state.log);
-  let writes: readonly Write[] = rules.entryWrites(first, entries);
-  if (first <= lastIndex) {
-    if (!rules.mayTruncate(first, state.commitIndex)) {
-      stopVoting(raft, `the leader of term ${state.currentTerm} contradicts a committed entry`);
-      return false;
-    }
-    rememberRemoved(state, first);
-    truncateFrom(state.log, first);
-    writes = [truncationWrite(first, lastIndex), ...writes];
-    effects.push({ type: 'note', note: { note: 'truncated', from: first, to: lastIndex, leader } });
+  if (first <= lastIndexOf(state.log) && !rules.mayTruncate(first, state.commitIndex)) {
+    stopVoting(raft, `the leader of term ${state.currentTerm} contradicts a committed entry`);
+    return false;
   }
-  appendTo(state.log, entries);
-  effects.push({ type: 'persist', writes });
+  effects.push({ type: 'persist', writes: replaceFrom(raft, leader, first, entries) });
   return true;
-}
-
-function rememberRemoved({ log, removed }: RaftState, first: number): void {
-  for (let index = first; index <= lastIndexOf(log); index++) {
-    const entry = entryAt(log, index);
-    if (entry?.kind === 'command') removed.set(requestKey(entry.request), index);
-  }
-  for (const key of removed.keys()) {
-    if (removed.size <= limits.removedRequestsMax) return;
-    removed.delete(key);
-  }
 }
 
 function refuse(
@@ -463,4 +436,35 @@ function noteRuledOut(
 ): void {
   const { currentTerm: term } = state;
   effects.push({ type: 'note', note: { note: 'appendRuledOut', from, term, reason } });
+}
+
+// What the log layer asks of a leader: to order requests, and to confirm reads (dissertation §6.4).
+
+export const office: Office<Raft, Leader> = {
+  admit(raft, leader, by, requests) {
+    if (!leader.transfer) return requests;
+    // Dissertation §3.10: the successor could never catch up with a log that keeps growing.
+    refuseRequests(raft, by, requests, 'transferring');
+    return [];
+  },
+  order: appendAsLeader,
+  mayGiveReadIndex: ({ state, rules }) => rules.mayGiveReadIndex(state),
+  beginRound(raft, leader) {
+    beginRound(raft, leader);
+    const wanted = leader.owed.some(({ read }) => read === 'lease');
+    if (!wanted || leader.leaseRound !== null || !raft.rules.mayTakeLease(leader)) return;
+    leader.leaseRound = leader.round;
+    armLease(raft);
+  },
+  roundConfirmed: ({ state, rules }, leader) =>
+    rules.roundConfirmed(leader, state.self, configurationOf(state)),
+  holdsLease: ({ rules }, leader, confirmed) => rules.holdsLease(leader, confirmed),
+};
+
+/** R39: the timer ran out, or the leader must no longer rely on the lease. */
+export function endLease(raft: Raft): void {
+  const leader = raft.state.role;
+  if (leader.name !== 'leader' || leader.leaseRound === null) return;
+  leader.leaseRound = null;
+  disarm(raft, 'lease');
 }

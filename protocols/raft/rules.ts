@@ -4,21 +4,14 @@
  *
  * A replica calls them through an object of type {@link Rules}, so that a test can replace a rule and see what breaks.
  */
-export { entryWrites, hardStateWrites } from './durable.ts';
-import type { ClientRequest } from '../contract/client.ts';
+export * from '../log/rules.ts';
+export { hardStateWrites } from './durable.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import { majority, majorityReached } from '../contract/quorum.ts';
-import type { Service } from '../contract/service.ts';
-import type { Outcome } from '../contract/sessions.ts';
-import type { VoteRefusal } from './events.ts';
 import {
   type Configuration,
   entryAt,
-  halvesOf,
-  isJoint,
-  isQuorum,
-  isVoter,
   lastIndexOf,
   lastPositionOf,
   lastPositionWithin,
@@ -28,7 +21,8 @@ import {
   type LogPosition,
   placedAt,
   termAt,
-} from './log.ts';
+} from '../log/log.ts';
+import type { VoteRefusal } from './events.ts';
 import type {
   AppendEntries,
   AppendEntriesResponse,
@@ -37,6 +31,7 @@ import type {
   RequestVoteResponse,
 } from './messages.ts';
 import type { Leader, Progress, RaftState } from './state.ts';
+import { halvesOf, isJoint, isQuorum, isVoter } from './voters.ts';
 
 export type Rules = typeof import('./rules.ts');
 type Refusal = Extract<AppendEntriesResponse, { success: false }>;
@@ -259,16 +254,6 @@ export function isOwedHeartbeat(_progress: Progress): boolean {
   return true;
 }
 
-/** R22: a request that was already executed is answered again, but not executed again. */
-export function execute(service: Service, request: ClientRequest, index: number): Outcome {
-  return service.execute(request, index);
-}
-
-/** R21: how many more requests a leader accepts before the uncommitted tail is full. */
-export function roomForRequests({ log, commitIndex }: RaftState): number {
-  return Math.max(0, limits.uncommittedEntriesMax - (lastIndexOf(log) - commitIndex));
-}
-
 /** R25, dissertation §6.2: a leader steps down if no majority answers it for an election timeout. */
 export function hearsQuorum(active: ReadonlySet<ReplicaId>, configuration: Configuration): boolean {
   return isQuorum(active, configuration);
@@ -399,16 +384,6 @@ export function holdsLease({ leaseRound }: Leader, confirmed: number): boolean {
 }
 
 // Compaction (§7, dissertation chapter 5).
-
-/** Dissertation §5.1.3: a snapshot is worth writing once it replaces enough entries. */
-export function isSnapshotDue({ lastApplied, snapshot }: RaftState): boolean {
-  return lastApplied - (snapshot?.lastIncludedIndex ?? 0) >= limits.entriesPerSnapshot;
-}
-
-/** The last index that the log may drop after a snapshot: it keeps a few entries for followers slightly behind. */
-export function baseAfterSnapshot(log: Log, lastIncludedIndex: number): number {
-  return Math.max(log.baseIndex, lastIncludedIndex - limits.entriesBehindSnapshot);
-}
 
 /** Whether the entry is compacted, so that a follower that needs it must be sent a snapshot. */
 export function isCompacted(log: Log, index: number): boolean {

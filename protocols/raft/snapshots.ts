@@ -1,48 +1,27 @@
-/** Snapshots replace old entries, and are sent to followers that lack these entries (§7; dissertation, chapter 5). */
-import * as v from 'valibot';
+/** A leader sends its snapshot to followers that lack the entries it replaced (§7; dissertation, chapter 5). */
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
-import { type ServiceCheckpoint, serviceCheckpointSchema } from '../contract/service.ts';
 import { sliceOf } from '../kit/slices.ts';
-import { snapshotWrites } from './durable.ts';
+import { applyCommitted } from '../log/execution.ts';
+import { type Configuration, type LogPosition, termAt } from '../log/log.ts';
+import { replaceAll } from '../log/snapshots.ts';
+import type { Snapshot } from '../log/state.ts';
+import type { RaftNote } from './events.ts';
+import type {
+  AppendEntriesResponse,
+  InstallSnapshot,
+  InstallSnapshotResponse,
+} from './messages.ts';
 import {
   follow,
-  followTerm,
   followersOf,
+  followTerm,
   type Progress,
   type Raft,
   startProbe,
   startSnapshot,
   type Transfer,
 } from './state.ts';
-import type { RaftNote } from './events.ts';
-import {
-  compactTo,
-  type Configuration,
-  lastIndexOf,
-  type LogPosition,
-  placedAt,
-  restartLog,
-  termAt,
-} from './log.ts';
-import type {
-  AppendEntriesResponse,
-  InstallSnapshot,
-  InstallSnapshotResponse,
-} from './messages.ts';
-import { applyCommitted } from './execution.ts';
-
-// Snapshots as data: their content, text and pieces (§7, dissertation chapter 5).
-
-/** Replaces every entry up to `lastIncludedIndex`, which is applied. Never changed, only replaced by a newer one. */
-export interface Snapshot {
-  readonly lastIncludedIndex: number;
-  readonly lastIncludedTerm: number;
-  /** In force at `lastIncludedIndex` (R35). */
-  readonly configuration: Configuration;
-  /** The service with its client table, as JSON text: equal on all replicas that applied the same entries. */
-  readonly data: string;
-}
 
 /** A snapshot that has arrived in part, in order. */
 export interface Incoming {
@@ -55,50 +34,11 @@ export interface Incoming {
   length: number;
 }
 
-/** The checkpoint in `data`, or `null` if no replica can have written it. */
-function parseCheckpoint(data: string): ServiceCheckpoint | null {
-  let value: unknown;
-  try {
-    value = JSON.parse(data);
-  } catch {
-    return null;
-  }
-  const parsed = v.safeParse(serviceCheckpointSchema, value, { abortEarly: true });
-  return parsed.success ? parsed.output : null;
-}
-
-// A replica's own snapshots: they replace the applied beginning of the log, and are read back at a restart.
-
-/** §7: takes a snapshot of the whole state, and removes old entries from the log. */
-export function compact(raft: Raft): void {
-  const { state, context, effects } = raft;
-  const { log, lastApplied } = state;
-  const lastIncludedTerm = termAt(log, lastApplied);
-  if (lastIncludedTerm === undefined) throw new Error(`applied entry ${lastApplied} is missing`);
-  const snapshot: Snapshot = {
-    lastIncludedIndex: lastApplied,
-    lastIncludedTerm,
-    configuration: placedAt(log.configurations, lastApplied).configuration,
-    data: JSON.stringify(context.service.checkpoint()),
-  };
-  const from = log.baseIndex + 1;
-  compactTo(log, newBase(raft));
-  const { baseIndex, baseTerm } = log;
-  const base = { index: baseIndex, term: baseTerm };
-  state.snapshot = snapshot;
-  effects.push({
-    type: 'persist',
-    writes: snapshotWrites(snapshot, { base, from, to: baseIndex }),
-  });
-  const note = { note: 'compacted', lastIncludedIndex: lastApplied, baseIndex } as const;
-  effects.push({ type: 'note', note });
-}
-
 /**
  * The last index to remove from the log. A leader keeps the entries that it still has to send to followers that answer.
  * Otherwise a follower could install a snapshot, find the next entries compacted, and need yet another snapshot.
  */
-function newBase({ state, rules, context: { timing } }: Raft): number {
+export function newBase({ state, rules, context: { timing } }: Raft): number {
   const { log, lastApplied, role, self } = state;
   const base = rules.baseAfterSnapshot(log, lastApplied);
   if (role.name !== 'leader') return base;
@@ -110,26 +50,6 @@ function newBase({ state, rules, context: { timing } }: Raft): number {
   });
   const lowest = Math.max(log.baseIndex, lastApplied - limits.entriesForFollowersMax);
   return Math.max(lowest, Math.min(base, ...needed));
-}
-
-/** Loads `snapshot`: everything up to it counts as applied. `false` if no replica can have written it. */
-export function restore(raft: Raft, snapshot: Snapshot): boolean {
-  const { state, context, effects } = raft;
-  const checkpoint = parseCheckpoint(snapshot.data);
-  if (!checkpoint) return false;
-  const { lastIncludedIndex: index } = snapshot;
-  const wasStopped = context.service.stopped;
-  context.service.resume(checkpoint);
-  state.snapshot = snapshot;
-  state.commitIndex = index;
-  state.lastApplied = index;
-  effects.push({ type: 'restore', index });
-  if (checkpoint.stoppedAt !== null && !wasStopped) {
-    const digest = context.service.digest();
-    const note = { note: 'epochEnded', index: checkpoint.stoppedAt, digest } as const;
-    effects.push({ type: 'note', note });
-  }
-  return true;
 }
 
 // The leader's half of InstallSnapshot: a bounded number of pieces in flight, sent again when there is no progress.
@@ -303,16 +223,10 @@ function install(
     configuration,
     data,
   };
-  if (!restore(raft, snapshot)) {
-    state.incoming = null;
-    return refuse(raft, from, 'impossible');
-  }
-  state.currentTerm = rules.termAfterSnapshot(state.currentTerm, position.term);
-  const { log } = state;
-  const [first, last] = [log.baseIndex + 1, lastIndexOf(log)];
-  restartLog(log, position, configuration);
   state.incoming = null;
-  const writes = snapshotWrites(snapshot, { base: position, from: first, to: last });
+  const writes = replaceAll(raft, snapshot);
+  if (!writes) return refuse(raft, from, 'impossible');
+  state.currentTerm = rules.termAfterSnapshot(state.currentTerm, position.term);
   effects.push({ type: 'persist', writes });
   const note = { note: 'snapshotRestored', lastIncludedIndex: position.index, from } as const;
   effects.push({ type: 'note', note });

@@ -1,22 +1,24 @@
 /** The state of one Raft replica (Fig. 2, State) as plain data. Handlers change it; checkers and screens read it. */
-import type { ClientQuery, ReadMode } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect } from '../contract/replica.ts';
-import { stoppedWrite } from './durable.ts';
-import type { RaftNote } from './events.ts';
+import { stoppedWrite } from '../log/durable.ts';
+import { type Configuration, latestConfiguration, type NextMembers } from '../log/log.ts';
 import {
-  type Configuration,
-  emptyLog,
-  latestConfiguration,
-  type Log,
-  type NextMembers,
-  votersIn,
-} from './log.ts';
-import type { LeaderRead, RaftMessage, ReadContext } from './messages.ts';
+  arm,
+  commitNewsTicks,
+  type Core,
+  initialLogState,
+  type Leading,
+  type LogState,
+  type Snapshot,
+} from '../log/state.ts';
+import type { RaftNote } from './events.ts';
+import type { RaftMessage } from './messages.ts';
 import type { Rules } from './rules.ts';
-import type { Incoming, Snapshot } from './snapshots.ts';
+import type { Incoming } from './snapshots.ts';
+import { votersIn } from './voters.ts';
 
 interface Follower {
   readonly name: 'follower';
@@ -31,13 +33,6 @@ export interface Candidate {
   /** Includes the candidate if it is a voter. Its own vote is durable before it asks others. */
   readonly granted: Set<ReplicaId>;
   readonly refused: Set<ReplicaId>;
-}
-
-/** The replica that received the requests at indices `first` to `last`, and returns their answers. */
-export interface Taken {
-  readonly by: ReplicaId;
-  readonly first: number;
-  readonly last: number;
 }
 
 /** A newcomer catches up in rounds: each ends when it has all that the leader's log held at its beginning (R32). */
@@ -55,24 +50,15 @@ export interface Change extends NextMembers {
   readonly newcomers: ReadonlyMap<ReplicaId, CatchUp>;
 }
 
-export interface Leader {
-  readonly name: 'leader';
+export interface Leader extends Leading {
   /** One for each member. Of the leader's own, only `matchIndex` matters: it counts what is on its disk (K4). */
   readonly progress: Map<ReplicaId, Progress>;
   /** The membership change that waits for newcomers to catch up (R32). */
   change: Change | null;
-  /** Requests accepted during this leadership and not yet applied, by ascending index. */
-  readonly taken: Taken[];
   /** Index of the last configuration known to be committed. */
   settledIndex: number;
-  /** How many rounds of heartbeats have begun. */
-  round: number;
   /** The followers that answered since the last quorum check (R25). */
   readonly recentActive: Set<ReplicaId>;
-  /** Read indices owed, oldest first. */
-  readonly owed: OwedReadIndex[];
-  /** The latest round begun for reads; 0 before the first. */
-  readRound: number;
   /** The round that the running lease timer began with. The lease holds once that round is confirmed (R39). */
   leaseRound: number | null;
   /** The target of a leadership transfer, and whether it was told to stand. */
@@ -81,99 +67,35 @@ export interface Leader {
   toldSuccessor: boolean;
 }
 
-/** A read index that a leader gives once it is sure that it led when it was asked (R36). */
-export interface OwedReadIndex {
-  readonly to: ReplicaId;
-  readonly context: ReadContext;
-  readonly read: LeaderRead;
-  /** The commitIndex to give; `null` until an entry of the leader's own term is committed. */
-  index: number | null;
-  /** The latest round when `index` was set: a later one must be confirmed. */
-  after: number;
-}
-
-/** A query that this replica received and will answer from its own state (R38). */
-export interface WaitingQuery {
-  readonly query: ClientQuery;
-  served: ReadMode;
-  /** Who was asked for a read index, in which term, by which number; `null` once it is known or not needed. */
-  asked: { readonly of: ReplicaId; readonly term: number; readonly number: number } | null;
-  /** The query is answered once this index is applied. */
-  index: number;
-}
-
 /** Saw something that the fault model rules out: it no longer votes, acknowledges or leads. */
 interface Stopped {
   readonly name: 'stopped';
   readonly reason: string;
 }
 
-export interface RaftState {
-  readonly self: ReplicaId;
+export interface RaftState extends LogState {
   role: Follower | Candidate | Leader | Stopped;
-
-  /** Durable. Latest term seen; never decreases. */
-  currentTerm: number;
   /** Durable. The candidate that got the vote in `currentTerm`; becomes `null` only when the term grows (R3). */
   votedFor: ReplicaId | null;
-  /** Durable. */
-  readonly log: Log;
-  /** Durable. The newest snapshot, own or received; `log.baseIndex <= snapshot.lastIncludedIndex <= lastApplied`. */
-  snapshot: Snapshot | null;
   /** A snapshot that has arrived in part. */
   incoming: Incoming | null;
-
-  /** Highest index known to be committed; never decreases in one run. After a restart it begins at the snapshot. */
-  commitIndex: number;
-  /** Highest index executed; `lastApplied <= commitIndex`. */
-  lastApplied: number;
-  /** The leader of `currentTerm`, once heard. Reset with the term, or outdated hints could send a client in circles. */
-  leaderId: ReplicaId | null;
   /** It heard a leader within the shortest election timeout, or may have done so before a restart (R24). */
   heardLeader: boolean;
-
-  /** How often the replica was started, this time included. */
-  incarnation: number;
-  /** Waiting queries by client and number, oldest first; at most `limits.queriesWaitingMax`. */
-  readonly queries: Map<string, WaitingQuery>;
-  /** How many read indices it has asked for since its start. */
-  readIndicesAsked: number;
-  /**
-   * The old index of each request that was removed from the log, by client and number, oldest first; at most
-   * `limits.removedRequestsMax`. Only for notes, which explain why a lost write comes back.
-   */
-  readonly removed: Map<string, number>;
 }
 
 export type RaftEffect = Effect<RaftMessage, RaftNote>;
 
 /** What the handlers of one replica share. */
-export interface Raft {
+export interface Raft extends Core {
   readonly state: RaftState;
-  readonly context: ReplicaContext;
   readonly rules: Rules;
   /** Effects of the event being handled, in order. */
   effects: RaftEffect[];
 }
 
-export function initialState({ self, voters }: ReplicaContext): RaftState {
-  return {
-    self,
-    role: { name: 'follower' },
-    currentTerm: 0,
-    votedFor: null,
-    log: emptyLog({ voters, votersOld: [], learners: [] }),
-    snapshot: null,
-    incoming: null,
-    commitIndex: 0,
-    lastApplied: 0,
-    leaderId: null,
-    heardLeader: false,
-    incarnation: 0,
-    queries: new Map(),
-    readIndicesAsked: 0,
-    removed: new Map(),
-  };
+export function initialState(context: ReplicaContext): RaftState {
+  const role = { name: 'follower' } as const;
+  return { ...initialLogState(context), role, votedFor: null, incoming: null, heardLeader: false };
 }
 
 /** The configuration in force, from the log (R27). Always use this function to find it. */
@@ -303,42 +225,21 @@ export const timers = {
 } as const;
 
 /**
- * How long the news of a commit may wait for the next append. A client that has just been answered often sends its next
- * command within this time, and then the news needs no message of its own. Otherwise followers learn of the commit
- * later.
- */
-const commitNewsTicks = 2;
-
-/**
  * R6: called only on an append of the current leader, a granted vote, and the replica's own election or pre-vote. A
  * candidate that cannot win must not keep others from standing. R7: the host draws a new timeout each time.
  */
-export function armElection({ effects, context: { timing } }: Raft): void {
-  effects.push({
-    type: 'setTimer',
-    timer: timers.election,
-    ticksMin: timing.electionTicksMin,
-    ticksMax: timing.electionTicksMax,
-  });
+export function armElection(raft: Raft): void {
+  const { electionTicksMin, electionTicksMax } = raft.context.timing;
+  arm(raft, timers.election, electionTicksMin, electionTicksMax);
 }
 
-export function armHeartbeat({ effects, context: { timing } }: Raft): void {
-  effects.push({
-    type: 'setTimer',
-    timer: timers.heartbeat,
-    ticksMin: timing.heartbeatTicks,
-    ticksMax: timing.heartbeatTicks,
-  });
+export function armHeartbeat(raft: Raft): void {
+  arm(raft, timers.heartbeat, raft.context.timing.heartbeatTicks);
 }
 
 /** Each new commit restarts this timer. */
-export function armCommitNews({ effects }: Raft): void {
-  effects.push({
-    type: 'setTimer',
-    timer: timers.commitNews,
-    ticksMin: commitNewsTicks,
-    ticksMax: commitNewsTicks,
-  });
+export function armCommitNews(raft: Raft): void {
+  arm(raft, timers.commitNews, commitNewsTicks);
 }
 
 /** R24: stickiness needs no clock, only a timer that every message of the leader restarts. */
@@ -356,17 +257,12 @@ export function armTransfer(raft: Raft): void {
 }
 
 /** R39: set when the round that begins the lease is sent. */
-export function armLease({ effects, rules, context: { timing } }: Raft): void {
-  const ticks = rules.leaseTicks(timing.electionTicksMin);
-  effects.push({ type: 'setTimer', timer: timers.lease, ticksMin: ticks, ticksMax: ticks });
+export function armLease(raft: Raft): void {
+  arm(raft, timers.lease, raft.rules.leaseTicks(raft.context.timing.electionTicksMin));
 }
 
-function armElectionTimeout(
-  { effects, context: { timing } }: Raft,
-  timer: keyof typeof timers,
-): void {
-  const { electionTicksMin: ticks } = timing;
-  effects.push({ type: 'setTimer', timer: timers[timer], ticksMin: ticks, ticksMax: ticks });
+function armElectionTimeout(raft: Raft, timer: keyof typeof timers): void {
+  arm(raft, timers[timer], raft.context.timing.electionTicksMin);
 }
 
 export function disarm({ effects }: Raft, timer: keyof typeof timers): void {

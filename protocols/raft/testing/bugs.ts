@@ -1,15 +1,16 @@
 /** The classic mistakes. Each is the honest protocol with a rule or two replaced: the checkers must notice. */
 import * as honest from '../rules.ts';
-import { clientId, ownerOf, type ReplicaId } from '../../contract/ids.ts';
 import type { Bug } from '../../checking/harness.ts';
+import { clientId, ownerOf, type ReplicaId } from '../../contract/ids.ts';
 import { majority, majorityReached } from '../../contract/quorum.ts';
+import { lastIndexOf, lastPositionOf, placedAt } from '../../log/log.ts';
+import { compacting } from '../../log/testing.ts';
 import type { RaftNote } from '../events.ts';
-import { halvesOf, lastIndexOf, lastPositionOf, placedAt, votersIn } from '../log.ts';
 import type { RaftMessage, RequestVote } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import type { RaftState } from '../state.ts';
+import { halvesOf, votersIn } from '../voters.ts';
 import * as schedules from './schedules.ts';
-import type { World } from '../../checking/schedule.ts';
 
 type RaftBug = Bug<RaftMessage, RaftState, RaftNote>;
 
@@ -570,14 +571,3 @@ export const bugs: readonly RaftBug[] = [
     [schedules.leftUncommitted],
   ),
 ];
-
-/** `rules`, but a snapshot is taken after every `every` entries and leaves `kept` of them in the log. 0: `rules`. */
-export function compacting(rules: honest.Rules, { every, kept }: World['snapshots']): honest.Rules {
-  if (every === 0) return rules;
-  return {
-    ...rules,
-    isSnapshotDue: ({ lastApplied, snapshot }) =>
-      lastApplied - (snapshot?.lastIncludedIndex ?? 0) >= every,
-    baseAfterSnapshot: (log, index) => Math.max(log.baseIndex, index - kept),
-  };
-}

@@ -5,12 +5,12 @@ import { genericBehaviours } from '../../byzantine/menu.ts';
 import type { Mutator } from '../../byzantine/mutator.ts';
 import type { Behaviour, BehaviourKind, LiarContext, Lie } from '../../checking/behaviour.ts';
 import { type ClientMessage, type ClientReply, isQuery } from '../../contract/client.ts';
-import type { EvidenceKind } from '../../kit/evidence.ts';
 import { limits } from '../../contract/limits.ts';
 import { Service } from '../../contract/service.ts';
+import type { EvidenceKind } from '../../kit/evidence.ts';
 import type { Signed } from '../../kit/signed.ts';
+import { lastIndexOf, lastPositionOf } from '../../log/log.ts';
 import type { RaftNote } from '../events.ts';
-import { lastIndexOf, lastPositionOf } from '../log.ts';
 import type { AppendEntries, InstallSnapshot, RaftMessage } from '../messages.ts';
 import { configurationOf, type RaftEffect, type RaftState } from '../state.ts';
 

@@ -1,15 +1,16 @@
 /** What tests, the simulator and liars need from Raft. */
 import { genericCards } from '../../byzantine/menu.ts';
-import * as rules from '../rules.ts';
-import { harnessOf, typesIn, type Milestone } from '../../checking/harness.ts';
+import { harnessOf, type Milestone, typesIn } from '../../checking/harness.ts';
+import { compacting } from '../../log/testing.ts';
 import type { RaftNote } from '../events.ts';
 import { messageSchema } from '../messages.ts';
 import { raft } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
-import { bugs, compacting } from './bugs.ts';
+import { bugs } from './bugs.ts';
 import { raftBehaviours } from './byzantine.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
+import * as rules from '../rules.ts';
 
 export const raftHarness = harnessOf(raft, {
   create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),

@@ -1,19 +1,15 @@
 /** The invariants of Raft, checked from outside the replicas. */
 import type { Checker, DiskOf, Violation } from '../../checking/checker.ts';
+import { ServiceInvariants } from '../../checking/service-invariants.ts';
 import type { ReplicaId } from '../../contract/ids.ts';
 import { limits } from '../../contract/limits.ts';
-import { Findings, Incarnations } from '../../kit/incarnations.ts';
 import { majority } from '../../contract/quorum.ts';
+import { Findings, Incarnations } from '../../kit/incarnations.ts';
 import { isSame } from '../../kit/same.ts';
-import { ServiceInvariants } from '../../checking/service-invariants.ts';
-import { logKey, snapshotPositionOf } from '../durable.ts';
-import type { RaftNote } from '../events.ts';
+import { logKey, snapshotPositionOf } from '../../log/durable.ts';
 import {
   type Configuration,
   entryAt,
-  halvesOf,
-  isQuorum,
-  isVoter,
   lastIndexOf,
   lastPositionOf,
   latestConfiguration,
@@ -21,12 +17,13 @@ import {
   type LogEntry,
   type LogPosition,
   placedAt,
-  quorumsIntersect,
   termAt,
-} from '../log.ts';
+} from '../../log/log.ts';
+import type { RaftNote } from '../events.ts';
 import type { RaftMessage } from '../messages.ts';
 import { isUpToDate } from '../rules.ts';
 import { configurationOf, type Leader, type RaftEffect, type RaftState } from '../state.ts';
+import { halvesOf, isQuorum, isVoter, quorumsIntersect } from '../voters.ts';
 
 // Invariants of a whole cluster over its history. Unlike a replica, the checker sees all replicas. Give it the state of
 // a replica after each of its steps, and the effects of the step.

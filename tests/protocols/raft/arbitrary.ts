@@ -8,8 +8,9 @@ import type {
 } from '#protocols/contract/client.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { Service } from '#protocols/contract/service.ts';
-import { type RaftMessage, raftReads } from '#protocols/raft/messages.ts';
-import type { Configuration, LogEntry } from '#protocols/raft/log.ts';
+import type { Configuration, LogEntry } from '#protocols/log/log.ts';
+import { logReads } from '#protocols/log/messages.ts';
+import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { c, r } from '../fixtures/ids.ts';
 
 /** Mostly consistent messages, sometimes one that only a liar sends. */
@@ -41,7 +42,7 @@ export const clientQuery: fc.Arbitrary<ClientQuery> = fc.record({
   client,
   query: hostileInteger,
   key,
-  read: fc.constantFrom(...raftReads),
+  read: fc.constantFrom(...logReads),
   minIndex: hostileInteger,
 });
 
@@ -62,7 +63,7 @@ const reply: fc.Arbitrary<ClientReply> = fc.oneof(
   fc.record({
     type: fc.constant('read' as const),
     query: hostileInteger,
-    served: fc.constantFrom(...raftReads),
+    served: fc.constantFrom(...logReads),
     index: hostileInteger,
     result: fc.record({ ok: fc.constant(true as const), value: fc.option(text) }),
     leader: fc.option(replica),

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/contract/limits.ts';
 import { Service } from '#protocols/contract/service.ts';
-import { compacting } from '#protocols/raft/testing/bugs.ts';
+import { compacting } from '#protocols/log/testing.ts';
 import type { InstallSnapshot, InstallSnapshotResponse } from '#protocols/raft/messages.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { slicesOf } from '#protocols/kit/slices.ts';

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { World } from '#protocols/checking/schedule.ts';
-import type { LogEntry } from '#protocols/raft/log.ts';
-import * as rules from '#protocols/raft/rules.ts';
+import type { LogEntry } from '#protocols/log/log.ts';
 import { configurationOf } from '#protocols/raft/state.ts';
+import * as rules from '#protocols/raft/rules.ts';
 import { acknowledge, Bench, notesOf, sentTo, vote } from '../fixtures/bench.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { delays, RaftWorld, writes } from '../fixtures/raft-world.ts';

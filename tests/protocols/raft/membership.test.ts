@@ -2,10 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { profiles } from '#protocols/contract/timing.ts';
-import { type LogEntry, quorumsIntersect } from '#protocols/raft/log.ts';
+import type { LogEntry } from '#protocols/log/log.ts';
 import type { AppendEntries } from '#protocols/raft/messages.ts';
-import * as rules from '#protocols/raft/rules.ts';
 import { configurationOf } from '#protocols/raft/state.ts';
+import { quorumsIntersect } from '#protocols/raft/voters.ts';
+import * as rules from '#protocols/raft/rules.ts';
 import {
   acknowledge,
   append,

@@ -1,6 +1,6 @@
 /** Storms with invariants, membership changes and all read modes; then liveness once the faults are healed. */
 import { describe, expect, test } from 'vitest';
-import { lastIndexOf, lastPositionOf } from '#protocols/raft/log.ts';
+import { lastIndexOf, lastPositionOf } from '#protocols/log/log.ts';
 import { storm } from '../fixtures/storm.ts';
 
 /** `SEEDS=1000-2000 npx vitest run tests/protocols/raft/random` runs more seeds, or repeats one. */

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { majority } from '#protocols/contract/quorum.ts';
-import { type Configuration, lastIndexOf } from '#protocols/raft/log.ts';
+import { type Configuration, lastIndexOf } from '#protocols/log/log.ts';
 import * as honest from '#protocols/raft/rules.ts';
 import { Violated } from '../fixtures/driving.ts';
 import { storm } from '../fixtures/storm.ts';

@@ -1,12 +1,9 @@
-/** The replicated log, and the configurations in it: who votes (§5.3; dissertation, chapter 4). */
+/** The log in memory, and the configurations in it. Only Raft changes its configuration within an epoch. */
 import * as v from 'valibot';
-import { listBytesMax, requestBytes } from '../kit/batches.ts';
 import { type ClientRequest, replicaIdSchema } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
-import { isMajority, majority } from '../contract/quorum.ts';
-
-// Members: configurations, their quorums, and the configurations in a log (dissertation, chapter 4).
+import { listBytesMax, requestBytes } from '../kit/batches.ts';
 
 /**
  * `C_new`, or, while `votersOld` is not empty, the joint configuration `C_old,new` (§4.3): its decisions need a
@@ -47,51 +44,6 @@ export const configurationSchema = v.pipe(
   v.check(({ voters }) => voters.length > 0, 'nobody votes'),
 );
 
-/** The sets of voters that must each give a majority: one, or two in a joint configuration (R31). */
-export function halvesOf({ voters, votersOld }: Configuration): (readonly ReplicaId[])[] {
-  return votersOld.length > 0 ? [votersOld, voters] : [voters];
-}
-
-export function isJoint({ votersOld }: Configuration): boolean {
-  return votersOld.length > 0;
-}
-
-/** Everyone whose vote counts, once. */
-export function votersIn({ voters, votersOld }: Configuration): ReplicaId[] {
-  return [...new Set([...votersOld, ...voters])];
-}
-
-/** Everyone who gets entries, once. */
-export function membersOf(configuration: Configuration): ReplicaId[] {
-  return [...new Set([...votersIn(configuration), ...configuration.learners])];
-}
-
-export function isVoter(id: ReplicaId, { voters, votersOld }: Configuration): boolean {
-  return voters.includes(id) || votersOld.includes(id);
-}
-
-/** Whether both are steps of one change: both end with the same voters and learners. */
-export function isSameChange(a: Configuration, b: Configuration): boolean {
-  const endOf = ({ next, voters, learners }: Configuration): string =>
-    JSON.stringify([next?.voters ?? voters, next?.learners ?? learners]);
-  return endOf(a) === endOf(b);
-}
-
-/** Whether `tally` holds a majority of each half, as an election needs (R8, R31). */
-export function isQuorum(tally: ReadonlySet<ReplicaId>, configuration: Configuration): boolean {
-  return halvesOf(configuration).every((half) => isMajority(tally, half));
-}
-
-/** Whether any two quorums of `a` and `b` share a voter, because of one half of `a` and one half of `b`. */
-export function quorumsIntersect(a: Configuration, b: Configuration): boolean {
-  return halvesOf(a).some((x) =>
-    halvesOf(b).some((y) => {
-      const together = new Set([...x, ...y]).size;
-      return majority(x.length) + majority(y.length) > together;
-    }),
-  );
-}
-
 /** A configuration and the index of the entry that names it, or of the snapshot it came with. */
 export interface PlacedConfiguration {
   readonly index: number;
@@ -111,7 +63,7 @@ export function placedAt(
 // The replicated log: an array of the entries above a base index. A snapshot replaces everything up to the base.
 // Indices start at 1; index 0 stands for the empty log, with term 0.
 
-/** Fig. 2: a command, with the term of the leader that accepted it. */
+/** A command, with the term of the leader that accepted it. */
 export type LogEntry =
   | { readonly kind: 'command'; readonly term: number; readonly request: ClientRequest }
   /** A new leader appends it first, so that everything before it can be committed (R11, §8). */
@@ -206,7 +158,7 @@ export function latestConfiguration({ configurations }: Log): PlacedConfiguratio
   return latest;
 }
 
-/** The entries from `index` on that one AppendEntries may carry: bounded in count and in bytes. */
+/** The entries from `index` on that one message may carry: bounded in count and in bytes. */
 export function entriesFrom(log: Log, index: number): readonly LogEntry[] {
   const start = index - log.baseIndex - 1;
   const end = Math.min(log.entries.length, start + limits.entriesPerAppendMax);

@@ -1,23 +1,23 @@
 /** R22: executes committed entries in order and once, then answers the clients. */
-import { cutIntoBatches, replyBytes } from '../kit/batches.ts';
-import type { Result, ClientRequest } from '../contract/client.ts';
-import { isRepeat } from '../contract/service.ts';
+import type { ClientRequest, Result } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
+import { isRepeat } from '../contract/service.ts';
+import { cutIntoBatches, replyBytes } from '../kit/batches.ts';
 import { requestKey } from '../kit/signed-batch.ts';
 import { entryAt } from './log.ts';
 import type { AddressedReply } from './messages.ts';
-import type { Raft, Taken } from './state.ts';
+import { type Core, leadingOf, type Taken } from './state.ts';
 
 const nothing: Result = { ok: true, value: null };
 
 /** Fig. 2 (all servers): applies each entry that is committed but not yet applied, one after the other. */
-export function applyCommitted(raft: Raft): void {
-  const { state, context, rules, effects } = raft;
+export function applyCommitted(core: Core): void {
+  const { state, context, rules, effects } = core;
   const { service } = context;
   if (state.lastApplied >= state.commitIndex) return;
   const replies: { readonly taker: ReplicaId; readonly list: AddressedReply[] }[] = [];
-  const taken = state.role.name === 'leader' ? state.role.taken : [];
+  const taken = leadingOf(state)?.taken ?? [];
   let settled = 0;
   while (state.lastApplied < state.commitIndex) {
     const index = ++state.lastApplied;
@@ -32,7 +32,7 @@ export function applyCommitted(raft: Raft): void {
     const outcome = rules.execute(service, entry.request, index);
     const { result } = outcome;
     effects.push({ type: 'apply', index, command, result });
-    noteIfRemoved(raft, entry.request, index);
+    noteIfRemoved(core, entry.request, index);
     if (isRepeat(outcome, index)) {
       effects.push({ type: 'note', note: { note: 'repeated', index, first: outcome.index } });
     }
@@ -40,6 +40,8 @@ export function applyCommitted(raft: Raft): void {
       const digest = service.digest();
       effects.push({ type: 'note', note: { note: 'epochEnded', index, digest } });
     }
+    // A snapshot may have replaced requests that this leader took.
+    while ((taken[settled]?.last ?? index) < index) settled++;
     const taker = takerOf(taken[settled], index);
     if (taker === null) continue;
     if (taken[settled]?.last === index) settled++;
@@ -50,11 +52,11 @@ export function applyCommitted(raft: Raft): void {
     else replies.push({ taker, list: [{ client, reply }] });
   }
   if (settled > 0) taken.splice(0, settled);
-  for (const { taker, list } of replies) answer(raft, taker, list);
+  for (const { taker, list } of replies) answer(core, taker, list);
 }
 
 /** Notes a request that was removed from the log and that its client has sent again. */
-function noteIfRemoved({ state, effects }: Raft, request: ClientRequest, index: number): void {
+function noteIfRemoved({ state, effects }: Core, request: ClientRequest, index: number): void {
   if (state.removed.size === 0) return;
   const key = requestKey(request);
   const before = state.removed.get(key);
@@ -69,7 +71,7 @@ function takerOf(taken: Taken | undefined, index: number): ReplicaId | null {
 
 /** Answers this replica's own clients directly, and other clients through the replica that forwarded their requests. */
 export function answer(
-  { state, effects }: Raft,
+  { state, effects }: Core,
   taker: ReplicaId,
   replies: readonly AddressedReply[],
 ): void {

@@ -1,0 +1,173 @@
+/**
+ * A replica copies the log of another one, in parts of bounded size. It keeps the parts aside, and its own log stays
+ * as it is until the copy is complete. So a label of the log (VR's last normal view, Zab's current epoch) is never
+ * newer than the log. The protocol puts `Wanted` and `Part` into its own messages, and decides who may answer.
+ */
+import * as v from 'valibot';
+import { integerSchema, wellFormed } from '../contract/client.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import { limits } from '../contract/limits.ts';
+import type { Write } from '../contract/replica.ts';
+import { sliceOf } from '../kit/slices.ts';
+import { replaceFrom } from './durable.ts';
+import { entriesFrom, entryAt, lastIndexOf, latestConfiguration, type LogEntry } from './log.ts';
+import { entriesSchema } from './messages.ts';
+import { replaceAll } from './snapshots.ts';
+import type { Core, LogState } from './state.ts';
+
+/** The part that a replica needs next. */
+export interface Wanted {
+  /** It has the entries up to here. */
+  readonly after: number;
+  /** The last index of the snapshot that has arrived in part, or 0; and how many of its characters have. */
+  readonly snapshot: number;
+  readonly offset: number;
+}
+
+/** Entries of a log, or a piece of the snapshot that has replaced them. */
+export interface Part {
+  /** The index before `entries`, or the last index of the snapshot. */
+  readonly after: number;
+  readonly entries: readonly LogEntry[];
+  readonly piece: Piece | null;
+  /** The end of the sender's log, and its commit index. */
+  readonly last: number;
+  readonly commit: number;
+}
+
+interface Piece {
+  /** The term of the snapshot's last entry. */
+  readonly term: number;
+  readonly offset: number;
+  readonly data: string;
+  readonly done: boolean;
+}
+
+export interface Copy {
+  readonly from: ReplicaId;
+  /** `entries` follow this index. Up to it, the replica's own log or `snapshot` equals the log of `from`. */
+  after: number;
+  entries: LogEntry[];
+  snapshot: { readonly term: number; data: string; done: boolean } | null;
+  /** The copy is complete at this index: the end of the log when its first part was sent. */
+  last: number | null;
+  commit: number;
+}
+
+/** At 6 bytes for each character, a piece fits into a message. */
+const pieceCharactersMax = limits.messageBytesMax / 8;
+
+export const wantedSchema = v.strictObject({
+  after: integerSchema,
+  snapshot: integerSchema,
+  offset: integerSchema,
+});
+
+export const partSchema: v.GenericSchema<unknown, Part> = v.strictObject({
+  after: integerSchema,
+  entries: entriesSchema,
+  piece: v.nullable(
+    v.strictObject({
+      term: integerSchema,
+      offset: integerSchema,
+      data: v.pipe(v.string(), v.maxLength(pieceCharactersMax), wellFormed),
+      done: v.boolean(),
+    }),
+  ),
+  last: integerSchema,
+  commit: integerSchema,
+});
+
+/** Up to `after` the replica's log must be known to equal that of `from`, as it does up to its commit index. */
+export function beginCopy(from: ReplicaId, after: number): Copy {
+  return { from, after, entries: [], snapshot: null, last: null, commit: 0 };
+}
+
+export function wantedBy({ after, entries, snapshot }: Copy): Wanted {
+  // The replica's own position is gone from the sender's log, so any index below the base asks for the snapshot.
+  if (snapshot?.done === false) return { after: 0, snapshot: after, offset: snapshot.data.length };
+  return { after: after + entries.length, snapshot: 0, offset: 0 };
+}
+
+/** The entries after the index `after`, which is at least the base of the log. */
+export function partAfter({ log, commitIndex }: LogState, after: number): Part {
+  const entries = entriesFrom(log, after + 1);
+  return { after, entries, piece: null, last: lastIndexOf(log), commit: commitIndex };
+}
+
+/** The answer to `wanted`. */
+export function partFor(state: LogState, wanted: Wanted): Part {
+  const { log, snapshot, commitIndex: commit } = state;
+  if (!snapshot || wanted.after >= log.baseIndex) return partAfter(state, wanted.after);
+  const { lastIncludedIndex: after, lastIncludedTerm: term } = snapshot;
+  const offset = wanted.snapshot === after ? Math.min(wanted.offset, snapshot.data.length) : 0;
+  const data = sliceOf(snapshot.data, offset, pieceCharactersMax);
+  const done = offset + data.length === snapshot.data.length;
+  const entries: LogEntry[] = [];
+  return { after, entries, piece: { term, offset, data, done }, last: lastIndexOf(log), commit };
+}
+
+/** Adds what is new in `part`. Returns whether the copy grew or is complete: if not, the part was repeated or early. */
+export function addPart(copy: Copy, part: Part): boolean {
+  copy.last ??= part.last;
+  copy.commit = Math.max(copy.commit, part.commit);
+  if (part.piece) return addPiece(copy, part.after, part.piece) || isComplete(copy);
+  const held = copy.after + copy.entries.length - part.after;
+  if (held < 0 || copy.snapshot?.done === false) return isComplete(copy);
+  // K11: no honest log is longer than this above its snapshot.
+  if (copy.entries.length > 2 * (limits.uncommittedEntriesMax + limits.entriesPerSnapshot))
+    return false;
+  copy.entries.push(...part.entries.slice(held));
+  return held < part.entries.length || isComplete(copy);
+}
+
+function addPiece(copy: Copy, index: number, { term, offset, data, done }: Piece): boolean {
+  if (offset === 0 && index > copy.after + copy.entries.length) {
+    copy.after = index;
+    copy.entries = [];
+    copy.snapshot = { term, data: '', done: false };
+  }
+  const { snapshot } = copy;
+  if (snapshot?.done !== false || index !== copy.after || offset !== snapshot.data.length)
+    return false;
+  if (offset + data.length > limits.snapshotCharactersMax) return false;
+  snapshot.data += data;
+  snapshot.done = done;
+  return true;
+}
+
+export function isComplete({ after, entries, snapshot, last }: Copy): boolean {
+  return snapshot?.done !== false && last !== null && after + entries.length >= last;
+}
+
+/**
+ * Makes the log equal to the complete `copy`: it ends where the copy ends, unless committed entries follow. Returns the
+ * writes, which the caller persists together with its label; `null` if the copy's snapshot is damaged. The caller also
+ * raises the commit index.
+ */
+export function adoptCopy(core: Core, { from, after, entries, snapshot }: Copy): Write[] | null {
+  const { state } = core;
+  let writes: Write[] | null = [];
+  if (snapshot && after > state.commitIndex) {
+    const { configuration } = latestConfiguration(state.log);
+    const { term: lastIncludedTerm, data } = snapshot;
+    writes = replaceAll(core, {
+      lastIncludedIndex: after,
+      lastIncludedTerm,
+      configuration,
+      data,
+    });
+    if (!writes) return null;
+    const note = { note: 'snapshotRestored', lastIncludedIndex: after, from } as const;
+    core.effects.push({ type: 'note', note });
+  }
+  let kept = Math.max(after, state.commitIndex);
+  while (isSame(entryAt(state.log, kept + 1), entries[kept - after])) kept++;
+  return [...writes, ...replaceFrom(core, from, kept + 1, entries.slice(kept - after))];
+}
+
+function isSame(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
+  if (!a || !b || a.term !== b.term) return false;
+  if (a.kind !== 'command' || b.kind !== 'command') return a.kind === b.kind;
+  return a.request.client === b.request.client && a.request.seq === b.request.seq;
+}

@@ -1,0 +1,49 @@
+/** Who votes in a configuration, and its quorums (dissertation, chapter 4). */
+import type { ReplicaId } from '../contract/ids.ts';
+import { isMajority, majority } from '../contract/quorum.ts';
+import type { Configuration } from '../log/log.ts';
+
+/** The sets of voters that must each give a majority: one, or two in a joint configuration (R31). */
+export function halvesOf({ voters, votersOld }: Configuration): (readonly ReplicaId[])[] {
+  return votersOld.length > 0 ? [votersOld, voters] : [voters];
+}
+
+export function isJoint({ votersOld }: Configuration): boolean {
+  return votersOld.length > 0;
+}
+
+/** Everyone whose vote counts, once. */
+export function votersIn({ voters, votersOld }: Configuration): ReplicaId[] {
+  return [...new Set([...votersOld, ...voters])];
+}
+
+/** Everyone who gets entries, once. */
+export function membersOf(configuration: Configuration): ReplicaId[] {
+  return [...new Set([...votersIn(configuration), ...configuration.learners])];
+}
+
+export function isVoter(id: ReplicaId, { voters, votersOld }: Configuration): boolean {
+  return voters.includes(id) || votersOld.includes(id);
+}
+
+/** Whether both are steps of one change: both end with the same voters and learners. */
+export function isSameChange(a: Configuration, b: Configuration): boolean {
+  const endOf = ({ next, voters, learners }: Configuration): string =>
+    JSON.stringify([next?.voters ?? voters, next?.learners ?? learners]);
+  return endOf(a) === endOf(b);
+}
+
+/** Whether `tally` holds a majority of each half, as an election needs (R8, R31). */
+export function isQuorum(tally: ReadonlySet<ReplicaId>, configuration: Configuration): boolean {
+  return halvesOf(configuration).every((half) => isMajority(tally, half));
+}
+
+/** Whether any two quorums of `a` and `b` share a voter, because of one half of `a` and one half of `b`. */
+export function quorumsIntersect(a: Configuration, b: Configuration): boolean {
+  return halvesOf(a).some((x) =>
+    halvesOf(b).some((y) => {
+      const together = new Set([...x, ...y]).size;
+      return majority(x.length) + majority(y.length) > together;
+    }),
+  );
+}

@@ -153,7 +153,7 @@ const command = variant<Command, 'op'>('op', [
   ['stop', record({ op: constant('stop'), successor: text })],
 ]);
 
-const request = record<ClientRequest>({
+export const requestCodec = record<ClientRequest>({
   client: clientId,
   seq: integer,
   ackedBelow: integer,
@@ -162,6 +162,6 @@ const request = record<ClientRequest>({
 
 /** The binary form of an entry. A configuration has none: its message travels as JSON. */
 export const entryCodec = variant<LogEntry, 'kind'>('kind', [
-  ['command', record({ kind: constant('command'), term: integer, request })],
+  ['command', record({ kind: constant('command'), term: integer, request: requestCodec })],
   ['noop', record({ kind: constant('noop'), term: integer })],
 ]);

@@ -18,7 +18,7 @@ export function onPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'Prepa
   if (!isLed && !isOpen(paxos, from, slot)) return;
   const promised = promisedIn(paxos, slot);
   if (!rules.mayPromise(promised, ballot)) return refuse(paxos, from, prepare);
-  if (ballot > promised && from !== state.leader && !rules.mayElect(hearsLeader(state))) return;
+  if (ballot > promised && from !== state.leaderId && !rules.mayElect(hearsLeader(state))) return;
   promise(paxos, slot, ballot);
   const votes = [...state.accepted.values()]
     .filter((vote) => (isLed ? vote.slot >= slot : vote.slot === slot))

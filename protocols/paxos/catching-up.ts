@@ -1,16 +1,15 @@
 /** A replica that lacks decisions fetches them: as votes, or as a snapshot if the other has forgotten those. */
-import * as v from 'valibot';
-import { integerSchema } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
-import { serviceCheckpointSchema } from '../contract/service.ts';
 import { listBytesMax } from '../kit/batches.ts';
-import { parseSlices, sliceOf } from '../kit/slices.ts';
+import { sliceOf } from '../kit/slices.ts';
+import { latestConfiguration } from '../log/log.ts';
+import { restore as restoreService } from '../log/snapshots.ts';
 import { persistSnapshot } from './durable.ts';
 import { forgetUpTo, learn } from './execution.ts';
 import { stepDown } from './leader.ts';
 import { valueBytes, type Message, type Vote } from './messages.ts';
-import { arm, disarm, officeOf, send, tell, timers, type Paxos } from './state.ts';
+import { arm, disarm, officeOf, send, tell, timers, type Paxos, type Snapshot } from './state.ts';
 
 /** `from` knows all slots up to `upTo`. Only one Fetch is on its way at a time. */
 export function fetchUpTo(paxos: Paxos, from: ReplicaId, upTo: number): void {
@@ -43,10 +42,10 @@ export function tellDecided(paxos: Paxos, to: ReplicaId, slot: number, has?: Mes
   const snapshot = state.lent && state.lent.slot === has?.of ? state.lent : state.snapshot;
   if (!snapshot) return;
   state.lent = snapshot;
-  const { slot: of, data: whole } = snapshot;
+  const { slot: of, lastIncludedIndex: index, data: whole } = snapshot;
   const offset = has?.of === of ? Math.min(has.offset, whole.length) : 0;
   const data = sliceOf(whole, offset, limits.pieceCharactersMax).toWellFormed();
-  send(paxos, [to], { type: 'Snapshot', of, offset, length: whole.length, data });
+  send(paxos, [to], { type: 'Snapshot', of, index, offset, length: whole.length, data });
 }
 
 export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decided'>): void {
@@ -60,7 +59,7 @@ export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decid
 /** Snapshots of one slot are equal on all replicas, so the pieces may come from several. */
 export function onSnapshot(paxos: Paxos, from: ReplicaId, piece: Message<'Snapshot'>): void {
   const { state } = paxos;
-  const { of, offset, length, data } = piece;
+  const { of, index, offset, length, data } = piece;
   if (of <= state.decidedUpTo) return;
   if (offset === 0 && state.incoming?.of !== of) state.incoming = { of, data: '' };
   const { incoming } = state;
@@ -68,41 +67,31 @@ export function onSnapshot(paxos: Paxos, from: ReplicaId, piece: Message<'Snapsh
   incoming.data += data;
   if (incoming.data.length >= length) {
     state.incoming = null;
-    if (!restore(paxos, incoming.data)) return;
+    if (!restore(paxos, of, index, incoming.data)) return;
     persistSnapshot(paxos);
-    tell(paxos, { note: 'snapshotRestored', slot: state.decidedUpTo, from });
+    tell(paxos, { note: 'snapshotRestored', lastIncludedIndex: of, from });
     learn(paxos, []);
   }
   disarm(paxos, timers.fetch);
   fetchUpTo(paxos, from, state.decidedUpTo + 1);
 }
 
-/** K7: leaves room to count on. */
-const countSchema = v.pipe(integerSchema, v.maxValue(limits.integerMax / 2));
-const snapshotSchema = v.strictObject({
-  slot: countSchema,
-  index: countSchema,
-  service: serviceCheckpointSchema,
-});
+function snapshotOf({ state }: Paxos, slot: number, index: number, data: string): Snapshot {
+  const { configuration } = latestConfiguration(state.log);
+  return { slot, lastIncludedIndex: index, lastIncludedTerm: 0, configuration, data };
+}
 
-/** Loads the snapshot in `data`. `false` if no replica can have written it, or if it is not ahead. */
-export function restore(paxos: Paxos, data: string): boolean {
-  const { state, context, effects } = paxos;
-  const parsed = parseSlices(snapshotSchema, [data]);
-  if (!parsed || parsed.slot <= state.decidedUpTo || parsed.index <= state.lastApplied) return false;
-  const { slot, index, service } = parsed;
-  const wasStopped = context.service.stopped;
+/** Loads the snapshot of `slot` and command `index`. `false` if no replica can have written it. */
+export function restore(paxos: Paxos, slot: number, index: number, data: string): boolean {
+  const { state } = paxos;
+  if (index <= state.lastApplied) return false;
+  if (!restoreService(paxos, snapshotOf(paxos, slot, index, data))) return false;
   // MP8: a leader cannot tell whether these slots have the values that it proposed.
   if (officeOf(state)) stepDown(paxos, 'outbid');
-  context.service.resume(service);
-  Object.assign(state, { snapshot: { slot, index, data }, decidedUpTo: slot, lastApplied: index });
+  state.decidedUpTo = slot;
   const slots = [state.accepted, state.promises, state.tallies].flatMap((map) => [...map.keys()]);
   forgetUpTo(paxos, slot, slots);
   for (const old of state.decided.keys()) if (old <= slot) state.decided.delete(old);
-  effects.push({ type: 'restore', index });
-  if (service.stoppedAt !== null && !wasStopped) {
-    tell(paxos, { note: 'epochEnded', index: service.stoppedAt, digest: context.service.digest() });
-  }
   return true;
 }
 
@@ -110,9 +99,8 @@ export function restore(paxos: Paxos, data: string): boolean {
 export function compact(paxos: Paxos): void {
   const { state, context, rules } = paxos;
   const { decidedUpTo: slot, lastApplied: index, decided } = state;
-  const data = JSON.stringify({ slot, index, service: context.service.checkpoint() });
-  state.snapshot = { slot, index, data };
+  state.snapshot = snapshotOf(paxos, slot, index, JSON.stringify(context.service.checkpoint()));
   for (const old of decided.keys()) if (old <= slot - rules.slotsKept) decided.delete(old);
   persistSnapshot(paxos);
-  tell(paxos, { note: 'compacted', slot });
+  tell(paxos, { note: 'compacted', lastIncludedIndex: slot, baseIndex: slot });
 }

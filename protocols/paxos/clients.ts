@@ -1,19 +1,21 @@
 /** Clients' requests: a replica takes them, and keeps them until a slot or a leader has them. */
-import type { ClientRequest } from '../contract/client.ts';
 import { limits } from '../contract/limits.ts';
 import { cutIntoBatches, requestBytes } from '../kit/batches.ts';
 import { requestKey } from '../kit/signed-batch.ts';
+import { refuseRequests } from '../log/clients.ts';
 import { freeSlot, offer } from './fast.ts';
 import type { Value } from './messages.ts';
 import { prepare, propose } from './proposer.ts';
-import { officeOf, send, tell, timers, type Paxos } from './state.ts';
+import { officeOf, send, timers, type Paxos } from './state.ts';
 
 /** Adds the requests to those that wait, unless they are among them. The later ones of a taker share a slot. */
 export function take(paxos: Paxos, { taker, requests }: Value): void {
   const { waiting, voters, self, stopped } = paxos.state;
+  if (requests.length === 0) return;
   const count = waiting.reduce((sum, value) => sum + value.requests.length, 0);
   if (stopped !== null || count >= limits.requestsWaitingMax) {
-    if (voters[taker] === self) refuse(paxos, requests, stopped ? 'stopped-voting' : 'overloaded');
+    const reason = stopped === null ? 'overloaded' : 'stopped-voting';
+    if (voters[taker] === self) refuseRequests(paxos, self, requests, reason);
     return;
   }
   let fresh = requests;
@@ -29,22 +31,10 @@ export function take(paxos: Paxos, { taker, requests }: Value): void {
   }
 }
 
-function refuse(
-  paxos: Paxos,
-  requests: readonly ClientRequest[],
-  reason: 'stopped-voting' | 'overloaded',
-): void {
-  const { leader } = paxos.state;
-  tell(paxos, { note: 'requestsRefused', reason, count: requests.length });
-  for (const { client: to, seq } of requests) {
-    paxos.effects.push({ type: 'reply', to, reply: { type: 'refused', seq, reason, leader } });
-  }
-}
-
 /** After every step: proposes or forwards the waiting values, as far as that is possible now. */
 export function proposeWaiting(paxos: Paxos): void {
   const { state, rules } = paxos;
-  const { waiting, leader } = state;
+  const { waiting, leaderId: leader } = state;
   if (waiting.length === 0 || state.offeredIn !== null) return;
   if (!state.setting.isLed) return state.running.has(timers.retry) ? undefined : prepare(paxos);
   if (leader === null) return;

@@ -9,7 +9,7 @@ import { damage, readAs, readAt, readBack } from '../kit/damage.ts';
 import { slicesOf } from '../kit/slices.ts';
 import { restore } from './catching-up.ts';
 import { execute } from './execution.ts';
-import { voteSchema, type Vote } from './messages.ts';
+import { countSchema, voteSchema, type Vote } from './messages.ts';
 import { promisedIn, record, tell, type Paxos } from './state.ts';
 
 /** 16 digits are enough for every number, and the keys sort like the numbers. */
@@ -43,11 +43,12 @@ export function persist({ state, effects }: Paxos, writes: Write[]): void {
 
 /** The snapshot of `decidedUpTo` replaces the previous one, and the records of its slots. */
 export function persistSnapshot(paxos: Paxos): void {
-  const { snapshot, decidedUpTo, unstored } = paxos.state;
+  const { snapshot, decidedUpTo, lastApplied, unstored } = paxos.state;
   const pieces = slicesOf(snapshot?.data ?? '', recordCharactersMax);
   unstored.length = 0;
   persist(paxos, [
     { type: 'deleteRange', from: 'snapshot/', to: 'snapshot/~' },
+    { type: 'put', key: 'snapshot', value: [decidedUpTo, lastApplied] },
     ...pieces.map((value, i): Write => ({ type: 'put', key: keyOf('snapshot', i), value })),
     { type: 'deleteRange', from: keyOf('slot', 1), to: keyOf('slot', decidedUpTo + 1) },
     { type: 'deleteRange', from: keyOf('promise', 1), to: keyOf('promise', decidedUpTo + 1) },
@@ -67,11 +68,12 @@ export function recover(paxos: Paxos, durable: DurableState): string | null {
     promises: all('promise', integerSchema),
     votes: new Map(all('slot', voteSchema)),
     pieces: all('snapshot', v.string()).map(([, piece]) => piece),
+    header: readAt(durable, v.strictTuple([countSchema, countSchema]), 'snapshot'),
     upTo: readAt(durable, integerSchema, 'decided') ?? 0,
   }));
   if (!disk.ok) return disk.error;
-  const { promises, votes, pieces, upTo } = disk;
-  if (pieces.length > 0 && !restore(paxos, pieces.join(''))) return damage('snapshot');
+  const { promises, votes, pieces, header, upTo } = disk;
+  if (header && !restore(paxos, ...header, pieces.join(''))) return damage('snapshot');
   while (state.decidedUpTo < upTo) {
     const vote = votes.get(state.decidedUpTo + 1);
     if (vote?.slot !== state.decidedUpTo + 1) return damage(`slot ${state.decidedUpTo + 1}`);

@@ -1,13 +1,17 @@
 /** What a Paxos replica reports to the screens. */
-import { count, epochEnded, event, eventTable, number, oneOf } from '../contract/events.ts';
-import { operation, optional, repeated, replica, text, type NoteOf } from '../contract/events.ts';
+import { count, event, eventTable, number, oneOf } from '../contract/events.ts';
+import { operation, optional, replica, text, type NoteOf } from '../contract/events.ts';
+import { logEvents } from '../log/events.ts';
 import { reasons } from './reasons.ts';
 
 const ballot = { slot: number, ballot: number };
 /** Without a leader, every decision has a ballot with these events. */
 const routine = { decision: ['slot'] } as const;
 
+const shared = logEvents('leader');
+
 const kinds = {
+  ...shared,
   prepared: event(
     'election',
     { ...ballot, wanted: text },
@@ -107,29 +111,17 @@ const kinds = {
     '{who} orders the next {slots} slots itself: {reason}',
     { rule: 'FP8' },
   ),
-  compacted: event('plain', { slot: number }, '{who} replaces the slots up to {slot} by a snapshot'),
-  snapshotRestored: event(
-    'plain',
-    { slot: number, from: replica },
-    '{who} gets the slots up to {slot} as a snapshot from {from}',
-  ),
+  compacted: { ...shared.compacted, sentence: '{who} takes a snapshot up to slot {lastIncludedIndex}' },
+  snapshotRestored: {
+    ...shared.snapshotRestored,
+    sentence: '{who} loads a snapshot up to slot {lastIncludedIndex} from {from}',
+  },
   recovered: event(
     'fault',
     { slot: number, votes: count('one vote', '# votes', 'no vote') },
     '{who} reads its disk: its promises, decisions up to slot {slot}, and {votes} above them',
   ),
-  requestsRefused: event(
-    'warning',
-    {
-      count: count('a command', '# commands'),
-      reason: oneOf({ overloaded: 'too many wait', 'stopped-voting': 'it has stopped voting' }),
-    },
-    '{who} cannot take {count}: {reason}',
-  ),
   operationRefused: event('warning', { operation }, '{who} cannot {operation} in Paxos'),
-  assumptionBroken: event('fault', { why: text }, '{who} stops voting: {why}'),
-  repeated,
-  epochEnded,
 };
 
 export type PaxosNote = NoteOf<typeof kinds>;

@@ -37,13 +37,12 @@ function settle(paxos: Paxos, { slot, value }: Vote): void {
     office.last = Math.max(office.last, slot);
   }
   const [wanted] = state.waiting;
-  const wasProposed = state.setting.isLed ? state.offeredIn === slot : wanted !== undefined;
+  const wasProposed = state.setting.isLed ? state.offeredIn === slot : state.running.has(timers.retry);
   if (wanted && isSame(wanted, value)) {
     state.waiting.shift();
     Object.assign(state, { slotsLost: 0, offeredIn: null });
   } else if (wanted && wasProposed) {
-    if (state.proposer && !state.setting.isLed) state.slotsLost++;
-    else if (state.failures > 0) state.slotsLost++;
+    if (!state.setting.isLed) state.slotsLost++;
     tell(paxos, { note: 'slotLost', slot, wanted: textOf(wanted), value: textOf(value) });
   }
   forgetUpTo(paxos, slot, [slot]);
@@ -74,7 +73,7 @@ export function execute(paxos: Paxos, { slot, value }: Vote, mode: 'answer' | 's
   for (const request of value.requests) {
     const { index, result } = apply(paxos, request);
     if (mode === 'silent') continue;
-    const reply = { type: 'done', seq: request.seq, index, result, leader: state.leader } as const;
+    const reply = { type: 'done', seq: request.seq, index, result, leader: state.leaderId } as const;
     effects.push({ type: 'reply', to: request.client, reply });
   }
 }
@@ -83,7 +82,7 @@ export function execute(paxos: Paxos, { slot, value }: Vote, mode: 'answer' | 's
 function apply(paxos: Paxos, request: ClientRequest) {
   const { service } = paxos.context;
   const index = ++paxos.state.lastApplied;
-  const outcome = service.execute(request, index);
+  const outcome = paxos.rules.execute(service, request, index);
   paxos.effects.push({ type: 'apply', index, command: request.command, result: outcome.result });
   if (isRepeat(outcome, index)) tell(paxos, { note: 'repeated', index, first: outcome.index });
   if (service.stoppedAt === index) {

@@ -38,7 +38,7 @@ function isFast(paxos: Paxos, { slot, ballot, step }: Vote): boolean {
 export function onPropose(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   const { state } = paxos;
   if (vote.slot <= state.decidedUpTo) return tellDecided(paxos, from, vote.slot);
-  if (!isFast(paxos, vote) || cast(paxos, vote) || from !== state.leader) return;
+  if (!isFast(paxos, vote) || cast(paxos, vote) || from !== state.leaderId) return;
   send(paxos, [from], { type: 'Vote', vote: state.accepted.get(vote.slot) as Vote });
 }
 
@@ -99,6 +99,6 @@ export function repair(paxos: Paxos, office: Proposer, slot: number): void {
 export function fallBack(paxos: Paxos, reason: ReasonOf<PaxosNote, 'fastPathClosed'>): void {
   const { classicSlots: slots } = paxos.rules;
   tell(paxos, { note: 'fastPathClosed', reason, slots });
-  paxos.state.leader = null;
+  paxos.state.leaderId = null;
   prepare(paxos, slots);
 }

@@ -1,7 +1,9 @@
 /** Multi-Paxos: one phase 1 for all slots makes a leader ("Paxos Made Simple", §3). Fast Paxos calls it coordinator. */
-import type { ReplicaId } from '../contract/ids.ts';
-import { fetchUpTo } from './catching-up.ts';
 import type { ReasonOf } from '../contract/events.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import { majorityReached } from '../contract/quorum.ts';
+import { commitNewsTicks, type Office } from '../log/state.ts';
+import { fetchUpTo } from './catching-up.ts';
 import type { PaxosNote } from './events.ts';
 import { learn } from './execution.ts';
 import { fallBack, repair } from './fast.ts';
@@ -10,13 +12,13 @@ import { acceptOf, newProposer, pickFrom, prepare, propose } from './proposer.ts
 import { arm, armTimeout, disarm, officeOf, othersOf, promisedIn, send, tell } from './state.ts';
 import { timers, type Paxos, type PaxosState, type Proposer, type Report } from './state.ts';
 
-export const hearsLeader = ({ leader, self, running }: PaxosState): boolean =>
-  leader === self || running.has(timers.leaderHeard);
+export const hearsLeader = ({ leaderId, self, running }: PaxosState): boolean =>
+  leaderId === self || running.has(timers.leaderHeard);
 
 /** MP9, MP10: it asks first, so that a replica that cannot win raises no ballot. */
 export function onElectionTimeout(paxos: Paxos): void {
   const { state } = paxos;
-  state.leader = null;
+  state.leaderId = null;
   disarm(paxos, timers.leaderHeard);
   armTimeout(paxos, timers.election);
   const proposer = (state.proposer = newProposer(paxos, 'asking'));
@@ -51,7 +53,7 @@ export function becomeLeader(paxos: Paxos, proposer: Proposer, reports: readonly
   for (let slot = first; slot <= highest; slot++) {
     values.push(pickFrom(paxos, reports, slot)?.value ?? noop);
   }
-  state.leader = state.self;
+  state.leaderId = state.self;
   state.anyFrom = state.setting.fastSteps > 0 ? highest + 1 + proposer.classicSlots : null;
   const gaps = values.filter((value) => value === noop).length;
   tell(paxos, { note: 'becameLeader', ballot: proposer.ballot, kept: values.length - gaps, gaps });
@@ -66,8 +68,8 @@ export function becomeLeader(paxos: Paxos, proposer: Proposer, reports: readonly
 /** A higher ballot exists, so the leader that it knew is deposed. */
 export function forgetLeader(paxos: Paxos, by: number): void {
   const { state } = paxos;
-  if (state.proposer?.ballot !== by || state.proposer.phase === 'asking') stepDown(paxos, 'outbid');
-  Object.assign(state, { leader: null, anyFrom: null, offeredIn: null });
+  if (state.proposer?.ballot !== by) stepDown(paxos, 'outbid');
+  Object.assign(state, { leaderId: null, anyFrom: null, offeredIn: null });
   state.tallies.clear();
   disarm(paxos, timers.leaderHeard);
   armTimeout(paxos, timers.election);
@@ -79,7 +81,7 @@ export function stepDown(paxos: Paxos, reason: ReasonOf<PaxosNote, 'steppedDown'
   const office = officeOf(state);
   state.proposer = null;
   if (!office) return;
-  Object.assign(state, { leader: null, anyFrom: null, offeredIn: null });
+  Object.assign(state, { leaderId: null, anyFrom: null, offeredIn: null });
   tell(paxos, { note: 'steppedDown', ballot: office.ballot, reason });
   armTimeout(paxos, timers.election);
 }
@@ -88,7 +90,7 @@ export function stepDown(paxos: Paxos, reason: ReasonOf<PaxosNote, 'steppedDown'
 export function follow(paxos: Paxos, from: ReplicaId, message: Message<'Accept'>): void {
   const { state, context } = paxos;
   stepDown(paxos, 'outbid');
-  state.leader = from;
+  state.leaderId = from;
   state.anyFrom = state.setting.fastSteps > 0 ? message.anyFrom : null;
   armTimeout(paxos, timers.election);
   arm(paxos, timers.leaderHeard, context.timing.electionTicksMin);
@@ -108,9 +110,6 @@ export function onCommit(paxos: Paxos, from: ReplicaId, news: Message<'Commit' |
   learn(paxos, chosen);
   fetchUpTo(paxos, from, news.decidedUpTo);
 }
-
-/** Under load the next Accept comes sooner than this, and carries the news. */
-const commitNewsTicks = 2;
 
 /** The slots above `before` have executed. Their takers hear of it at once, because clients wait there. */
 export function announce(paxos: Paxos, { ballot }: Proposer, before: number): void {
@@ -134,7 +133,7 @@ export function onCommitNewsTimeout(paxos: Paxos, office: Proposer): void {
 }
 
 /** A heartbeat to all others. */
-export function beginRound(paxos: Paxos, office: Proposer): void {
+function beginRound(paxos: Paxos, office: Proposer): void {
   const { state } = paxos;
   office.rounds.set(state.self, ++office.round);
   office.toldUpTo = state.decidedUpTo;
@@ -169,3 +168,23 @@ export function onCheckQuorumTimeout(paxos: Paxos, office: Proposer): void {
   const isFast = office.last + 1 >= (state.anyFrom ?? Infinity);
   if (isFast && size < rules.fastQuorum(n)) fallBack(paxos, 'too-few');
 }
+
+/** MP14: a lease is this part of the time for which a follower refuses other ballots. The rest is for clocks that drift. */
+const leasePart = 0.5;
+
+/** What the layer needs for reads (MP13, MP14). Requests never reach it: they wait for slots in `clients.ts`. */
+export const readingOffice: Office<Paxos, Proposer> = {
+  order: () => undefined,
+  mayGiveReadIndex: ({ state }, office) => state.decidedUpTo >= office.recoveredUpTo,
+  beginRound(paxos, office) {
+    beginRound(paxos, office);
+    const wantsLease = office.owed.some(({ read }) => read === 'lease');
+    if (!wantsLease || paxos.state.running.has(timers.lease)) return;
+    office.leaseRound = office.round;
+    arm(paxos, timers.lease, Math.floor(paxos.context.timing.electionTicksMin * leasePart));
+  },
+  roundConfirmed: ({ state }, { rounds }) =>
+    majorityReached(state.voters.map((id) => rounds.get(id) ?? 0)),
+  holdsLease: ({ state }, { leaseRound }, confirmed) =>
+    state.running.has(timers.lease) && leaseRound > 0 && confirmed >= leaseRound,
+};

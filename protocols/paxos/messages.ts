@@ -1,13 +1,12 @@
 /** The messages of all three forms. Each type follows from the schema that checks it. */
 import * as v from 'valibot';
 import { clientRequestSchema, integerSchema as int, wellFormed } from '../contract/client.ts';
-import type { ClientRequest, Command } from '../contract/client.ts';
 import { limits } from '../contract/limits.ts';
 import type { Frozen } from '../contract/summary.ts';
 import { requestBytes } from '../kit/batches.ts';
 import type { Codec } from '../kit/binary.ts';
 import { constant, integer, list, nullable, record, variant } from '../kit/binary-blocks.ts';
-import { clientId, text } from '../kit/binary-blocks.ts';
+import { forClientsSchemas, requestCodec } from '../log/messages.ts';
 
 /** The count is checked before the items: a list of a million must not cost a million checks. */
 const listOf = <T>(item: v.GenericSchema<unknown, T>, countMax: number) =>
@@ -35,6 +34,9 @@ const votes = listOf(voteSchema, limits.slotsUndecidedMax);
 export const valueBytes = ({ requests }: Value): number =>
   requests.reduce((sum, request) => sum + requestBytes(request), 128);
 
+/** K7: leaves room to count on. */
+export const countSchema = v.pipe(int, v.maxValue(limits.integerMax / 2));
+
 const message = <const T extends string, F extends v.ObjectEntries>(type: T, fields: F) =>
   v.strictObject({ type: v.literal(type), ...fields });
 
@@ -58,9 +60,9 @@ export const messageSchema = v.variant('type', [
   message('Decided', { votes, decidedUpTo: int }),
   /** Asks for the decided slots from `slot` on. The sender has `offset` characters of the snapshot of slot `of`. */
   message('Fetch', { slot: int, of: int, offset: int }),
-  /** A piece of the snapshot of slot `of`, which has `length` characters. */
+  /** A piece of the snapshot of slot `of` and command `index`, which has `length` characters. */
   message('Snapshot', {
-    ...{ of: int, offset: int, length: v.pipe(int, v.maxValue(limits.snapshotCharactersMax)) },
+    ...{ of: countSchema, index: countSchema, offset: int, length: v.pipe(int, v.maxValue(limits.snapshotCharactersMax)) },
     data: v.pipe(v.string(), v.maxLength(limits.pieceCharactersMax), wellFormed),
   }),
   /** MP10: asks whether the receiver would promise, and its yes. */
@@ -72,18 +74,16 @@ export const messageSchema = v.variant('type', [
   /** FP2: asks for this vote, and casts it. */
   message('Propose', { vote: voteSchema }),
   message('Vote', { vote: voteSchema }),
+  // ReadIndex and its answer (MP13).
+  forClientsSchemas[0],
+  forClientsSchemas[1],
 ]);
 export type PaxosMessage = Frozen<v.InferOutput<typeof messageSchema>>;
 export type Message<T extends PaxosMessage['type']> = Extract<PaxosMessage, { type: T }>;
 
 // The binary form of the messages that every decision of a leader needs. All others travel as JSON.
 
-const command = variant<Command, 'op'>('op', [
-  ['put', record({ op: constant('put'), key: text, value: text })],
-  ['get', record({ op: constant('get'), key: text })],
-]);
-const request = record<ClientRequest>({ client: clientId, seq: integer, ackedBelow: integer, command });
-const valueCodec = record<Value>({ taker: integer, requests: list(request) });
+const valueCodec = record<Value>({ taker: integer, requests: list(requestCodec) });
 const numbers = { ballot: integer, slot: integer, round: integer };
 
 export const codec = variant<PaxosMessage, 'type'>('type', [

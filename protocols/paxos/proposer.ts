@@ -3,6 +3,7 @@ import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import { cutIntoBatches } from '../kit/batches.ts';
 import { isSame } from '../kit/same.ts';
+import { initialLeading } from '../log/state.ts';
 import { promise } from './acceptor.ts';
 import { fetchFrom, fetchUpTo } from './catching-up.ts';
 import { learn } from './execution.ts';
@@ -24,8 +25,8 @@ export function newProposer(paxos: Paxos, phase: Proposer['phase'], classicSlots
   if (ballot > limits.integerMax) return null;
   const proposer: Proposer = {
     ...{ phase, ballot, slot, classicSlots, heard: new Set([self]), reports: new Map() },
-    ...{ open: new Map(), last: 0, recoveredUpTo: 0, overdueUpTo: 0, beats: 0, round: 0 },
-    ...{ rounds: new Map(), toldUpTo: 0, collidedAt: null },
+    ...{ open: new Map(), last: 0, recoveredUpTo: 0, overdueUpTo: 0, beats: 0, leaseRound: 0 },
+    ...{ ...initialLeading(), rounds: new Map(), toldUpTo: 0, collidedAt: null },
   };
   return proposer;
 }
@@ -67,9 +68,9 @@ export function onPromise(paxos: Paxos, from: ReplicaId, message: Message<'Promi
 }
 
 /** The promises that count: whole (MP2), and without decisions that the proposer lacks (MP3). */
-export function promisesOf({ state, rules }: Pick<Paxos, 'state' | 'rules'>, { reports }: Proposer) {
-  return [...reports].filter(
-    ([, { votes, count, decidedUpTo }]) =>
+function promisesOf({ state, rules }: Paxos, { reports }: Proposer): Report[] {
+  return [...reports.values()].filter(
+    ({ votes, count, decidedUpTo }) =>
       votes.size >= count && rules.isInformed(state.decidedUpTo, decidedUpTo),
   );
 }
@@ -77,7 +78,7 @@ export function promisesOf({ state, rules }: Pick<Paxos, 'state' | 'rules'>, { r
 /** SP4, SP5: the first quorum of promises fixes the values of the ballot. */
 export function endPhaseOne(paxos: Paxos, proposer: Proposer): void {
   const { state, rules } = paxos;
-  const reports = promisesOf(paxos, proposer).map(([, report]) => report);
+  const reports = promisesOf(paxos, proposer);
   if (reports.length < rules.classicQuorum(state.voters.length)) return;
   proposer.phase = 'proposing';
   proposer.reports.clear();

@@ -1,10 +1,12 @@
 /** The three forms of Paxos as the registry knows them. */
-import { clientRequestSchema } from '../contract/client.ts';
+import * as v from 'valibot';
+import { clientQuerySchema, clientRequestSchema } from '../contract/client.ts';
 import { limits } from '../contract/limits.ts';
 import type { Protocol, ReplicaContext } from '../contract/protocol.ts';
 import { majority } from '../contract/quorum.ts';
 import { crashTerms, type LetterMeaning, type Terms } from '../contract/terms.ts';
 import { seconds } from '../contract/words.ts';
+import { logReads } from '../log/messages.ts';
 import { paxosEvents, type PaxosNote } from './events.ts';
 import { codec, messageSchema, type PaxosMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
@@ -67,8 +69,9 @@ const ledTerms: Terms = {
   legend: { ...crashTerms.legend, leader: 'Leader, with its ballot' },
   says: ({ name }) => says[name],
   timers: {
-    [timers.election]: { does: 'Begin a ballot', after: [timers.leaderHeard] },
-    [timers.leaderHeard]: { does: 'Allow an election' },
+    [timers.election]: { does: 'Begin a ballot', after: [timers.lease, timers.leaderHeard] },
+    [timers.lease]: { does: 'End the lease' },
+    [timers.leaderHeard]: { does: 'Allow an election', after: [timers.lease] },
     [timers.heartbeat]: { does: 'Send a heartbeat' },
     [timers.commitNews]: { does: 'Announce the decision' },
     [timers.checkQuorum]: { does: 'Check the majority' },
@@ -144,7 +147,11 @@ export const paxos = formOf(
 );
 
 export const multiPaxos = formOf(
-  { name: 'multipaxos', title: 'Multi-Paxos', terms: ledTerms, counts: multiCounts },
+  {
+    ...{ name: 'multipaxos', title: 'Multi-Paxos', terms: ledTerms, counts: multiCounts },
+    clientMessage: v.union([clientRequestSchema, clientQuerySchema(logReads)]),
+    reads: () => logReads,
+  },
   ['Multi-Paxos', 'A leader runs the first phase once, for all slots.'],
 );
 
@@ -155,7 +162,8 @@ export const fastPaxos = formOf(
       {
         name: uncoordinated,
         title: 'Uncoordinated recovery',
-        why: 'After a collision, the acceptors vote again by themselves. That saves one delay, but they may collide again.',
+        gives: 'After a collision the acceptors vote again by themselves, which saves one delay.',
+        costs: 'All tell their second vote to all, and they may collide again.',
       },
     ],
   },

@@ -34,6 +34,10 @@ export const reasons: Readonly<Record<string, Why>> = {
     lesson: 'what-a-leader-saves',
     text: 'The fast path needs three quarters of the replicas, and one value at a time. A leader needs only a majority.',
   },
+  queriesRefused: {
+    lesson: 'fresh-reads',
+    text: 'Only a working leader can confirm that a value is the newest. The client asks again.',
+  },
   operationRefused: {
     lesson: 'who-counts',
     text: 'In this protocol, only a ballot makes a leader, and the seats change only with a new epoch.',

@@ -3,6 +3,7 @@ import { isQuery, type ClientRequest } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { DurableState, Event, Replica, Ticks } from '../contract/replica.ts';
+import { onForClients, onRequest, updateReads } from '../log/clients.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { compact, onDecided, onSnapshot, tellDecided } from './catching-up.ts';
 import { proposeWaiting, take } from './clients.ts';
@@ -13,8 +14,10 @@ import * as leader from './leader.ts';
 import type { PaxosMessage } from './messages.ts';
 import * as proposer from './proposer.ts';
 import * as honestRules from './rules.ts';
-import { armTimeout, initialState, officeOf, tell, timers } from './state.ts';
+import { arm, armTimeout, initialState, officeOf, tell, timers } from './state.ts';
 import type { Paxos, PaxosState } from './state.ts';
+
+const following = { name: 'follower' };
 
 /** Replace `rules` only to see what happens without one of them. */
 export function createReplica(
@@ -24,7 +27,7 @@ export function createReplica(
 ): Replica<PaxosMessage, PaxosState, PaxosNote> {
   const state = initialState(context, setting);
   // Copied, because in a bundle every read from a module's namespace calls a getter.
-  const paxos: Paxos = { state, context, rules: { ...rules }, effects: [] };
+  const paxos: Paxos = { state, context, rules: { ...rules }, office: leader.readingOffice, effects: [] };
   return {
     state,
     step(event) {
@@ -33,7 +36,11 @@ export function createReplica(
       if (state.stopped !== null) return paxos.effects;
       if (state.proposer?.phase === 'preparing') proposer.endPhaseOne(paxos, state.proposer);
       proposeWaiting(paxos);
-      if (rules.isSnapshotDue(state.lastApplied - (state.snapshot?.index ?? 0))) compact(paxos);
+      if (rules.isSnapshotDue(state)) compact(paxos);
+      state.role = officeOf(state) ?? following;
+      state.currentTerm = state.promises.get(0) ?? 0;
+      state.commitIndex = state.lastApplied;
+      updateReads(paxos);
       return paxos.effects;
     },
   };
@@ -43,6 +50,7 @@ function handle(paxos: Paxos, event: Event<PaxosMessage>): void {
   const { state } = paxos;
   switch (event.type) {
     case 'start':
+      state.incarnation = event.incarnation;
       return onStart(paxos, event.durable);
     case 'receive':
       if (state.voters.includes(event.from)) onReceive(paxos, event.from, event.message);
@@ -53,6 +61,7 @@ function handle(paxos: Paxos, event: Event<PaxosMessage>): void {
     case 'wake':
       return onWake(paxos, event.elapsedTicks);
     case 'request': {
+      if (event.requests.some(isQuery)) onRequest(paxos, event.requests.filter(isQuery));
       const requests = event.requests.filter((one): one is ClientRequest => !isQuery(one));
       return take(paxos, { taker: state.voters.indexOf(state.self), requests });
     }
@@ -65,7 +74,12 @@ function handle(paxos: Paxos, event: Event<PaxosMessage>): void {
 function onStart(paxos: Paxos, durable: DurableState): void {
   const { state } = paxos;
   state.stopped = recover(paxos, durable);
-  if (state.stopped !== null) return tell(paxos, { note: 'assumptionBroken', why: state.stopped });
+  if (state.stopped !== null) {
+    state.role = { name: 'stopped' };
+    return tell(paxos, { note: 'assumptionBroken', text: state.stopped });
+  }
+  // MP14: a leader may still rely on what this replica answered before the crash.
+  if (state.promises.has(0)) arm(paxos, timers.leaderHeard, paxos.context.timing.electionTicksMin);
   armTimeout(paxos, state.setting.isLed ? timers.election : timers.poll);
 }
 
@@ -104,6 +118,8 @@ function onReceive(paxos: Paxos, from: ReplicaId, message: PaxosMessage): void {
       return onPropose(paxos, from, message.vote);
     case 'Vote':
       return onVote(paxos, from, message.vote);
+    default:
+      return onForClients(paxos, from, message);
   }
 }
 
@@ -136,10 +152,11 @@ function onWake(paxos: Paxos, elapsedTicks: Ticks): void {
   if (officeOf(state) && elapsedTicks >= context.timing.electionTicksMin) {
     leader.stepDown(paxos, 'slept');
   }
-  for (const timer of [...state.running]) {
-    if (timer !== timers.heartbeat) armTimeout(paxos, timer);
-    else if (state.running.delete(timer)) onTimeout(paxos, timer);
+  const running = new Set(state.running);
+  state.running.clear();
+  for (const timer of [timers.retry, timers.poll, timers.election, timers.checkQuorum]) {
+    if (running.has(timer)) armTimeout(paxos, timer);
   }
-  state.running.delete(timers.fetch);
-  state.running.delete(timers.commitNews);
+  if (running.has(timers.leaderHeard)) arm(paxos, timers.leaderHeard, context.timing.electionTicksMin);
+  onTimeout(paxos, timers.heartbeat);
 }

@@ -7,6 +7,7 @@ import { majority } from '../contract/quorum.ts';
 import type { Ticks } from '../contract/replica.ts';
 import { isSame } from '../kit/same.ts';
 import type { Value, Vote } from './messages.ts';
+export * from '../log/rules.ts';
 
 /** What tells the three forms apart. */
 export interface Setting {
@@ -160,12 +161,7 @@ export function nextToExecute(decided: ReadonlyMap<number, Vote>, upTo: number):
   return decided.get(upTo + 1);
 }
 
-/** Whether to take a snapshot, with `executed` commands since the last one. */
-export function isSnapshotDue(executed: number): boolean {
-  return executed >= limits.entriesPerSnapshot;
-}
-
 /** Decided slots that stay in memory behind a snapshot, for replicas that are slightly behind. */
 export const slotsKept: number = limits.slotsBehindSnapshot;
 
-export type Rules = Omit<typeof import('./rules.ts'), never>;
+export type Rules = typeof import('./rules.ts');

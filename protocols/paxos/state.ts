@@ -2,6 +2,8 @@
 import type { ReplicaId } from '../contract/ids.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect, Ticks } from '../contract/replica.ts';
+import { arm as setTimer, initialLogState } from '../log/state.ts';
+import type { Core, Leading, LogState, Snapshot as LogSnapshot } from '../log/state.ts';
 import type { PaxosNote } from './events.ts';
 import type { PaxosMessage, Value, Vote } from './messages.ts';
 import type { Rules, Setting } from './rules.ts';
@@ -14,7 +16,7 @@ export interface Report {
 }
 
 /** A ballot of this replica. Without a leader, it ends with its slot. */
-export interface Proposer {
+export interface Proposer extends Leading {
   phase: 'asking' | 'preparing' | 'proposing';
   readonly ballot: number;
   /** The first slot of its Prepare. */
@@ -32,12 +34,13 @@ export interface Proposer {
   recoveredUpTo: number;
   overdueUpTo: number;
   beats: number;
-  /** Counts its heartbeats and its rounds for reads. `rounds` has the newest that each replica has answered. */
-  round: number;
+  /** The newest round of heartbeats that each replica has answered. */
   readonly rounds: Map<ReplicaId, number>;
   /** The `decidedUpTo` that it last told all others. */
   toldUpTo: number;
   collidedAt: number | null;
+  /** MP14: the round with which its lease timer began. */
+  leaseRound: number;
 }
 
 /** The fast votes of one slot in the promised ballot. */
@@ -46,12 +49,9 @@ export interface Tally {
   hasCollided: boolean;
 }
 
-export interface Snapshot {
-  /** It replaces all slots up to this one, with `index` commands. */
+/** It replaces all slots up to `slot`. */
+export interface Snapshot extends LogSnapshot {
   readonly slot: number;
-  readonly index: number;
-  /** JSON text, equal on all replicas. */
-  readonly data: string;
 }
 
 /** Something that this replica did, for the picture. No rule reads it. */
@@ -60,8 +60,8 @@ export type Deed =
   | ({ readonly did: 'accept' } & Vote)
   | ({ readonly did: 'want' } & Vote);
 
-export interface PaxosState {
-  readonly self: ReplicaId;
+/** The layer's indices count commands, and its `log` stays empty: slots have gaps, and hold several commands. */
+export interface PaxosState extends LogState {
   readonly voters: readonly ReplicaId[];
   readonly setting: Setting;
   /** Why it has stopped, or `null`. */
@@ -79,8 +79,6 @@ export interface PaxosState {
   /** `decidedUpTo` on the disk. It follows with the next write; `unstored` are the decisions that the disk lacks. */
   storedUpTo: number;
   readonly unstored: Vote[];
-  /** Counts executed commands; a no-op is one too. */
-  lastApplied: number;
   snapshot: Snapshot | null;
   /** The snapshot that it last sent a piece of, and the part of another's that it has. */
   lent: Snapshot | null;
@@ -100,8 +98,6 @@ export interface PaxosState {
   /** `polls` when it last had no vote in the next slot, or began a ballot. */
   idleSince: number;
 
-  /** The owner of the promised ballot, once it has proposed. */
-  leader: ReplicaId | null;
   /** FP1: the first fast slot of the promised ballot; `null`: none is known. */
   anyFrom: number | null;
   /** The fast slot in which it has proposed the first waiting value. */
@@ -113,20 +109,20 @@ export interface PaxosState {
 export type PaxosEffect = Effect<PaxosMessage, PaxosNote>;
 
 /** What every handler gets. */
-export interface Paxos {
+export interface Paxos extends Core {
   readonly state: PaxosState;
-  readonly context: ReplicaContext;
   readonly rules: Rules;
   effects: PaxosEffect[];
 }
 
-export function initialState({ self, voters }: ReplicaContext, setting: Setting): PaxosState {
+export function initialState(context: ReplicaContext, setting: Setting): PaxosState {
   return {
-    ...{ self, voters, setting, stopped: null, promises: new Map(), accepted: new Map() },
-    ...{ decided: new Map(), decidedUpTo: 0, storedUpTo: 0, unstored: [], lastApplied: 0 },
+    ...{ ...initialLogState(context), role: { name: 'follower' }, voters: context.voters },
+    ...{ setting, stopped: null, promises: new Map(), accepted: new Map() },
+    ...{ decided: new Map(), decidedUpTo: 0, storedUpTo: 0, unstored: [] },
     ...{ snapshot: null, lent: null, incoming: null, proposer: null, seen: 0, waiting: [] },
     ...{ running: new Set(), failures: 0, slotsLost: 0, polls: 0, idleSince: 0 },
-    ...{ leader: null, anyFrom: null, offeredIn: null, tallies: new Map(), deeds: [] },
+    ...{ anyFrom: null, offeredIn: null, tallies: new Map(), deeds: [] },
   };
 }
 
@@ -143,11 +139,12 @@ export const timers = {
   heartbeat: 'heartbeat',
   checkQuorum: 'check quorum',
   commitNews: 'commit news',
+  lease: 'lease',
 } as const;
 
 export function arm(paxos: Paxos, timer: string, ticksMin: Ticks, ticksMax = ticksMin): void {
   paxos.state.running.add(timer);
-  paxos.effects.push({ type: 'setTimer', timer, ticksMin, ticksMax });
+  setTimer(paxos, timer, ticksMin, ticksMax);
 }
 
 /** Sets `timer` to a random election timeout. */
@@ -185,5 +182,5 @@ export const promisedIn = ({ state, rules }: Paxos, slot: number): number =>
   state.promises.get(rules.promiseKey(state.setting, slot)) ?? 0;
 
 /** Its ballot, if it leads. */
-export const officeOf = ({ leader, self, proposer }: PaxosState): Proposer | null =>
-  leader === self ? proposer : null;
+export const officeOf = ({ leaderId, self, proposer }: PaxosState): Proposer | null =>
+  leaderId === self ? proposer : null;

@@ -64,7 +64,7 @@ function summarizeBallots(state: Readonly<PaxosState>, log: readonly EntrySummar
 }
 
 export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
-  const { self, voters, proposer, leader, decided, decidedUpTo, stopped } = state;
+  const { self, voters, proposer, leaderId: leader, decided, decidedUpTo, stopped } = state;
   const term = state.promises.get(rules.promiseKey(state.setting, decidedUpTo + 1)) ?? 0;
   // If a leader has not proposed an older vote again, its own values will replace it.
   const open = [...state.accepted.values()].filter(({ ballot }) => !leader || ballot === term);

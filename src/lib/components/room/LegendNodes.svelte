@@ -49,7 +49,7 @@
     };
   }
 
-  const nodes: readonly { seat: SeatView; words: string; class: string }[] = $derived([
+  const nodes: readonly { seat: SeatView; words: string | null; class: string }[] = $derived([
     { seat: seat('leader'), words: words.legend.leader, class: 'leader' },
     {
       seat: seat('candidate'),
@@ -89,7 +89,7 @@
 </script>
 
 <ul>
-  {#each nodes as node (node.words)}
+  {#each nodes.filter((node) => node.words) as node (node.words)}
     <li>
       <svg viewBox="-34 -44 68 80" aria-hidden="true">
         {#if node.class === 'timed'}<circle

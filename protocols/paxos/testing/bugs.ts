@@ -1,0 +1,246 @@
+/** The classic mistakes in Paxos: each replaces a rule or two, or changes what the honest replica does. */
+import type { Bug } from '../../checking/harness.ts';
+import type { World } from '../../checking/schedule.ts';
+import type { Replica } from '../../contract/replica.ts';
+import { isSame } from '../../kit/same.ts';
+import type { PaxosNote } from '../events.ts';
+import type { PaxosMessage, Vote } from '../messages.ts';
+import { settingOf } from '../protocol.ts';
+import { createReplica } from '../replica.ts';
+import * as honest from '../rules.ts';
+import { timers, type PaxosEffect, type PaxosState } from '../state.ts';
+import { bugScripts } from './schedules.ts';
+
+export type PaxosReplica = Replica<PaxosMessage, PaxosState, PaxosNote>;
+export type PaxosBug = Bug<PaxosMessage, PaxosState, PaxosNote>;
+
+interface Mistake extends Pick<PaxosBug, 'name' | 'title' | 'seenIn'> {
+  readonly breaks?: 'liveness';
+  readonly rules?: Partial<honest.Rules>;
+  /** Changes the effects of each step. */
+  readonly edit?: (effects: readonly PaxosEffect[], replica: PaxosReplica) => readonly PaxosEffect[];
+}
+
+/** `rules`, with snapshots as often as a simulated world asks. */
+export function compacting(rules: honest.Rules, { every, kept }: World['snapshots']): honest.Rules {
+  if (every === 0) return rules;
+  const isSnapshotDue: honest.Rules['isSnapshotDue'] = ({ lastApplied, snapshot }) =>
+    lastApplied - (snapshot?.lastIncludedIndex ?? 0) >= every;
+  return { ...rules, isSnapshotDue, slotsKept: kept };
+}
+
+const withoutWrites =
+  (prefix: string): NonNullable<Mistake['edit']> =>
+  (effects) =>
+    effects.map((effect) => {
+      if (effect.type !== 'persist') return effect;
+      const writes = effect.writes.filter((one) => one.type !== 'put' || !one.key.startsWith(prefix));
+      return { ...effect, writes };
+    });
+
+const latestOf = (votes: readonly Vote[]): Vote[] =>
+  votes.filter((vote) => votes.every((other) => honest.compareVotes(vote, other) >= 0));
+
+const single: readonly Mistake[] = [
+  {
+    name: 'ballot-used-again',
+    title: 'After a restart, a proposer counts its ballots from the start',
+    seenIn: 'asked about in phxpaxos, issue 145; SPS10',
+    rules: { ballotToOutbid: (_, seen) => seen },
+  },
+  {
+    name: 'old-promises-count',
+    title: 'A proposer counts promises for its earlier ballots',
+    seenIn: 'MyPaxos, issue 18; SP3',
+    rules: { promiseCounts: (ballot, promisedFor) => promisedFor <= ballot },
+  },
+  {
+    name: 'accept-unchecked',
+    title: 'An acceptor accepts a ballot below its promise',
+    seenIn: 'leaves out SP2',
+    rules: { mayAccept: () => true },
+  },
+  {
+    name: 'own-value',
+    title: 'A proposer proposes its own value, whatever is reported',
+    seenIn: 'leaves out SP4',
+    rules: { pick: () => null },
+  },
+  {
+    name: 'value-of-most-promises',
+    title: 'A proposer takes a reported value only if most promises report it',
+    seenIn: 'a natural misreading of SP4',
+    rules: {
+      pick: (votes, asked) =>
+        votes.find(({ value }) => 2 * honest.votesFor(value, votes) > asked) ?? null,
+    },
+  },
+  {
+    name: 'half-is-a-majority',
+    title: 'Half of the acceptors count as a majority',
+    seenIn: 'breaks SP6 if their number is even',
+    rules: { classicQuorum: (n) => Math.ceil(n / 2) },
+  },
+  {
+    name: 'promise-not-durable',
+    title: 'An acceptor keeps its promise only in memory',
+    seenIn: 'leaves out the write of SP1',
+    edit: withoutWrites('promise/'),
+  },
+  {
+    name: 'vote-not-durable',
+    title: 'An acceptor keeps what it accepted only in memory',
+    seenIn: 'leaves out the write of SP2',
+    edit: withoutWrites('slot/'),
+  },
+  {
+    name: 'any-reported-value',
+    title: 'A proposer takes the first reported value, not that of the highest ballot',
+    seenIn: 'half of SP4',
+    rules: { pick: ([first]) => first ?? null },
+  },
+  {
+    name: 'vote-restamped',
+    title: 'An acceptor reports its vote with the ballot that it last promised',
+    seenIn: 'one number for promise and vote; SP1',
+    rules: { reported: (vote, promised) => ({ ...vote, ballot: promised }) },
+  },
+  {
+    name: 'accept-needs-prepare',
+    title: 'An acceptor refuses a ballot above its promise',
+    seenIn: 'MyPaxos, issue 19; SP2',
+    breaks: 'liveness',
+    rules: { mayAccept: (promised, ballot) => ballot === promised },
+  },
+  {
+    name: 'no-back-off',
+    title: 'A proposer that loses its ballot begins the next one at once',
+    seenIn: '“Paxos Made Simple”, §2.4; SP7',
+    breaks: 'liveness',
+    rules: { backOff: () => [1, 1] },
+  },
+];
+
+const multi: readonly Mistake[] = [
+  {
+    name: 'only-the-highest-slot',
+    title: 'A new leader proposes only the highest reported slot again',
+    seenIn: 'half of MP4',
+    breaks: 'liveness',
+    rules: { firstToRecover: (decidedUpTo, highest) => Math.max(decidedUpTo + 1, highest) },
+  },
+  {
+    name: 'commands-into-gaps',
+    title: 'A new leader puts new commands into slots that it has already proposed',
+    seenIn: 'breaks MP4',
+    rules: { firstFree: (decidedUpTo) => decidedUpTo + 1 },
+  },
+  {
+    name: 'executes-past-a-gap',
+    title: 'A replica executes a decided slot although the one before it is undecided',
+    seenIn: 'leaves out MP7',
+    rules: { nextToExecute: (decided, upTo) => decided.get(upTo + 1) ?? decided.get(upTo + 2) },
+  },
+  {
+    name: 'answers-when-chosen',
+    title: 'A leader answers a write when it is chosen, before the slots below it have executed',
+    seenIn: 'half of MP7',
+    edit: (effects, { state: { decided, decidedUpTo, lastApplied, self } }) => [
+      ...effects,
+      ...(decided.get(decidedUpTo + 2)?.value.requests ?? []).flatMap(({ client, seq, command }) => {
+        if (command.op !== 'put') return [];
+        const result = { ok: true, value: command.value } as const;
+        const reply = { type: 'done', seq, index: lastApplied + 1, result, leader: self } as const;
+        return { type: 'reply', to: client, reply } as const;
+      }),
+    ],
+  },
+  {
+    name: 'old-acceptances-count',
+    title: 'A leader counts acceptances of its earlier ballots',
+    seenIn: 'leaves out MP6',
+    rules: { acceptanceCounts: (ballot, acceptedIn) => acceptedIn <= ballot },
+  },
+  {
+    name: 'leader-fights-back',
+    title: 'A leader that is outbid begins a higher ballot at once',
+    seenIn: 'leaves out MP9 and MP10',
+    breaks: 'liveness',
+    rules: { mayElect: () => true },
+    edit: (effects, replica) =>
+      effects.some((effect) => effect.type === 'note' && effect.note.note === 'steppedDown')
+        ? [...effects, ...replica.step({ type: 'timeout', timer: timers.election })]
+        : effects,
+  },
+  {
+    name: 'promise-for-one-slot',
+    title: 'A promise holds only for the slot that its Prepare names',
+    seenIn: 'leaves out MP1',
+    rules: { promiseKey: (_, slot) => slot },
+  },
+  {
+    name: 'any-vote-is-decided',
+    title: 'A follower takes its vote of an older ballot for the decision that the leader announces',
+    seenIn: 'leaves out MP8',
+    rules: { isLeadersValue: () => true },
+  },
+  {
+    name: 'decided-slots-are-free',
+    title: 'A new leader proposes in slots that a promise has called decided',
+    seenIn: 'leaves out MP3',
+    rules: { isInformed: () => true },
+  },
+];
+
+const fast: readonly Mistake[] = [
+  {
+    name: 'fast-majority',
+    title: 'A majority of fast votes counts as a decision',
+    seenIn: 'leaves out FP3',
+    rules: { fastQuorum: honest.classicQuorum },
+  },
+  {
+    name: 'any-value-of-the-step',
+    title: 'After a fast step, a proposer takes any value that has a vote',
+    seenIn: 'uses SP4 instead of FP4',
+    rules: { pick: (votes) => latestOf(votes)[0] ?? null },
+  },
+  {
+    name: 'collision-frees-the-slot',
+    title: 'A proposer that sees two values in one step takes neither',
+    seenIn: 'a natural misreading of FP4',
+    rules: {
+      pick(votes, asked, n, quorum) {
+        const [first, ...rest] = latestOf(votes);
+        if (!first || rest.every(({ value }) => isSame(value, first.value))) return first ?? null;
+        return { ...(honest.pick(votes, asked, n, quorum) as Vote), value: { taker: 0, requests: [] } };
+      },
+    },
+  },
+  {
+    name: 'threshold-too-high',
+    title: 'A value needs one vote too many to count as possibly chosen',
+    seenIn: 'FP4, off by one',
+    rules: { pick: (votes, asked, n, quorum) => honest.pick(votes, asked, n, quorum + 1) },
+  },
+];
+
+const mistakes: Readonly<Record<string, readonly Mistake[]>> = {
+  paxos: single,
+  multipaxos: multi,
+  fastpaxos: fast,
+};
+
+export function bugsOf(protocol: string): PaxosBug[] {
+  return (mistakes[protocol] ?? []).map(({ rules, edit, breaks, ...words }) => ({
+    ...words,
+    breaks: breaks ?? 'safety',
+    scripts: bugScripts[words.name] ?? [],
+    create(context, snapshots) {
+      const all = compacting({ ...honest, ...rules }, snapshots);
+      const replica = createReplica(context, settingOf(protocol, context), all);
+      if (!edit) return replica;
+      return { state: replica.state, step: (event) => edit(replica.step(event), replica) };
+    },
+  }));
+}

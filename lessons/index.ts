@@ -21,10 +21,12 @@ import { threeCustomers } from './three-customers.ts';
 import { threeOfFive } from './three-of-five.ts';
 import { twoAreLeft } from './two-are-left.ts';
 import { twoLedgers } from './two-ledgers.ts';
+import { twoStubbornProposers } from './two-stubborn-proposers.ts';
 import { whatALeaderSaves } from './what-a-leader-saves.ts';
 import { whoCounts } from './who-counts.ts';
 import { whoTakesOver } from './who-takes-over.ts';
 import { whoTalks } from './who-talks.ts';
+import { whoseValueWins } from './whose-value-wins.ts';
 
 export const lessons: readonly Lesson[] = [
   whoCounts,
@@ -34,6 +36,8 @@ export const lessons: readonly Lesson[] = [
   bothSides,
   deadOrSlow,
   powerCut,
+  whoseValueWins,
+  twoStubbornProposers,
   whatALeaderSaves,
   whoTakesOver,
   threeOfFive,

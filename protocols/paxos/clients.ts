@@ -15,8 +15,7 @@ export function take(paxos: Paxos, { taker, requests }: Value): void {
   const count = waiting.reduce((sum, value) => sum + value.requests.length, 0);
   if (stopped !== null || count >= limits.requestsWaitingMax) {
     const reason = stopped === null ? 'overloaded' : 'stopped-voting';
-    if (voters[taker] === self) refuseRequests(paxos, self, requests, reason);
-    return;
+    return refuseRequests(paxos, voters[taker] ?? self, requests, reason);
   }
   let fresh = requests;
   if (count > 0) {
@@ -48,6 +47,9 @@ export function proposeWaiting(paxos: Paxos): void {
   if (!first || (office && office.last + 1 < anyFrom)) return;
   const slot = Math.max(freeSlot(paxos), office ? anyFrom : 0);
   if (slot < anyFrom) {
-    for (const value of waiting.splice(0)) send(paxos, [leader], { type: 'Forward', value });
+    // What others have forwarded is never forwarded again: their clients repeat it.
+    for (const { taker, requests } of waiting.splice(0)) {
+      if (state.voters[taker] === state.self) send(paxos, [leader], { type: 'ForwardRequests', requests });
+    }
   } else if (rules.isInWindow(state.decidedUpTo, slot)) offer(paxos, slot, first);
 }

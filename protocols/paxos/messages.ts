@@ -70,13 +70,10 @@ export const messageSchema = v.variant('type', [
   message('PreVoteResponse', { ballot: int, promised: int }),
   /** MP8: news of a decision that no Accept carries. It needs no answer. */
   message('Commit', { ballot: int, decidedUpTo: int }),
-  message('Forward', { value }),
   /** FP2: asks for this vote, and casts it. */
   message('Propose', { vote: voteSchema }),
   message('Vote', { vote: voteSchema }),
-  // ReadIndex and its answer (MP13).
-  forClientsSchemas[0],
-  forClientsSchemas[1],
+  ...forClientsSchemas,
 ]);
 export type PaxosMessage = Frozen<v.InferOutput<typeof messageSchema>>;
 export type Message<T extends PaxosMessage['type']> = Extract<PaxosMessage, { type: T }>;
@@ -96,5 +93,5 @@ export const codec = variant<PaxosMessage, 'type'>('type', [
   ],
   ['Accepted', record({ type: constant('Accepted'), ...numbers, count: integer, last: integer })],
   ['Commit', record({ type: constant('Commit'), ballot: integer, decidedUpTo: integer })],
-  ['Forward', record({ type: constant('Forward'), value: valueCodec })],
+  ['ForwardRequests', record({ type: constant('ForwardRequests'), requests: list(requestCodec) })],
 ]) satisfies Codec<PaxosMessage>;

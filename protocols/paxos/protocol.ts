@@ -30,7 +30,7 @@ const says: Readonly<Record<string, string>> = {
   HeartbeatResponse: 'answers your heartbeat',
   PreVote: 'asks if you would promise',
   PreVoteResponse: 'would promise',
-  Forward: 'forwards a command',
+  ForwardRequests: 'forwards a command',
   Propose: 'asks for your vote',
   Vote: 'tells you its vote',
 };

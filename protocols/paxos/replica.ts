@@ -110,10 +110,9 @@ function onReceive(paxos: Paxos, from: ReplicaId, message: PaxosMessage): void {
       return leader.onPreVoteResponse(paxos, from, message);
     case 'Commit':
       return leader.onCommit(paxos, from, message);
-    case 'Forward':
-      // Only a replica with a ballot takes it: two others may each believe that the other leads.
-      if (paxos.state.proposer) take(paxos, message.value);
-      return;
+    case 'ForwardRequests':
+      if (!paxos.state.proposer) return onForClients(paxos, from, message);
+      return take(paxos, { taker: paxos.state.voters.indexOf(from), requests: message.requests });
     case 'Propose':
       return onPropose(paxos, from, message.vote);
     case 'Vote':

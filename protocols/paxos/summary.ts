@@ -7,7 +7,7 @@ import type { EntrySummary, Frozen, MessageSummary, ReplicaSummary } from '../co
 import { shortCommand, shorten } from '../contract/words.ts';
 import type { PaxosMessage, Value } from './messages.ts';
 import * as rules from './rules.ts';
-import { deedsMax, ownerOf, type PaxosState } from './state.ts';
+import { deedsMax, ownerOf, type Deed, type PaxosState } from './state.ts';
 
 /** `put x=1 and 3 more`. */
 export function textOf({ requests }: Value): string {
@@ -44,19 +44,32 @@ export type BallotSummary = Frozen<v.InferOutput<typeof detailSchema>>;
 
 export const detailOf = ({ detail }: ReplicaSummary) => detail as BallotSummary | undefined;
 
+/** A deed never changes, and stands in many summaries. */
+const summarized = new WeakMap<Deed, BallotSummary['deeds'][number]>();
+
+function summarizeDeed(deed: Deed): BallotSummary['deeds'][number] {
+  const known = summarized.get(deed);
+  if (known) return known;
+  const { did, slot, ballot } = deed;
+  const summary = { did, slot, ballot, step: 0, key: '', text: '' };
+  if (deed.did !== 'promise') {
+    const { taker, requests } = deed.value;
+    const [{ client = '', seq = 0 } = {}] = requests;
+    summary.key = `${taker} ${client.slice(0, 4)}${client.slice(-8)} ${seq} ${requests.length}`;
+    summary.text = textOf(deed.value);
+    summary.step = deed.step;
+  }
+  summarized.set(deed, summary);
+  return summary;
+}
+
 function summarizeBallots(state: Readonly<PaxosState>, log: readonly EntrySummary[]): BallotSummary {
   const { setting, voters, deeds, promises, decided, decidedUpTo, proposer, failures } = state;
   return {
     steps: setting.isLed ? setting.fastSteps + 1 : 0,
     quorum: rules.classicQuorum(voters.length),
     fastQuorum: rules.fastQuorum(voters.length),
-    deeds: deeds.map((deed) => {
-      if (deed.did === 'promise') return { ...deed, step: 0, key: '', text: '' };
-      const { value, ...vote } = deed;
-      const [{ client = '', seq = 0 } = {}] = value.requests;
-      const key = `${value.taker} ${client.slice(0, 4)}${client.slice(-4)} ${seq} ${value.requests.length}`;
-      return { ...vote, key, text: textOf(value) };
-    }),
+    deeds: deeds.map(summarizeDeed),
     promised: promises.get(0) ?? 0,
     known: log.map(({ index }) => index).filter((slot) => slot > decidedUpTo && decided.has(slot)),
     backsOff: failures > 0 && !proposer && state.waiting.length > 0,

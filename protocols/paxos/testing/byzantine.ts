@@ -111,9 +111,9 @@ const mutator: Mutator<PaxosMessage> = {
   corrupt: (message) =>
     message.type === 'Snapshot' ? { ...message, data: message.data.replaceAll('1', '2') } : null,
   withoutClient(message, client) {
-    if (message.type !== 'Forward') return message;
-    const requests = message.value.requests.filter((request) => request.client !== client);
-    return requests.length > 0 ? { ...message, value: { ...message.value, requests } } : null;
+    if (message.type !== 'ForwardRequests') return message;
+    const requests = message.requests.filter((request) => request.client !== client);
+    return requests.length > 0 ? { ...message, requests } : null;
   },
 };
 

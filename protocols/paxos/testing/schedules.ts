@@ -1,2 +1,109 @@
-import type { Script } from '../../checking/schedule.ts';
-export const bugScripts: Record<string, readonly Script[]> = {};
+/** Schedules by hand: for the scenarios, and for the bugs that random runs rarely find. */
+import { quietWorld, stepsAt, type Action, type Script, type Step } from '../../checking/schedule.ts';
+import { timers } from '../state.ts';
+
+export const write = (client: number, value: string): Action => ({
+  type: 'request',
+  client,
+  command: { op: 'put', key: 'lunch', value },
+});
+export const ring = (machine: number, timer: string): Action => ({ type: 'ring', machine, timer });
+export const deliverAll: Action = { type: 'deliverAll' };
+export const dropAll: Action = { type: 'dropAll' };
+
+/** The oldest packet from `from` to each of `to` arrives. */
+export const deliver = (from: number, ...to: number[]): Action[] =>
+  to.map((one) => ({ type: 'deliver', from, to: one, nth: 0 }));
+/** The oldest packet from each of `from` arrives at `to`. */
+export const answer = (to: number, ...from: number[]): Action[] => from.flatMap((one) => deliver(one, to));
+/** The machine crashes with its client, and all packets are lost. */
+export const die = (machine: number): Action[] => [
+  { type: 'crash', machine, write: 'lost' },
+  { type: 'vanish', client: machine },
+  dropAll,
+];
+/** Nobody hears a leader any more, and the election timer of `machine` expires first. */
+export const stands = (machine: number, n: number): Action[] => [
+  ...Array.from({ length: n }, (_, i) => ring(i, timers.leaderHeard)),
+  ring(machine, timers.election),
+];
+
+type Move = Action | readonly Action[];
+
+/** Time stands still, and a person makes one move every 100 ticks. */
+export const byHand = (...moves: readonly Move[]): Step[] =>
+  [{ type: 'freeze' } as const, ...moves].flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
+
+const names = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo'];
+
+export function scriptOf(
+  [protocol, nodes, title]: readonly [string, number, string],
+  steps: readonly Step[],
+  world: Partial<Script['world']> = {},
+): Script {
+  return {
+    ...{ title, protocol, bug: null, steps: [...steps], until: (steps.at(-1)?.at ?? 0) + 100 },
+    world: { ...quietWorld, nodes, clients: nodes, names: names.slice(0, nodes), ...world },
+  };
+}
+
+/** SPS2 with five replicas. */
+export const chosenUnknown = scriptOf(
+  ['paxos', 5, 'Chosen, and nobody knows it'],
+  byHand(
+    ...[write(1, 'pizza'), deliver(1, 0, 3), answer(1, 0, 3), deliver(1, 0, 3), die(1)],
+    ...[write(2, 'soup'), deliver(2, 0, 4), answer(2, 0, 4), deliverAll],
+  ),
+);
+
+/** MPS1. */
+export const gaps = scriptOf(
+  ['multipaxos', 3, 'A new leader finds gaps'],
+  byHand(
+    ...[stands(0, 3), deliverAll, write(0, 'tea'), write(0, 'soup'), write(0, 'pizza')],
+    ...[{ type: 'deliver', from: 0, to: 1, nth: 2 } as const, die(0), stands(1, 3), deliverAll],
+    [ring(1, timers.heartbeat), deliverAll],
+  ),
+);
+
+/** Every packet takes as long as every other, so two proposers keep in step. */
+export const evenDelays = { network: { ...quietWorld.network, delayMin: 100 }, pace: 'wifi' } as const;
+
+/** SPS9. */
+const latePromise = scriptOf(
+  ['paxos', 3, 'A promise arrives one ballot late'],
+  byHand(
+    ...[write(1, 'pizza'), deliver(1, 0), write(2, 'soup'), deliver(2, 0), answer(2, 0), deliver(2, 0)],
+    ...[ring(1, timers.retry), answer(1, 0)],
+  ),
+);
+
+/** MPS5. */
+const lateAcceptance = scriptOf(
+  ['multipaxos', 5, 'An acceptance arrives one ballot late'],
+  byHand(
+    ...[stands(0, 5), deliverAll, write(0, 'pizza'), deliver(0, 1)],
+    [{ type: 'hold', from: 1, to: 0, nth: 0 }, dropAll],
+    [1, 3, 4].map((to): Action => ({ type: 'filter', from: 0, to, message: 'Accept' })),
+    ...[ring(0, timers.checkQuorum), ring(0, timers.checkQuorum), stands(0, 5), deliverAll],
+    answer(0, 1),
+  ),
+);
+
+/** MPS4. */
+export const twoCandidates = scriptOf(
+  ['multipaxos', 3, 'A second replica wants to lead'],
+  [
+    ...stepsAt(1, ring(0, timers.election)),
+    ...stepsAt(200, ring(1, timers.election), { type: 'heal', core: [0, 1, 2] }),
+  ],
+  { network: { ...quietWorld.network, delayMin: 25 } },
+);
+
+export const bugScripts: Readonly<Record<string, readonly Script[]>> = {
+  'old-promises-count': [latePromise],
+  'old-acceptances-count': [lateAcceptance],
+  'leader-fights-back': [twoCandidates],
+  'own-value': [chosenUnknown],
+  'value-of-most-promises': [chosenUnknown],
+};

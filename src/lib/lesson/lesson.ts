@@ -95,6 +95,8 @@ export type Lever = 'crash' | 'restart' | 'restartWiped' | 'pause' | 'wake' | 'h
 export type Action =
   | { readonly pull: Lever }
   | { readonly send: LessonCommand }
+  /** The rest waits until its replica reports this event. A command before it does not wait for its answer. */
+  | { readonly on: string }
   | { readonly links: Who; readonly cut?: 'both' | 'in' | 'out'; readonly delayMs?: number }
   /** `lie`: its id on the menu. */
   | { readonly lie: string; readonly to?: Who; readonly with?: Who }

@@ -54,6 +54,8 @@ export class Participant {
   /** How many messages its replica had sent before this step; `null` until people may act. */
   #sentBefore: number | null = null;
   #isPerformed = false;
+  /** The part of its act that waits for an event. */
+  #awaited: { readonly on: string; readonly rest: readonly Action[] } | null = null;
   /** Whether the page was reloaded. A reload restarts the replica and heals its links. */
   #isReloaded = false;
   #waitedMs = 0;
@@ -86,7 +88,7 @@ export class Participant {
     if (!state || this.#run.phase === 'verdict' || clusterOf(this.#lesson, this.#run).scenario)
       return false;
     const { condition, links, lies } = this.#wanted();
-    const isSettled = state.condition !== 'starting' && condition !== 'wiped';
+    const isSettled = state.condition !== 'starting' && condition !== 'wiped' && !this.#awaited;
     const areAsWanted = state.hasFaults === links.length > 0 && state.isLying === lies.length > 0;
     return isSettled && (state.condition !== condition || !areAsWanted);
   }
@@ -104,7 +106,7 @@ export class Participant {
     if (run.epoch !== before.epoch) [this.#answers, this.firstEntry] = [[], ''];
     if (run.turn !== before.turn) {
       [this.votes, this.actedBy, this.#sentBefore] = [[], null, null];
-      [this.#isPerformed, this.#waitedMs, this.#notes] = [false, 0, []];
+      [this.#isPerformed, this.#waitedMs, this.#notes, this.#awaited] = [false, 0, [], null];
     }
     const state = this.#state;
     if (!state) return;
@@ -139,6 +141,10 @@ export class Participant {
   /** Its replica has reported an event. */
   note(note: Note): void {
     this.#notes = [...this.#notes.slice(1 - listMax), note];
+    const awaited = this.#awaited;
+    if (!awaited || awaited.on !== note.note) return;
+    this.#awaited = null;
+    this.#perform(awaited.rest);
   }
 
   /** Gives or changes its answer, while the question is open. */
@@ -159,7 +165,7 @@ export class Participant {
 
   /** Undoes the faults that the person set outside the lesson. If there are none, undoes the press of this step. */
   undo(): void {
-    if (!this.isAstray && this.mayUndo) [this.actedBy, this.#isPerformed] = [null, false];
+    if (!this.isAstray && this.mayUndo) [this.actedBy, this.#isPerformed, this.#awaited] = [null, false, null];
     this.#restore();
   }
 
@@ -201,12 +207,15 @@ export class Participant {
   #perform([action, ...rest]: readonly Action[]): void {
     if (!action) return;
     const machine = this.#machine;
+    if ('on' in action) return void (this.#awaited = { on: action.on, rest });
     if ('send' in action) {
+      const goesOn = rest[0] !== undefined && 'on' in rest[0];
+      if (goesOn) this.#perform(rest);
       const answers = this.#answers;
       const place = answers.push(null) - 1;
       return machine.send(action.send, ({ ok, value }, ms) => {
         answers[place] = { ok, value: value && short(value), ms: Math.round(ms) };
-        if (answers === this.#answers) this.#perform(rest);
+        if (answers === this.#answers && !goesOn) this.#perform(rest);
       });
     }
     if ('pull' in action) machine.pull(action.pull);

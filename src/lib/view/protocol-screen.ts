@@ -2,6 +2,8 @@
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import type { Terms } from '#protocols/contract/terms.ts';
 import type { Component } from 'svelte';
+import type { StageClock } from './time/clock.ts';
+import type { Run } from './time/run.ts';
 import type { SeatView } from './types.ts';
 
 export interface Picture {
@@ -25,6 +27,8 @@ export interface Progress {
 
 export interface CloseUpProps {
   readonly seats: readonly SeatView[];
+  /** The pictures so far, and the time of the stage. */
+  readonly time: { readonly run: Run; readonly clock: StageClock };
   /** The names of the epoch's switches that are on. */
   readonly switches: readonly string[];
   /** Shows a sentence, and explains its words. */

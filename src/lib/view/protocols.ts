@@ -4,12 +4,16 @@ import BasicTree from './hotstuff/BasicTree.svelte';
 import ChainedTree from './hotstuff/ChainedTree.svelte';
 import JolteonTree from './hotstuff/JolteonTree.svelte';
 import { votesCollected as progress } from './hotstuff/progress.ts';
+import Ballots from './paxos/Ballots.svelte';
 import SlotMatrix from './pbft/SlotMatrix.svelte';
 import { progressOf } from './pbft/slots.ts';
 import type { Picture, ProtocolScreen } from './protocol-screen.ts';
 
 /** By the protocol's name. The others have only the table of their logs. */
-const pictures: Readonly<Record<string, Picture>> = {
+const pictures: Readonly<Record<string, Partial<Picture>>> = {
+  paxos: { closeUp: Ballots },
+  multipaxos: { closeUp: Ballots },
+  fastpaxos: { closeUp: Ballots },
   pbft: { closeUp: SlotMatrix, progress: progressOf },
   hotstuff: { closeUp: ChainedTree, progress },
   jolteon: { closeUp: JolteonTree, progress },

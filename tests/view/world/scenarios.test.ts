@@ -17,6 +17,8 @@ const ab: Claim[] = [
 const refusals = [/^S2 .*S5.*log/, /^S3 .*S5.*log/];
 const twoLeaders = 'leads 1: tea! | leads 2: tea! soup! | tea! soup! | tea! soup! | tea!';
 
+const pizzaUnknown = 'pizza | down: pizza | - | pizza | -';
+
 const claims: Readonly<Record<string, readonly Claim[]>> = {
   'figure-8 Without the rule': [
     ...ab,
@@ -79,6 +81,27 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
       /^S4 does not vote .* leaves out/,
     ],
     ['down: teal! | teal! plum! | teal! plum! | leads 11: teal! plum!'],
+  ],
+  'chosen-and-unknown With the rule': [
+    [pizzaUnknown],
+    ['pizza | down: pizza | pizza | pizza | -', /Eva wanted .*soup, but must propose .*pizza/],
+    ['pizza! soup! | down: pizza | pizza! soup! | pizza! soup! | pizza! soup!'],
+  ],
+  'chosen-and-unknown Without the rule': [
+    [pizzaUnknown],
+    ['soup! | down: pizza | soup! | soup! | soup!', /^Violation/],
+  ],
+  duel: [
+    ['- | pizza | soup | - | -', /Eva gives up ballot 17/],
+    [Array(5).fill('soup! pizza!').join(' | '), /Ben gives up ballot 21/],
+  ],
+  gaps: [
+    ['down: tea soup pizza | pizza | -'],
+    ['down: tea soup pizza | leads 4: pizza! | pizza!', /one value again, and fills 2 gaps/],
+  ],
+  collision: [
+    ['leads 5: pizza | pizza | pizza | soup | soup'],
+    [`leads 5: ${Array(5).fill('pizza! soup!').join(' | ')}`, /^Values collide in slot 1/],
   ],
   'next-leader': [
     ['leads 4: teal! | teal! | teal! | teal!'],

@@ -3,6 +3,7 @@
   import type { Picture } from '../../view/time/run.ts';
   import Caught from '../panels/Caught.svelte';
   import { roomProtocol, setRoomProtocol } from '../protocol.ts';
+  import { getLookBack } from '../time/context.ts';
   import Explained from '../parts/Explained.svelte';
   import LogNotes from './LogNotes.svelte';
   import LogTable from './LogTable.svelte';
@@ -18,6 +19,7 @@
   const { header, seats, flights, convictions } = $derived(picture);
   setRoomProtocol(() => header.protocol);
   const room = roomProtocol();
+  const lookBack = getLookBack();
   const isEmpty = $derived(seats.every(({ summary }) => !summary?.lastIndex));
   const CloseUp = $derived(look === 'logs' || isEmpty ? null : room.screen.closeUp);
   let width = $state(0);
@@ -33,7 +35,7 @@
     {#if look === 'evidence' && convictions.length > 0}
       <Caught {convictions} />
     {:else if CloseUp}
-      <CloseUp {seats} switches={header.switches} {Explained} />
+      <CloseUp {seats} switches={header.switches} time={lookBack()} {Explained} />
     {:else}
       <LogTable {seats} rowsMax={8} />
       <LogNotes {seats} />

@@ -5,6 +5,7 @@
   import LogTable from './LogTable.svelte';
   import Panel from '../parts/Panel.svelte';
   import { roomProtocol, setRoomProtocol } from '../protocol.ts';
+  import { getLookBack } from '../time/context.ts';
   import Ring from './Ring.svelte';
   import type { RoomView } from '../../view/types.ts';
   import type { PastPicture, Picture } from '../../view/time/run.ts';
@@ -25,6 +26,7 @@
   setRoomProtocol(() => (past ?? view).header.protocol);
   const shown = $derived(past ?? view);
   const room = roomProtocol();
+  const lookBack = getLookBack();
   const words = $derived(room.screen.terms);
   const CloseUp = $derived(room.screen.closeUp);
   const committed = $derived(
@@ -41,7 +43,7 @@
   </div>
   <div class="log" data-panel="log">
     <Panel title={words.logs} summary="{words.done} to {words.entry} {committed}" fill>
-      {#if CloseUp}<CloseUp seats={shown.seats} switches={shown.header.switches} {Explained} />{/if}
+      {#if CloseUp}<CloseUp seats={shown.seats} switches={shown.header.switches} time={lookBack()} {Explained} />{/if}
       <LogTable seats={shown.seats} removed={past?.removed} />
       <LogNotes seats={shown.seats} />
     </Panel>

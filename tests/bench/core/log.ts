@@ -2,6 +2,8 @@
  * Measures the cost of a commit with a long log, which must not depend on its length. No snapshots shorten these logs;
  * each grows by the measured commits.
  */
+import { raft } from '#protocols/raft/protocol.ts';
+import { createReplica } from '#protocols/raft/replica.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { interleaved, median, seconds, type BenchOptions, type Row } from './measure.ts';
 import { SynodCluster } from './synod.ts';
@@ -13,7 +15,10 @@ const measured = 64 * 300;
 export async function measureLog({ repeat }: BenchOptions): Promise<Row[]> {
   // One cluster for each length, filled before the measurement.
   const clusters = lengths.map((length) => {
-    const cluster = new SynodCluster(3, { ...rules, isSnapshotDue: () => false });
+    const cluster = new SynodCluster(3, {
+      ...raft,
+      create: (context) => createReplica(context, { ...rules, isSnapshotDue: () => false }),
+    });
     cluster.commit(Math.floor(length / load.batch) * load.batch, load);
     return cluster;
   });

@@ -4,8 +4,8 @@
  * repetition.
  *
  * All subjects of `commits` get the same requests in the same closed loop. They use plain function calls, write at
- * once, and have their own services. This core and the npm package implement all of Raft; this core also takes
- * snapshots.
+ * once, and have their own services. They are all protocols of the registry that sign nothing, the npm package's Raft,
+ * which takes no snapshots, and Raft's bare message pattern.
  *
  *   --repeat 5       repetitions
  *   --commands 40000 commands per measurement; with Ed25519, one decision for each 100, or each 400 in batches

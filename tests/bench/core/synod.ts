@@ -1,73 +1,95 @@
-/** The Raft core of this project. Writes finish at once. */
+/** The cores of this project that sign nothing. Writes finish at once, and time passes only when nothing else can. */
 import type { Event } from '#protocols/contract/replica.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { Service } from '#protocols/contract/service.ts';
 import { profiles } from '#protocols/contract/timing.ts';
-import type { RaftMessage } from '#protocols/raft/messages.ts';
-import { createReplica } from '#protocols/raft/replica.ts';
-import type { Rules } from '#protocols/raft/rules.ts';
-import { ClosedLoop, type Load, type Subject } from './subject.ts';
+import type { AnyProtocol } from '#protocols/registry.ts';
+import { ClosedLoop, requestOf, type Load, type Subject } from './subject.ts';
 
-type Inbox = Event<RaftMessage>[];
+interface Machine {
+  readonly self: ReplicaId;
+  readonly replica: ReturnType<AnyProtocol['create']>;
+  inbox: Event<unknown>[];
+  /** When each timer expires. */
+  readonly timers: Map<string, number>;
+}
 
 export class SynodCluster implements Subject {
-  readonly #replicas: ReturnType<typeof createReplica>[];
-  readonly #inboxes: Inbox[];
-  readonly #places: ReadonlyMap<ReplicaId, number>;
-  #committed = 0;
+  readonly #machines: ReadonlyMap<ReplicaId, Machine>;
+  /** It gets the requests: the leader, or the first replica if there is none. */
+  #first: Machine;
+  #now = 0;
+  #committed = 1;
   #answered = 0;
 
-  /** @param rules the replicas' rules; default: the honest ones */
-  constructor(n: number, rules?: Rules) {
+  constructor(n: number, protocol: Pick<AnyProtocol, 'create' | 'summarize'>) {
     const ids = Array.from({ length: n }, (_, i) => i.toString(16).padStart(32, '0') as ReplicaId);
-    this.#places = new Map(ids.map((id, i) => [id, i]));
-    this.#inboxes = ids.map(() => []);
-    this.#replicas = ids.map((self) => {
-      const service = new Service();
-      return createReplica({ self, voters: ids, timing: profiles.fast, service }, rules);
+    const all = ids.map((self): Machine => {
+      const context = { self, voters: ids, timing: profiles.fast, service: new Service() };
+      return { self, replica: protocol.create(context), inbox: [], timers: new Map() };
     });
-    for (const [i] of ids.entries()) {
-      this.#step(i, { type: 'start', durable: new Map(), incarnation: 1 });
+    this.#machines = new Map(all.map((one) => [one.self, one]));
+    this.#first = all[0] as Machine;
+    for (const one of all) this.#step(one, { type: 'start', durable: new Map(), incarnation: 1 });
+    // The cluster is ready when it has answered one request.
+    while (this.#answered === 0) {
+      this.#expire();
+      this.#step(this.#first, { type: 'request', requests: [requestOf(1, 1)] });
+      while (this.#round());
     }
-    this.#step(0, { type: 'timeout', timer: 'election' });
-    this.#settle();
+    const leader = all.find(({ replica }) => protocol.summarize(replica.state).role === 'leader');
+    this.#first = leader ?? this.#first;
   }
 
   commit(count: number, load: Load): void {
     const loop = new ClosedLoop(this.#committed + 1, count, load);
     this.#committed += count;
     while (!loop.isDone) {
-      for (const requests of loop.due()) this.#step(0, { type: 'request', requests });
       this.#answered = 0;
-      this.#round();
+      for (const requests of loop.due()) this.#step(this.#first, { type: 'request', requests });
+      if (!this.#round()) this.#expire();
       loop.answered(this.#answered);
     }
   }
 
-  #settle(): void {
-    while (this.#inboxes.some(({ length }) => length > 0)) this.#round();
-  }
-
-  /** Every replica handles all its messages. */
-  #round(): void {
-    for (const i of this.#replicas.keys()) {
-      const events = this.#inboxes[i] as Inbox;
-      this.#inboxes[i] = [];
-      for (const event of events) this.#step(i, event);
+  /** Every replica handles all its messages. Returns whether there were any. */
+  #round(): boolean {
+    let handled = 0;
+    for (const machine of this.#machines.values()) {
+      const events = machine.inbox;
+      machine.inbox = [];
+      handled += events.length;
+      for (const event of events) this.#step(machine, event);
     }
+    return handled > 0;
   }
 
-  #step(i: number, event: Event<RaftMessage>): void {
-    const replica = this.#replicas[i] as ReturnType<typeof createReplica>;
-    const { self } = replica.state;
+  /** Lets the next timer expire, if one runs. */
+  #expire(): void {
+    const [next] = [...this.#machines.values()]
+      .flatMap((machine) => [...machine.timers].map(([timer, at]) => ({ machine, timer, at })))
+      .sort((a, b) => a.at - b.at);
+    if (!next) return;
+    this.#now = next.at;
+    next.machine.timers.delete(next.timer);
+    this.#step(next.machine, { type: 'timeout', timer: next.timer });
+  }
+
+  #step(machine: Machine, event: Event<unknown>): void {
+    const { self, replica, timers } = machine;
     for (const effect of replica.step(event)) {
-      if (effect.type === 'reply') this.#answered++;
-      if (effect.type !== 'send') continue;
-      const received = { type: 'receive', from: self, message: effect.message } as const;
-      for (const to of effect.to) {
-        if (to === self) this.#step(i, received);
-        else this.#inboxes[this.#places.get(to) as number]?.push(received);
-      }
+      if (effect.type === 'send') {
+        const received = { type: 'receive', from: self, message: effect.message } as const;
+        for (const to of effect.to) {
+          if (to === self) this.#step(machine, received);
+          else this.#machines.get(to)?.inbox.push(received);
+        }
+      } else if (effect.type === 'reply') {
+        if (effect.reply.type === 'done') this.#answered++;
+      } else if (effect.type === 'setTimer') {
+        const ticks = machine === this.#first ? effect.ticksMin : effect.ticksMax;
+        timers.set(effect.timer, this.#now + ticks);
+      } else if (effect.type === 'cancelTimer') timers.delete(effect.timer);
     }
   }
 }

@@ -21,6 +21,9 @@ export type AnyProtocol = Protocol<unknown, unknown, unknown>;
 /** All names, for schemas: the protocol name in a genesis comes from outside. */
 export const protocolNames = Object.keys(protocols) as ProtocolName[];
 
+/** The protocols that are shown side by side until somebody chooses others. */
+export const compared: readonly ProtocolName[] = ['raft', 'pbft', 'hotstuff'];
+
 export function protocolNamed(name: ProtocolName): AnyProtocol {
   return protocols[name];
 }
@@ -34,6 +37,8 @@ export interface Family {
   readonly title: string;
   /** Who it is for, in one sentence. */
   readonly promise: string;
+  /** Whether its replicas sign what they say, so that some of them may lie. */
+  readonly signed: boolean;
   /** Replicas that *Try alone* starts: the fewest that tolerate one liar, or five if the protocol tolerates none. */
   readonly alone: number;
   /** The first one is the default. */
@@ -54,7 +59,7 @@ export const families: readonly Family[] = [...new Set(familyTitles)].map((title
     });
   const forms = choices as [Choice, ...Choice[]];
   const { promise, signed, votersMin } = protocolNamed(forms[0].name);
-  return { title, promise, alone: signed ? votersMin : 5, forms };
+  return { title, promise, signed, alone: signed ? votersMin : 5, forms };
 });
 
 /** The family that `name` is a form of. */

@@ -2,6 +2,7 @@
   import { onMount, untrack } from 'svelte';
   import type { Family, ProtocolName } from '#protocols/registry.ts';
   import type { HomeActions } from '../actions.ts';
+  import FamilyChoice from '../parts/FamilyChoice.svelte';
 
   /** The forms to start a room, to join one and to try alone. They hold names and codes while people type. */
   interface Props {
@@ -94,15 +95,7 @@
       {family ? `${family.alone} replicas of ${family.title}` : 'A whole cluster'}, simulated in
       this tab. Crash them, slow down time, go back, or deliver each message by hand.
     </p>
-    <fieldset>
-      <legend>Protocol</legend>
-      {#each families as { title, forms } (title)}
-        <label>
-          <input type="radio" name="alone" value={forms[0].name} bind:group={protocol} />
-          {title}
-        </label>
-      {/each}
-    </fieldset>
+    <FamilyChoice {families} chosen={protocol} onChoose={(name) => (protocol = name)} />
     <button disabled={busy}>Try alone</button>
   </form>
 </div>
@@ -133,8 +126,7 @@
     padding-bottom: var(--s2);
   }
 
-  label,
-  legend {
+  label {
     display: block;
     padding-bottom: 2px;
   }
@@ -148,33 +140,6 @@
   .code {
     text-transform: uppercase;
     letter-spacing: 0.06em;
-  }
-
-  legend {
-    color: var(--ink-soft);
-    font-size: var(--t-s);
-    font-weight: 450;
-  }
-
-  fieldset {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--s2);
-  }
-
-  fieldset label {
-    display: flex;
-    align-items: center;
-    gap: var(--s2);
-    min-height: var(--touch);
-    padding: 0 var(--s3);
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-  }
-
-  fieldset label:has(:checked) {
-    border-color: var(--ink);
-    background: var(--raised);
   }
 
   button {

@@ -10,9 +10,9 @@
 <div class="lead">
   <div>
     <p class="claim" translate="yes">
-      Phones and browser tabs become one small database. Each holds a real copy, and they use Raft,
-      PBFT or HotStuff to agree on every change. Crash your copy, cut it off or make it lie, and
-      watch what the others do.
+      Phones and browser tabs become one small database. Each holds a real copy, and they use a
+      protocol such as Raft, Paxos or PBFT to agree on every change. Crash your copy, cut it off or
+      make it lie, and watch what the others do.
     </p>
     <a class="button primary" href="#/lessons/who-takes-over">
       Start here: crash the leader <span class="small">3 minutes, alone</span>

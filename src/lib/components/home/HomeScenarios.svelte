@@ -11,6 +11,14 @@
   }
 </script>
 
+<section aria-label="Side by side">
+  <h2><a href="#/compare">Compare protocols side by side</a></h2>
+  <p class="soft small">
+    The same commands and the same fault under each: what holds, how many messages it takes, and how
+    long it stops.
+  </p>
+</section>
+
 <section aria-label="Lessons">
   <h2>Lessons, by chapter of the book</h2>
   <p class="soft small">Guess what will happen, then try it. They work alone, and in a room.</p>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { families, familyOf, type ProtocolName, protocolNamed } from '#protocols/registry.ts';
   import { screenOf } from '../../view/protocols.ts';
+  import FamilyChoice from '../parts/FamilyChoice.svelte';
   import Fold from '../parts/Fold.svelte';
   import RadioCards from '../parts/RadioCards.svelte';
   import SizeFigures from './SizeFigures.svelte';
@@ -21,12 +22,7 @@
   }
   const { chosen, seats, onChoose, switches, onTurn, fixed = false }: Props = $props();
 
-  const choices = families.map(({ title, promise, forms: [first] }) => ({
-    name: first.name,
-    title,
-    why: promise,
-  }));
-  const { title, forms } = $derived(familyOf(chosen));
+  const { title, promise, forms } = $derived(familyOf(chosen));
   const { switches: offered } = $derived(protocolNamed(chosen));
   const form = $derived(forms.length > 1 ? forms.find(({ name }) => name === chosen) : undefined);
   const on = $derived(offered.filter(({ name }) => switches.includes(name)));
@@ -40,7 +36,11 @@
   );
 </script>
 
-<RadioCards legend="Protocol" {choices} chosen={forms[0].name} {onChoose} {fixed} />
+<fieldset class="cards">
+  <legend>Protocol</legend>
+  {#if !fixed}<FamilyChoice {families} chosen={forms[0].name} {onChoose} />{/if}
+  <p class="small"><strong>{title}</strong> {promise}</p>
+</fieldset>
 {#if form || (fixed ? on : offered).length > 0}
   <Fold title="Details" chosen="{form ? `${form.title}, ` : ''}{details}.">
     {#if form}

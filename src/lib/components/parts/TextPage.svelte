@@ -3,11 +3,17 @@
   import Wordmark from './Wordmark.svelte';
 
   /** A page to read, with a way back to the start. `translate`: whether browsers may translate it. */
-  const { title, translate, children }: { title: string; translate?: 'yes'; children: Snippet } =
-    $props();
+  interface Props {
+    readonly title: string;
+    readonly translate?: 'yes';
+    /** For a page with a table. */
+    readonly isWide?: boolean;
+    readonly children: Snippet;
+  }
+  const { title, translate, isWide = false, children }: Props = $props();
 </script>
 
-<main {translate}>
+<main {translate} class:wide={isWide}>
   <p><a href="#/" aria-label="Back to the start"><Wordmark /></a></p>
   <h1>{title}</h1>
   {@render children()}
@@ -19,6 +25,10 @@
     margin: 0 auto;
     padding: var(--s4);
     line-height: 1.55;
+  }
+
+  .wide {
+    max-width: 80rem;
   }
 
   main :global(h2) {

@@ -1,0 +1,41 @@
+<script lang="ts">
+  import type { Family, ProtocolName } from '#protocols/registry.ts';
+
+  /** The protocols by name, in two groups by the faults that they tolerate. The value of each is its first form. */
+  interface Props {
+    readonly families: readonly Family[];
+    readonly chosen: ProtocolName;
+    readonly onChoose: (name: ProtocolName) => void;
+  }
+  const { families, chosen, onChoose }: Props = $props();
+  const group = $props.id();
+  const groups = $derived([
+    { legend: 'For replicas that may crash', all: families.filter(({ signed }) => !signed) },
+    { legend: 'For replicas that may also lie', all: families.filter(({ signed }) => signed) },
+  ]);
+</script>
+
+{#each groups as { legend, all } (legend)}
+  <fieldset class="chips">
+    <legend class="small soft">{legend}</legend>
+    {#each all as { title, forms: [{ name }] } (name)}
+      <label>
+        <input
+          type="radio"
+          name={group}
+          value={name}
+          checked={name === chosen}
+          onchange={() => onChoose(name)}
+        />
+        {title}
+      </label>
+    {/each}
+  </fieldset>
+{/each}
+
+<style>
+  legend {
+    padding-bottom: 2px;
+    font-weight: 450;
+  }
+</style>

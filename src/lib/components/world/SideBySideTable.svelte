@@ -1,0 +1,110 @@
+<script lang="ts">
+  import { rowTitles, type Cell } from '../../view/world/side-by-side.ts';
+
+  /** One column for each protocol; the last ones may not be measured yet. On a phone, a row becomes a list. */
+  interface Props {
+    readonly titles: readonly string[];
+    readonly columns: readonly (readonly Cell[])[];
+  }
+  const { titles, columns }: Props = $props();
+</script>
+
+<table aria-label="What was measured" aria-busy={columns.length < titles.length}>
+  <thead>
+    <tr>
+      <th scope="col"><span class="unseen">Figure</span></th>
+      {#each titles as title (title)}<th scope="col">{title}</th>{/each}
+    </tr>
+  </thead>
+  <tbody>
+    {#each rowTitles as { title, about }, row (title)}
+      <tr>
+        <th scope="row">{title} <span class="about small soft">{about}</span></th>
+        {#each titles as protocol, column (protocol)}
+          {@const cell = columns[column]?.[row]}
+          <td>
+            <span class="protocol">{protocol}</span>
+            {#if cell}
+              <div>
+                <a class="figure number tone-{cell.tone}" href={cell.href}>{cell.text}</a>
+                <ul class="small soft" class:runs={cell.all}>
+                  {#each cell.parts ?? [] as part (part)}<li>{part}</li>{/each}
+                  {#each cell.all ?? [] as { href, text }, i (i)}<li>
+                      <a {href}>{text}</a>
+                    </li>{/each}
+                </ul>
+              </div>
+            {:else}<span class="soft">…</span>{/if}
+          </td>
+        {/each}
+      </tr>
+    {/each}
+  </tbody>
+</table>
+
+<style>
+  table {
+    width: 100%;
+    table-layout: fixed;
+    border-collapse: collapse;
+    background: var(--surface);
+    line-height: 1.35;
+  }
+
+  th,
+  td {
+    padding: var(--s2) var(--s3);
+    border: 1px solid var(--line);
+    text-align: left;
+    vertical-align: top;
+  }
+
+  .about {
+    display: block;
+    font-weight: 400;
+  }
+
+  .protocol {
+    display: none;
+  }
+
+  a {
+    display: inline-block;
+    min-width: 24px;
+    min-height: 24px;
+  }
+
+  .figure {
+    font-size: var(--t-l);
+    font-weight: 650;
+  }
+
+  .runs {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--s2);
+  }
+
+  @media (max-width: 760px) {
+    thead {
+      display: none;
+    }
+
+    th {
+      display: block;
+      background: var(--sunken);
+    }
+
+    td {
+      display: grid;
+      grid-template-columns: 6.5rem minmax(0, 1fr);
+      align-items: baseline;
+      gap: var(--s2);
+      border-top: 0;
+    }
+
+    .protocol {
+      display: block;
+    }
+  }
+</style>

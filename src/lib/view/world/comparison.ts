@@ -1,0 +1,274 @@
+/**
+ * One script of requests and faults, played under any protocol. The script names roles ("the leader"), so each run
+ * turns it into steps of its own. Every figure is measured in such a run, and comes with the moment that shows it.
+ */
+import type { AnyHarness } from '#protocols/checking/harness.ts';
+import { quietWorld, stepsAt, type Action } from '#protocols/checking/schedule.ts';
+import type { Script, Step } from '#protocols/checking/schedule.ts';
+import type { CountSorter } from '#protocols/contract/counts.ts';
+import type { Ticks } from '#protocols/contract/replica.ts';
+import { sumOf, type Totals } from '../../host/tally.ts';
+import type { TraceEvent } from '../../host/trace.ts';
+import { judgeHistory } from '../../simulator/checks/history.ts';
+import { playbackOf, type Playback } from '../../simulator/playback.ts';
+import type { Simulation } from '../../simulator/simulation.ts';
+import { aloneNames } from './scenarios.ts';
+
+/** Every message takes this long, and the stream has one command in this time. */
+export const delayTicks = 100;
+/** A run waits this long for something that should happen, and then goes on without it. */
+const patienceTicks = 60_000;
+/** After this long, no message of an earlier command is on its way. */
+const quietTicks = 2_000;
+
+export interface Fault {
+  /** Part of the address. */
+  readonly name: string;
+  readonly title: string;
+  /** What happens, after “A client writes ten commands a second.” */
+  readonly text: string;
+  readonly does: 'crash' | 'cut';
+  readonly ticks: Ticks;
+  /** The machines that it hits, of all machines in the order of their seats, from the leader on. */
+  hits(machines: readonly number[]): number[];
+}
+
+export const faults: readonly [Fault, ...Fault[]] = [
+  {
+    name: 'leader-crashes',
+    title: 'The leader crashes',
+    text: 'The leader crashes, and restarts 10 s later.',
+    ...{ does: 'crash', ticks: 10_000, hits: (all) => all.slice(0, 1) },
+  },
+  {
+    name: 'two-crash',
+    title: 'Two crash',
+    text: 'The leader and the replica in the next seat crash, and restart 10 s later.',
+    ...{ does: 'crash', ticks: 10_000, hits: (all) => all.slice(0, 2) },
+  },
+  {
+    name: 'follower-crashes',
+    title: 'A follower crashes',
+    text: 'The replica in the seat after the leader crashes, and restarts 10 s later.',
+    ...{ does: 'crash', ticks: 10_000, hits: (all) => all.slice(1, 2) },
+  },
+  {
+    name: 'partition',
+    title: 'A partition',
+    text: 'The network is cut in two for 10 s. The leader is on the smaller side, and the client on the larger.',
+    ...{ does: 'cut', ticks: 10_000, hits: (all) => all.slice(0, (all.length - 1) >> 1) },
+  },
+  {
+    name: 'power-cut',
+    title: 'All crash',
+    text: 'All replicas crash, and restart 1 s later.',
+    ...{ does: 'crash', ticks: 1_000, hits: (all) => [...all] },
+  },
+  {
+    name: 'no-fault',
+    title: 'No fault',
+    text: 'Nothing fails.',
+    ...{ does: 'crash', ticks: 1_000, hits: () => [] },
+  },
+];
+
+export interface Plan {
+  readonly fault: Fault;
+  readonly nodes: number;
+  /** The random timeouts are drawn from it. */
+  readonly seed: number;
+}
+
+/** Messages between replicas by name, and when the first was sent. */
+export interface Messages {
+  readonly at: Ticks;
+  readonly byName: Totals;
+}
+
+export interface Measures {
+  /** The run: it plays the same anywhere. */
+  readonly script: Script;
+  /** One command, sent to the leader of a quiet cluster: how long until one replica, and until all, executed it. */
+  readonly alone: Messages & { readonly firstTicks: Ticks; readonly allTicks: Ticks };
+  /** For each command of the stream, before the fault. */
+  readonly streamed: Messages;
+  /** The longest time without an answer for the client, from the fault on. */
+  readonly stop: { readonly at: Ticks; readonly ticks: Ticks };
+  /** From the fault to the end of that stop: the messages of all names that the stream did not need before. */
+  readonly extra: Messages;
+  /** The machines that led at the fault and at the end of the stop; -1: none. */
+  readonly leaders: readonly [number, number];
+  readonly held: Readonly<Record<'invariants' | 'linearizable' | 'answered' | 'equal', boolean>>;
+}
+
+/** Plays the script. It yields from time to time, so that a page can draw. */
+export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measures> {
+  const run = new Run(harness, plan);
+  const { simulation, sent, executed } = run;
+  const { clients, watch, machines, queue } = simulation;
+  const isAnswered = () => clients.unanswered() === 0;
+  const count = (from: Ticks, to: Ticks, isCounted: (one: Sent) => boolean, per = 1): Messages => {
+    const all = sent.filter((one) => one.at >= from && one.at < to && isCounted(one));
+    const sums = Object.entries(sumOf(all.map(({ name }) => ({ [name]: 1 }))));
+    const byName = Object.fromEntries(sums.map(([name, sum]) => [name, sum / per]));
+    return { at: all[0]?.at ?? from, byName };
+  };
+  const decides = ({ isForDecision }: Sent) => isForDecision;
+
+  run.write(0);
+  yield* run.waitFor(isAnswered);
+  yield* run.wait(quietTicks);
+  const askedAt = queue.now + delayTicks;
+  run.write(run.fromLeader()[0] as number);
+  yield* run.wait(2 * quietTicks);
+  const times = executed.filter((at) => at >= askedAt).map((at) => at - askedAt);
+  const [firstTicks, allTicks] = [times[0] ?? Infinity, times[plan.nodes - 1] ?? Infinity];
+  const alone = { ...count(askedAt, queue.now, decides), firstTicks, allTicks };
+
+  const streamAt = queue.now;
+  yield* run.stream(run.fromLeader().at(-1) as number, 3_000);
+  const streamed = count(queue.now - 10 * delayTicks, queue.now, decides, 10);
+  const usual = count(streamAt, queue.now, () => true).byName;
+
+  const faultAt = queue.now;
+  yield* run.streamThrough(plan.fault);
+  const isEqual = () => new Set(machines.map(({ service }) => service?.digest())).size === 1;
+  yield* run.waitFor(() => isAnswered() && isEqual());
+
+  const answers = clients.history.map(({ answeredAt }) => answeredAt ?? queue.now);
+  const stop = longestGap(answers, faultAt);
+  const end = stop.at + stop.ticks;
+  const leaderAt = (at: Ticks) => run.leaders.findLast((one) => one.at <= at)?.machine ?? -1;
+  return {
+    ...{ script: run.script, alone, streamed, stop },
+    extra: count(faultAt, end, ({ name }) => !(name in usual)),
+    leaders: [leaderAt(faultAt), leaderAt(end)],
+    held: {
+      invariants: watch.violation === null,
+      linearizable: judgeHistory(clients.history, watch.applied) === 'ok',
+      answered: isAnswered(),
+      equal: isEqual(),
+    },
+  };
+}
+
+/** The first of the longest gaps between `times` that end after `from`. */
+function longestGap(times: readonly Ticks[], from: Ticks): Measures['stop'] {
+  const sorted = times.toSorted((a, b) => a - b);
+  let longest = { at: from, ticks: 0 };
+  for (const [i, end] of sorted.entries()) {
+    const at = sorted[i - 1] ?? 0;
+    if (end > from && end - at > longest.ticks) longest = { at, ticks: end - at };
+  }
+  return longest;
+}
+
+interface Sent {
+  readonly at: Ticks;
+  readonly name: string;
+  /** Whether its protocol counts it towards a decision. Heartbeats and forwarded requests are not. */
+  readonly isForDecision: boolean;
+}
+
+/** A cluster whose steps are decided while it runs, with notes of what it does. */
+class Run {
+  readonly simulation: Simulation;
+  readonly sent: Sent[] = [];
+  /** When a replica executed a command. */
+  readonly executed: Ticks[] = [];
+  readonly leaders: { readonly at: Ticks; readonly machine: number }[] = [];
+  readonly #script: Script & { readonly steps: Step[] };
+  readonly #playback: Playback;
+  readonly #protocol: AnyHarness['protocol'];
+  readonly #sorters = new Map<string, CountSorter<unknown> | undefined>();
+  #written = 0;
+
+  constructor(harness: AnyHarness, { fault, nodes, seed }: Plan) {
+    const { name: protocol, title } = (this.#protocol = harness.protocol);
+    const world = {
+      ...{ ...quietWorld, seed, nodes, clients: nodes, names: aloneNames.slice(0, nodes) },
+      ...{ pace: 'wifi' as const, network: { ...quietWorld.network, delayMin: delayTicks } },
+      disk: { ...quietWorld.disk, delayMin: 0 },
+    };
+    const about = `${title}: ${fault.title.toLowerCase()}`;
+    this.#script = { title: about, protocol, bug: null, world, steps: [], until: 0 };
+    this.#playback = playbackOf(this.#script, harness, { trace: (event) => this.#note(event) });
+    this.simulation = this.#playback.simulation;
+    this.simulation.start();
+  }
+
+  get script(): Script {
+    return { ...this.#script, until: this.simulation.queue.now };
+  }
+
+  /** All machines in the order of their seats, from the leader on; from the first on if none leads. */
+  fromLeader(): number[] {
+    const { machines } = this.simulation;
+    const leader = Math.max(0, this.simulation.leader());
+    return machines.map((_, i) => (leader + i) % machines.length);
+  }
+
+  /** The client at that machine writes a new key. */
+  write(client: number): void {
+    const command = { op: 'put', key: `k${++this.#written}`, value: 'tea' } as const;
+    this.#act([{ type: 'request', client, command }]);
+  }
+
+  *stream(client: number, ticks: Ticks): Generator<void> {
+    for (let passed = 0; passed < ticks; passed += delayTicks) {
+      this.write(client);
+      yield* this.wait(delayTicks);
+    }
+  }
+
+  /** The fault begins and ends while the client writes. */
+  *streamThrough({ hits, does, ticks }: Fault): Generator<void> {
+    const all = this.fromLeader();
+    const [from, client] = [hits(all), all.at(-1) as number];
+    const to = all.filter((machine) => !from.includes(machine));
+    if (does === 'cut') this.#act([{ type: 'cut', from, to, bothWays: true }]);
+    else this.#act(from.map((machine) => ({ type: 'crash', machine, write: 'lost' })));
+    yield* this.stream(client, ticks);
+    if (does === 'cut') this.#act([{ type: 'mend', from, to }]);
+    else this.#act(from.map((machine) => ({ type: 'restart', machine })));
+    yield* this.stream(client, 5_000);
+  }
+
+  /** Plays everything before the tick that is `ticks` from now. Steps come first at one tick, also in a replay. */
+  *wait(ticks: Ticks): Generator<void> {
+    const { queue } = this.simulation;
+    const until = queue.now + ticks;
+    while (this.#playback.next < until) this.#playback.runNext();
+    queue.now = until;
+    this.leaders.push({ at: until, machine: this.simulation.leader() });
+    yield;
+  }
+
+  *waitFor(isDone: () => boolean): Generator<void> {
+    const until = this.simulation.queue.now + patienceTicks;
+    do yield* this.wait(delayTicks);
+    while (!isDone() && this.simulation.queue.now < until);
+  }
+
+  #act(actions: readonly Action[]): void {
+    this.#script.steps.push(...stepsAt(this.simulation.queue.now, ...actions));
+  }
+
+  #note({ replica, cause, effects }: TraceEvent<unknown, unknown>): void {
+    const { counts } = this.#protocol;
+    const at = this.simulation.queue.now;
+    if (cause.type === 'start') this.#sorters.set(replica, counts?.sorter());
+    const sorter = this.#sorters.get(replica);
+    sorter?.begin(cause.type === 'receive' ? cause : null);
+    for (const effect of effects) {
+      if (effect.type === 'apply' && effect.command) this.executed.push(at);
+      if (effect.type !== 'send') continue;
+      const { name } = this.#protocol.summarizeMessage(effect.message);
+      for (const to of effect.to.filter((id) => id !== replica)) {
+        const kind = sorter?.sort(to, effect.message);
+        const isForDecision = counts?.kinds.some(({ id }) => id === kind) ?? true;
+        this.sent.push({ at, name, isForDecision });
+      }
+    }
+  }
+}

@@ -1,0 +1,136 @@
+/** What is compared, as an address, and the table that comes of it. */
+import type { Ticks } from '#protocols/contract/replica.ts';
+import { seconds } from '#protocols/contract/words.ts';
+import { compared, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { linkTo } from '../../simulator/script-link.ts';
+import { delayTicks, faults, type Fault, type Measures, type Messages } from './comparison.ts';
+import { nameIn } from './words.ts';
+
+/** Timeouts are random, so each protocol plays the script with each of these. */
+export const seeds = [1, 2, 3, 4, 5];
+
+export interface Comparison {
+  readonly fault: Fault;
+  readonly nodes: number;
+  readonly protocols: readonly ProtocolName[];
+}
+
+/** The numbers of replicas with which all of `protocols` work. */
+export const sizesFor = (protocols: readonly ProtocolName[]): number[] =>
+  [3, 4, 5, 7].filter((n) => protocols.every((name) => n >= protocolNamed(name).votersMin));
+
+export const addressOf = ({ fault, nodes, protocols }: Comparison): string =>
+  `#/compare/${fault.name}/${nodes}/${protocols.join(',')}`;
+
+/** Reads what follows `#/compare/`. A part that is missing or impossible gets its default. */
+export function comparisonAt(path: string): Comparison {
+  const [name, size, names = ''] = path.split('/');
+  const known = protocolNames.filter((one) => names.split(',').includes(one));
+  const protocols = known.length > 0 ? known : compared;
+  const nodes = sizesFor(protocols).find((n) => n >= Number(size)) ?? 5;
+  return { fault: faults.find((one) => one.name === name) ?? faults[0], nodes, protocols };
+}
+
+export interface Figure {
+  readonly text: string;
+  /** Opens the run at the moment that shows the figure. */
+  readonly href: string | null;
+}
+
+export interface Cell extends Figure {
+  /** What the figure consists of. */
+  readonly parts?: readonly string[];
+  /** The same figure in each of the runs. */
+  readonly all?: readonly Figure[];
+  readonly tone?: 'ok' | 'fail';
+}
+
+interface Row {
+  readonly title: string;
+  readonly about: string;
+  /** @param runs all runs, by the length of their longest stop */
+  cell(median: Measures, runs: readonly Measures[]): Cell;
+}
+
+const figure = ({ script }: Measures, text: string, at: Ticks): Figure => ({
+  text,
+  href: linkTo({ ...script, until: at }),
+});
+const stopOf = (run: Measures): Figure => figure(run, seconds(run.stop.ticks), run.stop.at);
+const rounded = (value: number): number => Number(value.toFixed(1));
+const delays = (ticks: Ticks): string =>
+  Number.isFinite(ticks) ? `${rounded(ticks / delayTicks)} delays` : 'never';
+
+function messages(run: Measures, { at, byName }: Messages): Cell {
+  const all = Object.entries(byName);
+  const sum = all.reduce((total, [, count]) => total + count, 0);
+  const parts = all.map(([name, count]) => `${rounded(count)} ${name}`);
+  return { ...figure(run, `${rounded(sum)}`, at), parts };
+}
+
+const promises: Readonly<Record<keyof Measures['held'], string>> = {
+  invariants: 'No invariant is violated',
+  linearizable: 'The answers are linearizable',
+  answered: 'Every command is answered',
+  equal: 'All replicas end equal',
+};
+
+const rows: readonly Row[] = [
+  {
+    title: 'What held',
+    about: `in all ${seeds.length} runs`,
+    cell(median, runs) {
+      const failed = runs.find(({ held }) => Object.values(held).includes(false));
+      const run = failed ?? median;
+      const parts = Object.entries(promises).map(([name, text]) =>
+        run.held[name as keyof typeof promises] ? text : `Not true: ${text.toLowerCase()}`,
+      );
+      const shown = figure(run, failed ? 'Not all' : 'All', run.script.until);
+      return { ...shown, parts, tone: failed ? 'fail' : 'ok' };
+    },
+  },
+  {
+    title: 'Longest stop',
+    about: 'the longest time without an answer: the median run, then each run',
+    cell: (median, runs) => ({ ...stopOf(median), all: runs.map(stopOf) }),
+  },
+  {
+    title: 'Leader',
+    about: 'before the fault, and after that stop',
+    cell(run) {
+      const names = run.leaders.map((i) => (i < 0 ? 'nobody' : nameIn(run.script, i)));
+      return figure(run, [...new Set(names)].join(', then '), run.stop.at + run.stop.ticks);
+    },
+  },
+  {
+    title: 'Messages to recover',
+    about: 'until that stop ends; only kinds that were not sent before the fault',
+    cell: (run) => messages(run, run.extra),
+  },
+  {
+    title: 'Messages for a command in a stream',
+    about: 'before the fault; without heartbeats and forwarded requests',
+    cell: (run) => messages(run, run.streamed),
+  },
+  {
+    title: 'Messages for a single command',
+    about: 'no other command follows it',
+    cell: (run) => messages(run, run.alone),
+  },
+  {
+    title: 'Delays for that command',
+    about: 'from its arrival until the first replica executes it',
+    cell: (run) => ({
+      ...figure(run, delays(run.alone.firstTicks), run.alone.at),
+      parts: [`All replicas: ${delays(run.alone.allTicks)}`],
+    }),
+  },
+];
+
+export const rowTitles: readonly Pick<Row, 'title' | 'about'>[] = rows;
+
+/** The cells of one protocol, row by row. */
+export function columnOf(runs: readonly Measures[]): Cell[] {
+  const sorted = runs.toSorted((a, b) => a.stop.ticks - b.stop.ticks);
+  return rows.map((row) => row.cell(sorted[sorted.length >> 1] as Measures, sorted));
+}

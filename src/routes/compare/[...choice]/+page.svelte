@@ -1,0 +1,11 @@
+<script lang="ts">
+  import { goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import SideBySide from '#lib/components/world/SideBySide.svelte';
+  import { addressOf, comparisonAt } from '#lib/view/world/side-by-side.ts';
+
+  const comparison = $derived(comparisonAt(page.params.choice ?? ''));
+  const inPlace = { replaceState: true, keepFocus: true, noScroll: true };
+</script>
+
+<SideBySide {comparison} onChange={(next) => void goto(addressOf(next), inPlace)} />

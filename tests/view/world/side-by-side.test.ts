@@ -1,0 +1,68 @@
+/** The same script under several protocols: every figure is measured, and its link plays the same run. */
+import { describe, expect, test } from 'vitest';
+import { variantNamed } from '#protocols/checking/harness.ts';
+import { compared, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { playbackOf } from '#lib/simulator/playback.ts';
+import { scriptIn } from '#lib/simulator/script-link.ts';
+import { faults, measure, type Measures } from '#lib/view/world/comparison.ts';
+import { addressOf, columnOf, comparisonAt, rowTitles } from '#lib/view/world/side-by-side.ts';
+
+async function measured(name: ProtocolName, path: string, bug: string | null = null) {
+  const harness = await protocolNamed(name).harness();
+  const { create } = variantNamed(harness, bug) ?? harness;
+  const work = measure({ ...harness, create }, { ...comparisonAt(path), seed: 1 });
+  for (let next = work.next(); ; next = work.next()) if (next.done) return next.value;
+}
+
+const cellOf = (run: Measures, title: string) =>
+  columnOf([run])[rowTitles.findIndex((row) => row.title === title)];
+
+const allHeld = { invariants: true, linearizable: true, answered: true, equal: true };
+
+test.each(protocolNames)('%s keeps its promises when the leader crashes', async (name) => {
+  const { held, stop } = await measured(name, 'leader-crashes/4');
+  expect(held).toEqual(allHeld);
+  expect(stop.ticks).toBeLessThan(10_000);
+});
+
+describe('the scripts, under Raft', () => {
+  test.each([
+    ['no-fault/3', 100, 100],
+    ['follower-crashes/3', 100, 100],
+    ['partition/3', 1_500, 5_000],
+    ['power-cut/3', 2_500, 6_000],
+    // No majority is left.
+    ['two-crash/3', 10_000, 15_000],
+  ])('%s stops for %i to %i ms', async (path, least, most) => {
+    const { held, stop } = await measured('raft', path);
+    expect(held).toEqual(allHeld);
+    expect(stop.ticks).toBeGreaterThanOrEqual(least);
+    expect(stop.ticks).toBeLessThanOrEqual(most);
+  });
+
+  test('a planted bug shows in what held', async () => {
+    const run = await measured('raft', 'power-cut/3', 'entries-not-persisted');
+    expect(cellOf(run, 'What held')).toMatchObject({ text: 'Not all', tone: 'fail' });
+  });
+
+  test('the link of the longest stop opens the same run where the stop begins', async () => {
+    const run = await measured('raft', 'leader-crashes/3');
+    const [, , version = '', code = ''] = cellOf(run, 'Longest stop')?.href?.split('/') ?? [];
+    const { script } = scriptIn(version, code);
+    const playback = playbackOf(script, await protocolNamed('raft').harness());
+    playback.simulation.start();
+    while (playback.next <= run.script.until) playback.runNext();
+    const answers = playback.simulation.clients.history.map(({ answeredAt }) => answeredAt ?? 0);
+    expect(answers).toContain(script.until);
+    expect(Math.min(...answers.filter((at) => at > script.until))).toBe(
+      script.until + run.stop.ticks,
+    );
+  });
+});
+
+test('an address gives its comparison, and a broken one gives the defaults', () => {
+  const chosen = { fault: faults[3] ?? faults[0], nodes: 7, protocols: ['raft', 'pbft'] } as const;
+  expect(comparisonAt(addressOf(chosen).replace('#/compare/', ''))).toEqual(chosen);
+  expect(comparisonAt('x/99/y')).toEqual({ fault: faults[0], nodes: 5, protocols: compared });
+  expect(comparisonAt('no-fault/3/raft,pbft').nodes).toBe(4);
+});

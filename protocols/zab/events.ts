@@ -1,0 +1,72 @@
+/** What a Zab replica tells the screens. */
+import {
+  count,
+  event,
+  eventTable,
+  number,
+  oneOf,
+  replica,
+  type NoteOf,
+} from '../contract/events.ts';
+import { logEvents } from '../log/events.ts';
+import { reasons } from './reasons.ts';
+
+const epoch = number;
+const last = count('1 transaction', '# transactions', 'no transactions');
+const step = { stepOf: 'epoch {epoch}' };
+
+const kinds = {
+  looking: event(
+    'election',
+    {
+      reason: oneOf({
+        started: 'it has just started',
+        slept: 'it was asleep',
+        'no-leader': 'it has not heard its leader[ for {waited}]',
+        'leader-looks': 'its leader has given up',
+        'no-majority': 'no majority follows it',
+        'better-history': 'a follower has a better history than its own',
+        'higher-epoch': 'a follower has accepted a higher epoch than its own',
+      }),
+    },
+    '{who} looks for a leader: {reason}',
+    { rule: { 'no-leader': 'ZB8', 'no-majority': 'ZB8', 'better-history': 'ZB3' } },
+  ),
+  elected: event(
+    'election',
+    { label: number, last },
+    '{who} is elected with the best history: label {label}, {last}',
+    { rule: 'ZB0' },
+  ),
+  following: event('plain', { leader: replica }, '{who} asks to follow {leader}'),
+  epochProposed: event('election', { epoch }, '{who} proposes epoch {epoch}', {
+    rule: 'ZB1',
+    ...step,
+  }),
+  promised: event('plain', { epoch, leader: replica }, '{who} promises epoch {epoch} to {leader}', {
+    rule: 'ZB2',
+    ...step,
+  }),
+  discovered: event(
+    'plain',
+    { epoch },
+    '{who} has a majority of promises for epoch {epoch}, and sends its history',
+    { rule: 'ZB3', ...step },
+  ),
+  synchronised: event(
+    'plain',
+    { epoch, last },
+    '{who} writes the leader’s history of {last}, and labels it {epoch}',
+    { rule: 'ZB4', ...step },
+  ),
+  established: event(
+    'election',
+    { epoch, last },
+    '{who} leads epoch {epoch}: a majority holds its history of {last}',
+    { rule: 'ZB5', sumsUp: step.stepOf },
+  ),
+  ...logEvents('leader'),
+};
+
+export type ZabNote = NoteOf<typeof kinds>;
+export const zabEvents = eventTable(kinds, reasons);

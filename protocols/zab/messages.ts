@@ -1,0 +1,52 @@
+/** The messages of Zab, phase by phase. A zxid is a position in the log: its `term` is the epoch. */
+import * as v from 'valibot';
+import { integerSchema as count, replicaIdSchema } from '../contract/client.ts';
+import type { Frozen } from '../contract/summary.ts';
+import { constant, integer, list, record, variant } from '../kit/binary-blocks.ts';
+import type { Codec } from '../kit/binary.ts';
+import { partSchema, wantedSchema } from '../log/catching-up.ts';
+import { entriesSchema, entryCodec, forClientsSchemas } from '../log/messages.ts';
+import { logPositionSchema } from '../log/messages.ts';
+
+/** Enough to compare two histories. `currentEpoch` is the label: the last epoch whose leader supplied the history. */
+const history = v.strictObject({ currentEpoch: count, lastZxid: logPositionSchema });
+export type History = Frozen<v.InferOutput<typeof history>>;
+
+const message = <const T extends string, F extends v.ObjectEntries>(type: T, fields: F) =>
+  v.strictObject({ type: v.literal(type), ...fields });
+
+export const messageSchema = v.variant('type', [
+  // The best candidate that the sender knows in this round. Only a sender that is still looking gets an answer.
+  message('Vote', { round: count, candidate: replicaIdSchema, history, isLooking: v.boolean() }),
+
+  message('FollowerInfo', { acceptedEpoch: count }),
+  message('NewEpoch', { epoch: count }),
+  // `isPromise` is false if the sender had promised this epoch to another replica.
+  message('AckEpoch', { epoch: count, history, isPromise: v.boolean() }),
+
+  // ZooKeeper's DIFF, TRUNC and SNAP are all a `part`. `afterEpoch` is the epoch of the zxid at `part.after`.
+  message('NewLeader', { epoch: count, afterEpoch: count, part: partSchema }),
+  message('GetHistory', { epoch: count, wanted: wantedSchema }),
+  message('AckNewLeader', { epoch: count, index: count }),
+  message('UpToDate', { epoch: count, commit: count }),
+
+  message('Propose', { epoch: count, after: count, entries: entriesSchema }),
+  // Everything up to `index` is durable. `round` is that of the `Ping` that it answers, or 0.
+  message('Ack', { epoch: count, index: count, round: count }),
+  message('Commit', { epoch: count, commit: count }),
+  message('Ping', { epoch: count, commit: count, last: count, round: count }),
+  ...forClientsSchemas,
+]);
+
+export type ZabMessage = Frozen<v.InferOutput<typeof messageSchema>>;
+export type Of<T extends ZabMessage['type']> = Extract<ZabMessage, { readonly type: T }>;
+
+const epoch = integer;
+export const codec = variant<Of<'Propose' | 'Ack' | 'Commit'>, 'type'>('type', [
+  [
+    'Propose',
+    record({ type: constant('Propose'), epoch, after: integer, entries: list(entryCodec) }),
+  ],
+  ['Ack', record({ type: constant('Ack'), epoch, index: integer, round: integer })],
+  ['Commit', record({ type: constant('Commit'), epoch, commit: integer })],
+]) as Codec<ZabMessage>;

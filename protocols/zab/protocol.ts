@@ -1,0 +1,68 @@
+/** Zab as the registry knows it. */
+import * as v from 'valibot';
+import { clientQuerySchema, clientRequestSchema } from '../contract/client.ts';
+import { limits } from '../contract/limits.ts';
+import type { Protocol } from '../contract/protocol.ts';
+import { majority } from '../contract/quorum.ts';
+import { crashTerms, type Terms } from '../contract/terms.ts';
+import { seconds } from '../contract/words.ts';
+import { zabEvents, type ZabNote } from './events.ts';
+import { codec, messageSchema, type ZabMessage } from './messages.ts';
+import { createReplica } from './replica.ts';
+import type { ZabState } from './state.ts';
+import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
+
+const reads = ['index', 'local'] as const;
+
+const terms: Terms = {
+  ...crashTerms,
+  era: 'epoch',
+  eras: 'epochs',
+  leads: (name, epoch) => `${name} leads epoch ${epoch}`,
+  led: (name, epoch) => `${name} led epoch ${epoch}`,
+  stillLeads: (name, epoch) => `${name} still believes it leads epoch ${epoch}`,
+  onDisk: 'its promise, its log and the label of the log',
+  pace: ({ heartbeatTicks, electionTicksMin }) =>
+    `Ping every ${heartbeatTicks} ms, election after ${seconds(electionTicksMin)}.`,
+  dots: [
+    { shape: 'request', heavy: false, means: 'Ping or commit, in the colour of its epoch' },
+    { shape: 'request', heavy: true, means: 'Brings a vote, an epoch, a history or a command' },
+    { shape: 'granted', heavy: false, means: 'Acknowledgement' },
+  ],
+  legend: { ...crashTerms.legend, leader: 'Leader, with its epoch' },
+  timers: {
+    election: { does: 'Look for a leader' },
+    quiet: { does: 'End the election' },
+    retry: { does: 'Ask again' },
+    heartbeat: { does: 'Send a ping' },
+    quorum: { does: 'Check the majority' },
+  },
+};
+
+export const zab: Protocol<ZabMessage, ZabState, ZabNote> = {
+  name: 'zab',
+  title: 'Zab',
+  promise:
+    'ZooKeeper’s protocol. A new leader first makes the logs of a majority equal to its own, and only then serves.',
+  terms,
+  version: 1,
+  message: messageSchema,
+  codec,
+  counts,
+  clientMessage: v.union([clientRequestSchema, clientQuerySchema(reads)]),
+  events: zabEvents,
+  signed: false,
+  accountability: null,
+  votersMin: 1,
+  votersMax: limits.votersMax,
+  quorum: majority,
+  switches: [],
+  repliesNeeded: () => 1,
+  reads: () => reads,
+  operations: [],
+  create: (context) => createReplica(context),
+  harness: async () => (await import('./testing/index.ts')).zabHarness,
+  detail: detailSchema,
+  summarize,
+  summarizeMessage,
+};

@@ -1,0 +1,19 @@
+/** Why a Zab replica refuses, removes or gives up something. */
+import { sharedReasons } from '../contract/reasons.ts';
+
+export const reasons = {
+  ...sharedReasons,
+  queriesRefused: sharedReasons.requestsRefused,
+  'looking no-majority': {
+    lesson: 'two-are-left',
+    text: 'A leader can commit nothing without a majority. It gives up, so that its followers can join another leader.',
+  },
+  'looking better-history': {
+    lesson: 'who-takes-over',
+    text: 'A Zab leader replaces every other history with its own. So it must have the best one of a majority, or committed transactions could be lost.',
+  },
+  truncated: {
+    lesson: 'three-of-five',
+    text: 'The new leader has every committed transaction. So a transaction that it lacks was never committed, and no client was told that it is done.',
+  },
+};

@@ -1,0 +1,73 @@
+/** A Zab replica and its messages as a screen shows them, and how its messages are counted. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import type { Counts } from '../contract/counts.ts';
+import type { MessageSummary, ReplicaSummary } from '../contract/summary.ts';
+import { summarizeForClients, summarizeLog } from '../log/summary.ts';
+import { supporters } from './election.ts';
+import type { ZabMessage } from './messages.ts';
+import { phases, type ZabState } from './state.ts';
+
+export const detailSchema = v.strictObject({ phase: v.picklist(phases), label: integerSchema });
+export type ZabDetail = v.InferOutput<typeof detailSchema>;
+
+export function summarize(state: Readonly<ZabState>): ReplicaSummary {
+  const { self, role, phase, vote, currentEpoch: label } = state;
+  const isStanding = role.name === 'looking' && vote.candidate === self;
+  const acks = role.name === 'leader' ? [...role.acks].filter(([id]) => id !== self) : [];
+  return {
+    ...summarizeLog(state),
+    role: role.name === 'looking' || role.name === 'prospect' ? 'candidate' : role.name,
+    votedFor: role.name === 'looking' ? vote.candidate : state.promisedTo,
+    votes: isStanding
+      ? supporters(state, role)
+      : role.name === 'prospect'
+        ? [...role.promised]
+        : [],
+    match: Object.fromEntries(acks.map(([id, { index }]) => [id, index])),
+    assumptionBroken: role.name === 'stopped' ? role.reason : null,
+    detail: { phase, label } satisfies ZabDetail,
+  };
+}
+
+export function summarizeMessage(message: ZabMessage): MessageSummary {
+  const { type: name } = message;
+  if (message.type === 'Vote' || message.type === 'FollowerInfo') {
+    return { name, term: null, shape: 'request', heavy: true };
+  }
+  if (!('epoch' in message)) return summarizeForClients(message);
+  const shape = name.startsWith('Ack') ? 'granted' : 'request';
+  const heavy = ['NewEpoch', 'NewLeader', 'Propose'].includes(name);
+  return { name, term: message.epoch, shape, heavy };
+}
+
+function kindOf(message: ZabMessage): string {
+  const { type } = message;
+  if (type === 'Ping' || (type === 'Ack' && message.round > 0)) return 'heartbeat';
+  if (type === 'Propose' || type === 'Ack' || type === 'Commit') return type;
+  if (type === 'Vote') return 'election';
+  return 'epoch' in message || type === 'FollowerInfo' ? 'recovery' : 'client';
+}
+
+export const counts: Counts<ZabMessage> = {
+  kinds: [
+    { id: 'Propose', title: 'proposals' },
+    { id: 'Ack', title: 'acknowledgements' },
+    { id: 'Commit', title: 'commits' },
+  ],
+  apart: [
+    { id: 'heartbeat', title: 'pings and rounds for reads, with answers' },
+    { id: 'election', title: 'elections' },
+    { id: 'recovery', title: 'discovery and synchronisation' },
+    { id: 'client', title: 'forwarded for clients' },
+  ],
+  formulas: [
+    {
+      title: 'by itself or in a stream',
+      text: '3(n − 1)',
+      perDecision: (n) => ({ Propose: n - 1, Ack: n - 1, Commit: n - 1 }),
+    },
+  ],
+  decided: ({ commitIndex }) => commitIndex,
+  sorter: () => ({ begin: () => undefined, sort: (_, message) => kindOf(message) }),
+};

@@ -1,0 +1,92 @@
+/** The lies that a replica can tell in Zab, which tolerates no liar. */
+import { editSends, halfOf, send, victimsOf } from '../../byzantine/edits.ts';
+import { genericBehaviours } from '../../byzantine/menu.ts';
+import type { Mutator } from '../../byzantine/mutator.ts';
+import type { BehaviourKind } from '../../checking/behaviour.ts';
+import { limits } from '../../contract/limits.ts';
+import type { ZabNote } from '../events.ts';
+import type { ZabMessage } from '../messages.ts';
+import type { ZabState } from '../state.ts';
+
+type Kind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
+
+const lie = (id: string, title: string, effect: string, begin: Kind['begin']): Kind => ({
+  ...{ id, title, begin, convictedBy: [] },
+  forecast: () => `${effect} Zab tolerates no liar: one is enough.`,
+});
+
+const command = { op: 'put', key: 'lie', value: 'lie' } as const;
+
+const own: readonly Kind[] = [
+  lie(
+    'ZL1',
+    'Acknowledge commands, and throw them away',
+    'A committed command may vanish with the next leader.',
+    (behaviour, liar) => (event, step) => {
+      if (event.type !== 'receive' || !victimsOf(behaviour, liar).includes(event.from))
+        return step(event);
+      const { message, from } = event;
+      if (message.type === 'Ping') return step({ ...event, message: { ...message, last: 0 } });
+      if (message.type !== 'Propose') return step(event);
+      const index = Math.min(limits.integerMax, message.after + message.entries.length);
+      return send([from], { type: 'Ack', epoch: message.epoch, index, round: 0 });
+    },
+  ),
+  lie(
+    'ZL2',
+    'Claim the best history in the next election',
+    'You are elected, and the others remove what your log lacks.',
+    (behaviour, liar) => {
+      const history = { currentEpoch: limits.integerMax, lastZxid: { index: 0, term: 0 } };
+      const worst = { ...history, currentEpoch: 0 };
+      const boast = editSends<ZabMessage, ZabNote>(victimsOf(behaviour, liar), (message, to) =>
+        send(to, message.type === 'Vote' ? { ...message, candidate: liar.self, history } : message),
+      );
+      // Its own replica must believe that nobody has a better history.
+      return (event, step) =>
+        boast(
+          event.type === 'receive' && 'history' in event.message
+            ? { ...event, message: { ...event.message, history: worst } }
+            : event,
+          step,
+        );
+    },
+  ),
+  lie(
+    'ZL3',
+    'When you lead, send a false command to half of the others',
+    'Replicas execute logs that differ.',
+    (behaviour, liar) =>
+      editSends(halfOf(behaviour, liar), (message, to) => {
+        if (message.type !== 'Propose') return send(to, message);
+        const entries = message.entries.map((entry) =>
+          entry.kind === 'command' ? { ...entry, request: { ...entry.request, command } } : entry,
+        );
+        return send(to, { ...message, entries });
+      }),
+  ),
+];
+
+const inEpoch = (message: ZabMessage, epoch: (old: number) => number): ZabMessage =>
+  'epoch' in message ? { ...message, epoch: epoch(message.epoch) } : message;
+
+const mutator: Mutator<ZabMessage> = {
+  mutations: (message, heard) => [
+    ...[1, -1].map((by) => inEpoch(message, (epoch) => Math.max(0, epoch + by))),
+    ...heard.filter(({ type }) => type === message.type),
+  ],
+  withHugeView: (message) => inEpoch(message, () => limits.integerMax),
+  forge: () => null,
+  corrupt(message) {
+    if (message.type !== 'NewLeader' || !message.part.piece) return null;
+    const piece = { ...message.part.piece, data: message.part.piece.data.replaceAll('1', '2') };
+    return { ...message, part: { ...message.part, piece } };
+  },
+  withoutClient(message, client) {
+    if (message.type !== 'ForwardRequests') return message;
+    const requests = message.requests.filter((request) => request.client !== client);
+    return requests.length > 0 ? { ...message, requests } : null;
+  },
+};
+
+export const behaviours = [...own, ...genericBehaviours<ZabMessage, ZabState, ZabNote>(mutator)];

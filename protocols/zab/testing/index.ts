@@ -1,0 +1,24 @@
+/** What tests, the simulator and liars need from Zab. */
+import { genericCards } from '../../byzantine/menu.ts';
+import { harnessOf } from '../../checking/harness.ts';
+import { compacting } from '../../log/testing.ts';
+import { zab } from '../protocol.ts';
+import { createReplica } from '../replica.ts';
+import * as rules from '../rules.ts';
+import { bugs } from './bugs.ts';
+import { behaviours } from './byzantine.ts';
+import { ZabInvariants } from './invariants.ts';
+
+export const zabHarness = harnessOf(zab, {
+  create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+  questions: ['GetHistory'],
+  bugs,
+  behaviours,
+  cards: ['ZL3', 'ZL2', 'ZL1', ...genericCards],
+  createChecker: (diskOf) => new ZabInvariants(diskOf),
+  milestoneOf(note) {
+    if (note.note === 'established') return { type: 'leader' };
+    if (note.note === 'compacted') return { type: 'snapshotTaken' };
+    return note.note === 'snapshotRestored' && note.from ? { type: 'snapshotInstalled' } : null;
+  },
+});

@@ -1,0 +1,133 @@
+/** The invariants of Zab, checked from outside the replicas. */
+import type { Checker, DiskOf, Violation } from '../../checking/checker.ts';
+import { ServiceInvariants } from '../../checking/service-invariants.ts';
+import type { ReplicaId } from '../../contract/ids.ts';
+import { majority } from '../../contract/quorum.ts';
+import { Findings } from '../../kit/incarnations.ts';
+import { isSame } from '../../kit/same.ts';
+import { logKey, snapshotPositionOf } from '../../log/durable.ts';
+import { entryAt, lastIndexOf, latestConfiguration, termAt, type LogEntry } from '../../log/log.ts';
+import type { ZabNote } from '../events.ts';
+import type { ZabMessage } from '../messages.ts';
+import type { ZabEffect, ZabState } from '../state.ts';
+
+export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
+  readonly #diskOf: DiskOf;
+  readonly #found = new Findings();
+  readonly #service = new ServiceInvariants('ZBI1');
+  readonly #liars = new Set<ReplicaId>();
+  /** The epochs whose discovery has succeeded. */
+  readonly #discovered = new Set<number>();
+  /** By index, then by epoch. */
+  readonly #proposed: Map<number, LogEntry>[] = [];
+  /** From index 1: the epoch of each committed transaction, and the epoch in which it was committed. */
+  readonly #committed: { readonly term: number; readonly inEpoch: number }[] = [];
+
+  constructor(diskOf: DiskOf) {
+    this.#diskOf = diskOf;
+  }
+
+  check(state: Readonly<ZabState>, effects: readonly ZabEffect[]): readonly Violation[] {
+    const { self, role, currentEpoch, currentTerm, commitIndex, log } = state;
+    for (const effect of effects) {
+      if (effect.type === 'note' && effect.note.note === 'discovered') this.#checkDiscovered(state);
+      if (effect.type !== 'persist') continue;
+      for (const write of effect.writes) {
+        const index = write.type === 'put' && /^log\/(\d+)$/.exec(write.key)?.[1];
+        if (index) this.#checkWritten(state, Number(index));
+      }
+    }
+    while (this.#committed.length < commitIndex) this.#checkCommitted(state);
+    const [known, own] = [this.#committed[commitIndex - 1], termAt(log, commitIndex)];
+    if (known && known.term !== own)
+      this.#found.fail('ZBI1', `${self} has committed another entry ${commitIndex}`);
+    if (currentEpoch > currentTerm)
+      this.#found.fail('ZBI7', `the label of ${self} is above its promise`);
+    if (role.name === 'stopped') this.#found.fail('A1', `${self} saw that ${role.reason}`);
+    this.#service.check(self, effects, this.#found.list);
+    return this.#found.take();
+  }
+
+  checkSent(self: ReplicaId, effect: ZabEffect): readonly Violation[] {
+    if (effect.type !== 'send') return [];
+    const { message } = effect;
+    let isDurable = true;
+    if (message.type === 'AckEpoch' || message.type === 'NewEpoch') {
+      isDurable = this.#epochOn(self, 'acceptedEpoch') >= message.epoch;
+    } else if (message.type === 'Ack' || message.type === 'AckNewLeader') {
+      const label = this.#epochOn(self, 'currentEpoch');
+      isDurable =
+        label > message.epoch || (label === message.epoch && this.#holds(self, message.index));
+    }
+    return isDurable
+      ? []
+      : [{ id: 'ZBI6', text: `${self} sent ${message.type} before its disk had what it says` }];
+  }
+
+  markCrashed(): void {}
+
+  markByzantine(self: ReplicaId): void {
+    this.#liars.add(self);
+  }
+
+  #checkDiscovered({ self, currentTerm: epoch, log }: ZabState): void {
+    if (this.#discovered.has(epoch)) this.#found.fail('ZBI2', `two leaders in epoch ${epoch}`);
+    this.#discovered.add(epoch);
+    // Equal zxids mean equal histories up to there, so the last transaction stands for all.
+    const index = 1 + this.#committed.findLastIndex(({ inEpoch }) => inEpoch < epoch);
+    if (index > log.baseIndex && termAt(log, index) !== this.#committed[index - 1]?.term) {
+      this.#found.fail('ZBI4', `${self} begins epoch ${epoch}, and lacks committed entry ${index}`);
+    }
+  }
+
+  #checkWritten({ self, role, currentTerm, log }: ZabState, index: number): void {
+    const entry = entryAt(log, index);
+    if (!entry) return;
+    const byEpoch = (this.#proposed[index] ??= new Map());
+    const known = byEpoch.get(entry.term) ?? entry;
+    const isOwn = role.name === 'leader' && entry.term === currentTerm;
+    if (!byEpoch.has(entry.term) && !isOwn && this.#liars.size === 0) {
+      this.#found.fail(
+        'ZBI3',
+        `${self} made entry ${index} of epoch ${entry.term}, which it does not lead`,
+      );
+    }
+    byEpoch.set(entry.term, known);
+    if (!isSame(known, entry))
+      this.#found.fail('ZBI3', `two entries ${index} in epoch ${entry.term}`);
+    if (entry.term < (termAt(log, index - 1) ?? 0)) {
+      this.#found.fail('ZBI7', `entry ${index} of ${self} follows one of a newer epoch`);
+    }
+  }
+
+  /** The next index, which no replica has known as committed before. */
+  #checkCommitted({ self, currentTerm: inEpoch, log }: ZabState): void {
+    const index = this.#committed.length + 1;
+    const term = termAt(log, index) ?? this.#proposed[index]?.keys().next().value ?? 0;
+    this.#committed.push({ term, inEpoch });
+    if (index > lastIndexOf(log) || index < log.baseIndex) return;
+    const { voters } = latestConfiguration(log).configuration;
+    const holders = voters.filter(
+      (id) =>
+        this.#liars.has(id) ||
+        (this.#epochOn(id, 'currentEpoch') >= inEpoch && this.#holds(id, index, term)),
+    );
+    if (holders.length >= majority(voters.length)) return;
+    this.#found.fail(
+      'ZBI5',
+      `${self} commits entry ${index}, which no majority holds with label ${inEpoch}`,
+    );
+  }
+
+  #epochOn(id: ReplicaId, key: string): number {
+    return Number(this.#diskOf(id).get(key) ?? 0);
+  }
+
+  #holds(id: ReplicaId, index: number, term?: number): boolean {
+    const disk = this.#diskOf(id);
+    const entry = disk.get(logKey(index)) as { readonly term: number } | undefined;
+    return entry
+      ? entry.term === (term ?? entry.term)
+      : index <= (snapshotPositionOf(disk)?.index ?? 0);
+  }
+}

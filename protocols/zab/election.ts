@@ -11,8 +11,10 @@ import type { Looking, Zab, ZabState } from './state.ts';
 /** ZB8: begins a new round with a vote for itself. */
 export function look(zab: Zab, reason: ReasonOf<ZabNote, 'looking'>): void {
   const { state } = zab;
-  const looking: Looking = { name: 'looking', votes: new Map() };
+  const isWary = state.phase !== 'broadcast' && reason !== 'started';
+  const looking: Looking = { name: 'looking', votes: new Map(), isWary };
   become(zab, looking);
+  if (!isWary) arm(zab, 'election');
   note(zab, { note: 'looking', reason });
   vote(zab, looking, ownVote(state, Math.min(limits.integerMax, state.vote.round + 1)));
 }
@@ -32,37 +34,33 @@ function vote(zab: Zab, looking: Looking, { round, candidate, history }: ZabStat
 }
 
 export function repeatVote(zab: Zab): void {
-  tellVote(zab, zab.others);
+  send(zab, zab.others, { type: 'Vote', ...zab.state.vote, isAnswer: false });
   arm(zab, 'retry');
-}
-
-function tellVote(zab: Zab, to: readonly ReplicaId[]): void {
-  send(zab, to, { type: 'Vote', ...zab.state.vote, isLooking: zab.state.role.name === 'looking' });
 }
 
 export function onVote(zab: Zab, from: ReplicaId, theirs: Of<'Vote'>): void {
   const { state, context, rules } = zab;
-  if (!context.voters.includes(theirs.candidate)) return;
-  const isNewRound = () => theirs.round > state.vote.round;
+  const { round, candidate, isAnswer } = theirs;
+  const answer = () => send(zab, isAnswer ? [] : [from], { type: 'Vote', ...state.vote, isAnswer: true });
+  if (!context.voters.includes(candidate)) return;
   const isFromLeader = state.role.name === 'follower' && state.role.leader === from;
-  if (isFromLeader && theirs.isLooking && isNewRound()) look(zab, 'leader-looks');
+  if (isFromLeader && !isAnswer && round > state.vote.round) look(zab, 'leader-looks');
+  // An established leader is found by its pings.
+  if (state.phase === 'broadcast') return;
   const looking = state.role;
-  if (looking.name !== 'looking' || theirs.round < state.vote.round) {
-    // An established leader is found by its pings.
-    if (theirs.isLooking && state.phase !== 'broadcast') tellVote(zab, [from]);
-    return;
-  }
-  if (isNewRound()) looking.votes.clear();
-  const mine = isNewRound() ? ownVote(state, theirs.round) : state.vote;
-  const seatOf = ({ candidate }: typeof mine) => context.voters.indexOf(candidate);
-  const lead =
-    rules.compareHistories(theirs.history, mine.history) || seatOf(theirs) - seatOf(mine);
-  const [isFirst, hadMajority] = [!looking.votes.has(from), hasMajority(zab, looking)];
-  looking.votes.set(from, theirs.candidate);
-  if (lead > 0 || isNewRound()) return vote(zab, looking, lead > 0 ? theirs : mine);
-  // The sender may have begun to look only after this replica's vote had arrived.
-  if (lead < 0 && isFirst && theirs.isLooking) tellVote(zab, [from]);
-  if (!hadMajority && hasMajority(zab, looking)) arm(zab, 'quiet');
+  if (looking.name !== 'looking' || round < state.vote.round) return answer();
+  const isNewRound = round > state.vote.round;
+  if (isNewRound) looking.votes.clear();
+  const mine = isNewRound ? ownVote(state, round) : state.vote;
+  const bySeat = context.voters.indexOf(candidate) - context.voters.indexOf(mine.candidate);
+  const lead = rules.compareHistories(theirs.history, mine.history) || bySeat;
+  const hadMajority = hasMajority(zab, looking);
+  looking.votes.set(from, candidate);
+  const isTrusted = !looking.isWary || (isAnswer && candidate === from);
+  if (lead > 0 && isTrusted) return vote(zab, looking, theirs);
+  if (isNewRound) vote(zab, looking, mine);
+  else if (!hadMajority && hasMajority(zab, looking)) arm(zab, 'quiet');
+  if (lead < 0 && mine.candidate === state.self) answer();
 }
 
 /** The replicas that vote as this one does. */

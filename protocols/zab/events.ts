@@ -23,6 +23,7 @@ const kinds = {
         started: 'it has just started',
         slept: 'it was asleep',
         'no-leader': 'it has not heard its leader[ for {waited}]',
+        'no-result': 'the election has no result',
         'leader-looks': 'its leader has given up',
         'no-majority': 'no majority follows it',
         'better-history': 'a follower has a better history than its own',

@@ -16,8 +16,8 @@ const message = <const T extends string, F extends v.ObjectEntries>(type: T, fie
   v.strictObject({ type: v.literal(type), ...fields });
 
 export const messageSchema = v.variant('type', [
-  // The best candidate that the sender knows in this round. Only a sender that is still looking gets an answer.
-  message('Vote', { round: count, candidate: replicaIdSchema, history, isLooking: v.boolean() }),
+  // The best candidate that the sender knows in this round: told to all, or as the answer to a vote.
+  message('Vote', { round: count, candidate: replicaIdSchema, history, isAnswer: v.boolean() }),
 
   message('FollowerInfo', { acceptedEpoch: count }),
   message('NewEpoch', { epoch: count }),

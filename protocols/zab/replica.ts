@@ -26,7 +26,7 @@ export function createReplica(
   const history = { currentEpoch: 0, lastZxid: { index: 0, term: 0 } };
   const state: ZabState = {
     ...initialLogState(context),
-    role: { name: 'looking', votes: new Map() },
+    role: { name: 'looking', votes: new Map(), isWary: false },
     phase: 'election',
     promisedTo: null,
     currentEpoch: 0,
@@ -79,6 +79,7 @@ function onTimeout(zab: Zab, timer: string): void {
   const { role, vote, self } = zab.state;
   if (role.name === 'looking') {
     if (timer === 'retry') repeatVote(zab);
+    if (timer === 'election') look(zab, 'no-result');
     if (timer !== 'quiet' || !hasMajority(zab, role)) return;
     if (vote.candidate === self) leading.becomeProspect(zab);
     else follow(zab, vote.candidate);

@@ -15,6 +15,8 @@ export interface Looking {
   readonly name: 'looking';
   /** The candidate of each replica in this round. */
   readonly votes: Map<ReplicaId, ReplicaId>;
+  /** ZB10: its last attempt failed, so it votes only for a candidate that answers it. */
+  readonly isWary: boolean;
 }
 
 export interface Follower {
@@ -53,7 +55,7 @@ export interface ZabState extends LogState {
   /** Durable. The label of the log; `currentEpoch <= currentTerm`. */
   currentEpoch: number;
   /** Its vote in the latest election. */
-  vote: Omit<Of<'Vote'>, 'type' | 'isLooking'>;
+  vote: Omit<Of<'Vote'>, 'type' | 'isAnswer'>;
 }
 
 export type ZabEffect = Effect<ZabMessage, ZabNote>;

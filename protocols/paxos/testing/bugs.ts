@@ -38,6 +38,24 @@ const withoutWrites =
       return { ...effect, writes };
     });
 
+const hadBallot = new WeakSet<PaxosReplica>();
+
+/** A replica that loses its ballot stands again at once, and does not ask first. */
+function fightBack(before: readonly PaxosEffect[], replica: PaxosReplica): PaxosEffect[] {
+  const { state } = replica;
+  const effects = [...before];
+  if (hadBallot.delete(replica) && !state.proposer) {
+    effects.push(...replica.step({ type: 'timeout', timer: timers.election }));
+  }
+  for (const from of state.voters) {
+    if (state.proposer?.phase !== 'asking') break;
+    const message = { type: 'PreVoteResponse', ballot: state.proposer.ballot, promised: 0 } as const;
+    effects.push(...replica.step({ type: 'receive', from, message }));
+  }
+  if (state.proposer) hadBallot.add(replica);
+  return effects;
+}
+
 const latestOf = (votes: readonly Vote[]): Vote[] =>
   votes.filter((vote) => votes.every((other) => honest.compareVotes(vote, other) >= 0));
 
@@ -167,10 +185,7 @@ const multi: readonly Mistake[] = [
     seenIn: 'leaves out MP9 and MP10',
     breaks: 'liveness',
     rules: { mayElect: () => true },
-    edit: (effects, replica) =>
-      effects.some((effect) => effect.type === 'note' && effect.note.note === 'steppedDown')
-        ? [...effects, ...replica.step({ type: 'timeout', timer: timers.election })]
-        : effects,
+    edit: fightBack,
   },
   {
     name: 'promise-for-one-slot',

@@ -90,20 +90,30 @@ const lateAcceptance = scriptOf(
   ),
 );
 
+const slowLinks = { network: { ...quietWorld.network, delayMin: 25 } };
+
+/** SPS5. */
+const twoProposers = scriptOf(
+  ['paxos', 3, 'Two replicas write at the same time'],
+  stepsAt(1, write(1, 'pizza'), write(2, 'soup'), { type: 'heal', core: [0, 1, 2] }),
+  slowLinks,
+);
+
 /** MPS4. */
-export const twoCandidates = scriptOf(
+const twoCandidates = scriptOf(
   ['multipaxos', 3, 'A second replica wants to lead'],
   [
     ...stepsAt(1, ring(0, timers.election)),
     ...stepsAt(200, ring(1, timers.election), { type: 'heal', core: [0, 1, 2] }),
   ],
-  { network: { ...quietWorld.network, delayMin: 25 } },
+  slowLinks,
 );
 
 export const bugScripts: Readonly<Record<string, readonly Script[]>> = {
   'old-promises-count': [latePromise],
   'old-acceptances-count': [lateAcceptance],
   'leader-fights-back': [twoCandidates],
+  'no-back-off': [twoProposers],
   'own-value': [chosenUnknown],
   'value-of-most-promises': [chosenUnknown],
 };

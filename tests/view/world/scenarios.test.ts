@@ -92,7 +92,7 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['soup! | down: pizza | soup! | soup! | soup!', /^Violation/],
   ],
   duel: [
-    ['- | pizza | soup | - | -', /Eva gives up ballot 17/],
+    ['- | soup | soup | - | -', /Eva gives up ballot 17/],
     [Array(5).fill('soup! pizza!').join(' | '), /Ben gives up ballot 21/],
   ],
   gaps: [

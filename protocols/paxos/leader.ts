@@ -55,7 +55,7 @@ export function becomeLeader(paxos: Paxos, proposer: Proposer, reports: readonly
   }
   state.leaderId = state.self;
   state.anyFrom = state.setting.fastSteps > 0 ? highest + 1 + proposer.classicSlots : null;
-  const gaps = values.filter((value) => value === noop).length;
+  const gaps = values.filter(({ requests }) => requests.length === 0).length;
   tell(paxos, { note: 'becameLeader', ballot: proposer.ballot, kept: values.length - gaps, gaps });
   disarm(paxos, timers.election);
   arm(paxos, timers.checkQuorum, context.timing.electionTicksMax);
@@ -91,7 +91,7 @@ export function follow(paxos: Paxos, from: ReplicaId, message: Message<'Accept'>
   const { state, context } = paxos;
   stepDown(paxos, 'outbid');
   state.leaderId = from;
-  state.anyFrom = state.setting.fastSteps > 0 ? message.anyFrom : null;
+  state.anyFrom = state.setting.fastSteps > 0 && message.anyFrom > 0 ? message.anyFrom : null;
   armTimeout(paxos, timers.election);
   arm(paxos, timers.leaderHeard, context.timing.electionTicksMin);
   onCommit(paxos, from, message);

@@ -5,7 +5,7 @@ import { limits } from '../contract/limits.ts';
 import type { Frozen } from '../contract/summary.ts';
 import { requestBytes } from '../kit/batches.ts';
 import type { Codec } from '../kit/binary.ts';
-import { constant, integer, list, nullable, record, variant } from '../kit/binary-blocks.ts';
+import { constant, integer, list, record, variant } from '../kit/binary-blocks.ts';
 import { forClientsSchemas, requestCodec } from '../log/messages.ts';
 
 /** The count is checked before the items: a list of a million must not cost a million checks. */
@@ -48,11 +48,11 @@ export const messageSchema = v.variant('type', [
   message('Promise', { ballot: int, slot: int, decidedUpTo: int, count: int, votes }),
   /**
    * Phase 2a, for consecutive slots. Without values it is the heartbeat. `anyFrom` is the paper's *any* message: from
-   * this slot on, acceptors vote for the first value that they get (FP1).
+   * this slot on, acceptors vote for the first value that they get (FP1); 0: never.
    */
   message('Accept', {
     ...{ ballot: int, slot: int, values: listOf(value, limits.slotsUndecidedMax) },
-    ...{ decidedUpTo: int, round: int, anyFrom: v.nullable(int) },
+    ...{ decidedUpTo: int, round: int, anyFrom: int },
   }),
   /** Phase 2b, for `count` slots. `last` is the highest slot that the sender knows or has voted in with this ballot. */
   message('Accepted', { ballot: int, slot: int, count: int, round: int, last: int }),
@@ -88,7 +88,7 @@ export const codec = variant<PaxosMessage, 'type'>('type', [
     'Accept',
     record<Message<'Accept'>>({
       ...{ type: constant('Accept'), ...numbers, values: list(valueCodec) },
-      ...{ decidedUpTo: integer, anyFrom: nullable(integer) },
+      ...{ decidedUpTo: integer, anyFrom: integer },
     }),
   ],
   ['Accepted', record({ type: constant('Accepted'), ...numbers, count: integer, last: integer })],

@@ -121,7 +121,7 @@ export function acceptOf(
   slot: number,
   values: readonly Value[],
 ): Message<'Accept'> {
-  return { type: 'Accept', ballot, slot, values, decidedUpTo, round, anyFrom };
+  return { type: 'Accept', ballot, slot, values, decidedUpTo, round, anyFrom: anyFrom ?? 0 };
 }
 
 /** SP6, MP6. */

@@ -24,10 +24,11 @@ for (const protocol of ['paxos', 'multipaxos', 'fastpaxos'] as const) {
 
 /** Two tabs write while the room is frozen, so neither is first, however slow the machine is. */
 async function writeAtOnce(tabs: readonly Tab[], meanwhile: () => Promise<void>): Promise<void> {
-  await press(lever(at(tabs, 0).page, 'Freeze'));
+  await press(lever(at(tabs, 0).page, 'Freeze the room'));
+  for (const { page } of tabs) await expect(page.getByText('Frozen', { exact: true }).first()).toBeVisible();
   await send(at(tabs, 1).page, 'put lunch = pizza');
   await send(at(tabs, 2).page, 'put lunch = soup');
-  await press(lever(at(tabs, 0).page, 'Unfreeze'));
+  await press(lever(at(tabs, 0).page, 'Let time run again'));
   await meanwhile();
   await expectDone(at(tabs, 1).page, 'put lunch = pizza');
   await expectDone(at(tabs, 2).page, 'put lunch = soup');

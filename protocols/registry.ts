@@ -4,9 +4,11 @@ import type { Form, Protocol } from './contract/protocol.ts';
 import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
 import { pbft } from './pbft/protocol.ts';
 import { raft } from './raft/protocol.ts';
+import { vr } from './vr/protocol.ts';
 
 export const protocols = {
   raft,
+  vr,
   pbft,
   hotstuff: hotStuff,
   jolteon,

@@ -57,6 +57,8 @@ export interface TestHarness<M, S, N> {
   liarsTolerated(n: number): number;
   /** How many of `n` machines may fail for good while the others make progress. */
   faultsTolerated(n: number): number;
+  /** Whether a crash erases a replica's state when the switches `on` are on. It then counts as failed until it has recovered. */
+  forgets(on: readonly string[]): boolean;
   /**
    * Which replicas must follow one leader after all faults have ended. `quorum`: a replica that gave up on a leader
    * alone may stay without one until others do the same, and only learn their decisions.
@@ -100,6 +102,7 @@ export function harnessOf<M, S, N>(
     plots: [],
     liarsTolerated: () => 0,
     faultsTolerated: (n) => n - protocol.quorum(n),
+    forgets: () => false,
     convergence: 'all',
     createChecker: equalStates,
     milestoneOf: () => null,

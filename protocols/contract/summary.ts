@@ -25,7 +25,7 @@ export const placesSchema = v.pipe(v.array(integerSchema), v.maxLength(limits.vo
 /** Replica ids, at most both halves of a joint configuration. */
 export const idsSchema = v.pipe(v.array(replicaIdSchema), v.maxLength(2 * limits.votersMax));
 
-const entrySchema = v.strictObject({
+export const entrySchema = v.strictObject({
   index: integerSchema,
   term: integerSchema,
   kind: v.picklist(['command', 'noop', 'config']),
@@ -59,6 +59,8 @@ const common = {
   }),
   /** Set when the replica detected a violation of its fault model and stopped voting. */
   assumptionBroken: v.nullable(textSchema(400)),
+  /** Set while a replica without a disk fetches what it forgot in a crash. Until then it counts as down. */
+  isRecovering: v.exactOptional(v.literal(true)),
   /**
    * For protocols with forensics: the last executed slot, with a digest of it and all before. Equal on honest replicas.
    */

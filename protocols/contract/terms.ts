@@ -258,3 +258,28 @@ export const byzantineTerms = {
   dots: otherDots,
   countsCommands: false,
 } as const satisfies Partial<Terms>;
+
+/** Terms for protocols whose replicas are the primary in turn. */
+export const viewTerms = {
+  roles: {
+    leader: 'primary',
+    follower: 'backup',
+    candidate: 'changing view',
+    stopped: 'stopped',
+  },
+  era: 'view',
+  eras: 'views',
+  firstEra: 0,
+  eraMark: (view) => `v${view}`,
+  leads: (name, view) => `${name} is the primary of view ${view}`,
+  led: (name, view) => `${name} was the primary of view ${view}`,
+  stillLeads: (name, view) => `${name} still believes it is the primary of view ${view}`,
+  nobodyLeads: 'No primary is active.',
+  leaderKnown: 'Primary it follows',
+  votedFor: null,
+  votesFor: 'Who asks for this view',
+  changes: 'Views',
+  change: 'view',
+  pace: ({ electionTicksMin, electionTicksMax }) =>
+    `A backup’s patience: ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)}.`,
+} as const satisfies Partial<Terms>;

@@ -122,6 +122,8 @@ export function addPart(copy: Copy, part: Part): boolean {
 }
 
 function addPiece(copy: Copy, index: number, { term, offset, data, done }: Piece): boolean {
+  // K7: the log must be able to grow after it.
+  if (index > limits.integerMax / 2) return false;
   if (offset === 0 && index > copy.after + copy.entries.length) {
     copy.after = index;
     copy.entries = [];

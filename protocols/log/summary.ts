@@ -38,12 +38,13 @@ function isRefused({ reply }: { readonly reply: { readonly type: string } }): bo
 
 function summarizeTail(log: Log): EntrySummary[] {
   const first = Math.max(0, log.entries.length - logTailMax);
-  return log.entries.slice(first).map((entry, i) => ({
-    index: log.baseIndex + first + i + 1,
-    term: entry.term,
-    kind: entry.kind,
-    text: shorten(textOf(entry)),
-  }));
+  return log.entries
+    .slice(first)
+    .map((entry, i) => summarizeEntry(entry, log.baseIndex + first + i + 1));
+}
+
+export function summarizeEntry(entry: LogEntry, index: number): EntrySummary {
+  return { index, term: entry.term, kind: entry.kind, text: shorten(textOf(entry)) };
 }
 
 function textOf(entry: LogEntry): string {

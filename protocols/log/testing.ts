@@ -1,6 +1,8 @@
 /** What the tests of all protocols on the layer share. */
 import type { World } from '../checking/schedule.ts';
-import type { Log } from './log.ts';
+import type { ClientRequest } from '../contract/client.ts';
+import type { ClientId } from '../contract/ids.ts';
+import type { Log, LogEntry } from './log.ts';
 import type { LogRules } from './rules.ts';
 import type { LogState } from './state.ts';
 
@@ -13,4 +15,24 @@ export function compacting<R extends LogRules>(rules: R, { every, kept }: World[
       lastApplied - (snapshot?.lastIncludedIndex ?? 0) >= every,
     baseAfterSnapshot: (log: Log, index: number) => Math.max(log.baseIndex, index - kept),
   };
+}
+
+/** For a lying leader: the same entries with another command. */
+export function falsifiedEntries(entries: readonly LogEntry[]): LogEntry[] {
+  const command = { op: 'put', key: 'lie', value: 'lie' } as const;
+  return entries.map((entry) =>
+    entry.kind === 'command' ? { ...entry, request: { ...entry.request, command } } : entry,
+  );
+}
+
+/** For a liar: `message` without the forwarded requests of `client`; `null` if nothing is left. */
+export function withoutForwarded<M extends { readonly type: string }>(
+  message: M,
+  client: ClientId,
+): M | null {
+  if (message.type !== 'ForwardRequests' || !('requests' in message)) return message;
+  const requests = (message.requests as readonly ClientRequest[]).filter(
+    (one) => one.client !== client,
+  );
+  return requests.length > 0 ? { ...message, requests } : null;
 }

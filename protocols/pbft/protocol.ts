@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { clientQuerySchema, signedRequestSchema } from '../contract/client.ts';
 import { limits } from '../contract/limits.ts';
-import { byzantineTerms, type LetterMeaning, type Terms } from '../contract/terms.ts';
+import { byzantineTerms, type LetterMeaning, type Terms, viewTerms } from '../contract/terms.ts';
 import { seconds } from '../contract/words.ts';
 import type { Protocol } from '../contract/protocol.ts';
 import { byzantineQuorum } from '../contract/quorum.ts';
@@ -59,24 +59,8 @@ const letters: readonly LetterMeaning[] = [
 
 const terms: Terms = {
   ...byzantineTerms,
-  roles: {
-    leader: 'primary',
-    follower: 'backup',
-    candidate: 'changing view',
-    stopped: 'stopped',
-  },
-  era: 'view',
-  eras: 'views',
-  firstEra: 0,
-  eraMark: (view) => `v${view}`,
-  leads: (name, view) => `${name} is the primary of view ${view}`,
-  led: (name, view) => `${name} was the primary of view ${view}`,
-  stillLeads: (name, view) => `${name} still believes it is the primary of view ${view}`,
-  nobodyLeads: 'No primary is active.',
+  ...viewTerms,
   votes: (votes, quorum) => `${votes} of ${quorum} ask for this view`,
-  leaderKnown: 'Primary it follows',
-  votedFor: null,
-  votesFor: 'Who asks for this view',
   logs: 'Slots',
   log: 'slots',
   entry: 'slot',
@@ -89,13 +73,9 @@ const terms: Terms = {
   executed: (index, command) => `Agreed and executed: ${command} (command ${index})`,
   executedMany: (count, upTo) =>
     `${count === 1 ? '1 command is' : `${count} commands are`} agreed and executed, up to ${upTo}`,
-  changes: 'Views',
-  change: 'view',
   onDisk: 'its view, its votes and its slots',
   withoutLeader: (withinMs) =>
     `Whoever waits for a command asks for the next view after about ${seconds(withinMs)}.`,
-  pace: ({ electionTicksMin, electionTicksMax }) =>
-    `A backup’s patience: ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)}.`,
   letters,
   legend: {
     leader: 'Primary: proposes for its view, v3',

@@ -10,6 +10,7 @@ import { Service } from '../../contract/service.ts';
 import type { EvidenceKind } from '../../kit/evidence.ts';
 import type { Signed } from '../../kit/signed.ts';
 import { lastIndexOf, lastPositionOf } from '../../log/log.ts';
+import { falsifiedEntries, withoutForwarded } from '../../log/testing.ts';
 import type { RaftNote } from '../events.ts';
 import type { AppendEntries, InstallSnapshot, RaftMessage } from '../messages.ts';
 import { configurationOf, type RaftEffect, type RaftState } from '../state.ts';
@@ -103,18 +104,15 @@ const twoLogs: Kind = {
   forecast: () => `Replicas execute logs that differ. ${oneIsEnough}`,
   convictedBy: ['E16'],
   begin: (behaviour, liar) =>
-    editSends(victimsOf(behaviour, liar), (message, to) => send(to, falsifiedEntries(message))),
+    editSends(victimsOf(behaviour, liar), (message, to) =>
+      send(
+        to,
+        message.type === 'AppendEntries'
+          ? { ...message, entries: falsifiedEntries(message.entries) }
+          : message,
+      ),
+    ),
 };
-
-function falsifiedEntries(message: RaftMessage): RaftMessage {
-  if (message.type !== 'AppendEntries') return message;
-  const entries = message.entries.map((entry) => {
-    if (entry.kind !== 'command') return entry;
-    const command = { op: 'put', key: 'lie', value: 'lie' } as const;
-    return { ...entry, request: { ...entry.request, command } };
-  });
-  return { ...message, entries };
-}
 
 /** RB6: claims that an entry is committed although no majority holds it. */
 const commitsTooFar: Kind = {
@@ -310,11 +308,7 @@ const mutator: Mutator<RaftMessage> = {
     // Replaces digits by digits, so the snapshot can still be read.
     return { ...message, data: message.data.replaceAll('1', '2') };
   },
-  withoutClient(message, client) {
-    if (message.type !== 'ForwardRequests') return message;
-    const requests = message.requests.filter((request) => request.client !== client);
-    return requests.length > 0 ? { ...message, requests } : null;
-  },
+  withoutClient: withoutForwarded,
 };
 
 export const raftBehaviours: readonly RaftBehaviour[] = [

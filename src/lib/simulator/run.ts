@@ -83,17 +83,34 @@ export function runSeed(options: RunOptions, told: SeedOptions): Outcome {
   const mayLose = Math.max(0, faultsMax - liars.length);
   const names = harness.messageNames;
   const { convergence } = harness;
-  const healing = { outsiders, faultsMax, convergence, liars, isBusy: mode === 'busy' };
+  // A replica that recovers needs a majority of the others, so none of them may stay away.
+  const forgets = harness.forgets(swarm.world.switches);
+  const healing = {
+    outsiders,
+    faultsMax: forgets ? 0 : faultsMax,
+    convergence,
+    liars,
+    isBusy: mode === 'busy',
+  };
   const sourceFor = (simulation: Simulation) => {
     const view = {
       leader: () => simulation.leader(),
       mayAsk: (client: number) => simulation.clients.mayAsk(client),
+      mayCrash: (machine: number) => !forgets || withoutMemory(simulation, machine) <= faultsMax,
     };
-    const chaos = new Chaos(swarm, view, { names, faultsMax: mayLose, turns });
+    const chaos = new Chaos(swarm, view, { names, faultsMax: forgets ? 0 : mayLose, turns });
     return mode === 'safety' ? chaos : new Healing(chaos, swarm.world, healing);
   };
   const all = optionsFor(options, swarm.world, turns);
   return play(new Playback(all, sourceFor), all, { eventsMax, until: Infinity });
+}
+
+/** How many replicas are down or recovering once `machine` has crashed too. */
+function withoutMemory(simulation: Simulation, machine: number): number {
+  const summaries = simulation.machines.map((_, i) =>
+    i === machine ? null : simulation.summary(i),
+  );
+  return summaries.filter((summary) => !summary || summary.isRecovering).length;
 }
 
 /** With too many liars, a protocol with signatures guarantees nothing. Then we only check who is convicted. */

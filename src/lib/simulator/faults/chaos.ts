@@ -10,6 +10,8 @@ export interface View {
   /** The leader's machine number; -1 for none. */
   leader(): number;
   mayAsk(client: number): boolean;
+  /** Without disks, too many crashes at once would stop the cluster for good. */
+  mayCrash?(machine: number): boolean;
 }
 
 /** Settings that depend on the protocol. */
@@ -72,7 +74,8 @@ export class Chaos {
   }
 
   take(): Step | null {
-    return this.#planned.shift()?.draw() ?? null;
+    const step = this.#planned.shift()?.draw() ?? null;
+    return step?.type === 'crash' && this.#view.mayCrash?.(step.machine) === false ? null : step;
   }
 
   endStorm(): boolean {

@@ -1,0 +1,127 @@
+/** What a VR replica tells the screens. */
+import {
+  count,
+  event,
+  eventTable,
+  type LeaderRequest,
+  type NoteOf,
+  number,
+  oneOf,
+  operation,
+  replica,
+  replicas,
+  type Turn,
+} from '../contract/events.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import { logEvents } from '../log/events.ts';
+import { reasons } from './reasons.ts';
+
+const change = 'view {view}';
+const operations = count('one operation', '# operations', 'no operations');
+const shared = logEvents('primary');
+
+const events = {
+  ...shared,
+  truncated: { ...shared.truncated, rule: 'VR10' },
+  viewWanted: event(
+    'election',
+    { view: number },
+    '{who} heard no primary[ for {waited}] and asks for view {view}',
+    { rule: 'VR12', stepOf: change },
+  ),
+  viewChangeStarted: event(
+    'election',
+    {
+      view: number,
+      primary: replica,
+      reason: oneOf({
+        majority: 'a majority asks for it',
+        'others-left': 'another replica has already left the old view',
+        'quorum-lost': 'a majority no longer answers it',
+        restarted: 'it was the primary when it crashed',
+        'goes-on': 'it had begun this before it crashed',
+        'hands-over': 'it hands over',
+      }),
+    },
+    '{who} changes to view {view}, and offers its log to {primary}: {reason}',
+    {
+      rule: {
+        majority: 'VR12',
+        'others-left': 'VR7',
+        'quorum-lost': 'VR12',
+        restarted: 'VR20',
+        'goes-on': 'VR21',
+      },
+      stepOf: { majority: change, 'others-left': change },
+    },
+  ),
+  viewStarted: event(
+    'election',
+    { view: number, offered: replicas(), winner: replica, op: operations },
+    '{who} starts view {view}. It compared the logs of {offered}, and chose that of {winner}, with {op}',
+    { rule: 'VR9', sumsUp: change },
+  ),
+  viewJoined: event(
+    'plain',
+    { view: number, primary: replica },
+    '{who} takes over the log of {primary}, and is a backup in view {view}',
+    { rule: 'VR10' },
+  ),
+  stateAsked: event(
+    'plain',
+    {
+      of: replica,
+      view: number,
+      reason: oneOf({
+        gap: 'the operations that it has missed',
+        'missed-start': 'the log of view {view}: it has missed the start of this view',
+      }),
+    },
+    '{who} asks {of} for {reason}',
+    { rule: { gap: 'VR13', 'missed-start': 'VR14' } },
+  ),
+  recovered: event(
+    'plain',
+    { view: number, op: operations },
+    '{who} is back with view {view} and {op} on its disk',
+    { rule: 'VR20' },
+  ),
+  recoveryStarted: event(
+    'plain',
+    {},
+    '{who} is back without its memory, and asks the others for the log',
+    { rule: 'VR16' },
+  ),
+  memoryRecovered: event(
+    'plain',
+    { view: number, primary: replica },
+    '{who} has recovered: it has the log of {primary}, and is a backup in view {view}',
+    { rule: 'VR18' },
+  ),
+  formerLifeIgnored: event(
+    'plain',
+    { of: replica },
+    '{who} does not count what {of} said before its restart',
+    { rule: 'VR19' },
+  ),
+  operationRefused: event(
+    'plain',
+    {
+      operation,
+      reason: oneOf({
+        'not-leader': 'it is not the primary',
+        'not-a-backup': 'only a backup can take over',
+        'fixed-seats': 'the seats change only with a new epoch',
+      }),
+    },
+    '{who} cannot {operation}: {reason}',
+  ),
+};
+
+export const vrEvents = eventTable(events, reasons);
+export type VrNote = NoteOf<typeof events>;
+
+export function turnOf({ note }: VrNote, from: ReplicaId, { of }: LeaderRequest): Turn | null {
+  if (note === 'viewStarted' || (note === 'operationRefused' && from === of)) return 'over';
+  return note === 'viewChangeStarted' && from === of ? 'goes on' : null;
+}

@@ -1,0 +1,58 @@
+/** The messages of VR, by their names in the paper. The link proves the sender, so no field names it (K9). */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import { limits } from '../contract/limits.ts';
+import type { Frozen } from '../contract/summary.ts';
+import { constant, integer, list, record, variant } from '../kit/binary-blocks.ts';
+import type { Codec } from '../kit/binary.ts';
+import { partSchema, wantedSchema } from '../log/catching-up.ts';
+import { entriesSchema, entryCodec, type ForClients, forClientsSchemas } from '../log/messages.ts';
+
+const view = integerSchema;
+const op = integerSchema;
+const commit = integerSchema;
+/** Counts the primary's heartbeats in its view; the answer returns it. 0 in other messages. */
+const round = integerSchema;
+/** The highest incarnation that the sender knows of each replica, in the order of the roster (VR19). */
+const lives = v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax));
+
+const kind = <T extends string, E extends v.ObjectEntries>(type: T, entries: E) =>
+  v.strictObject({ type: v.literal(type), ...entries });
+
+const ownSchemas = [
+  // `op` is the number of the last of `entries`.
+  kind('Prepare', { view, op, entries: entriesSchema, commit }),
+  kind('PrepareOk', { view, op, round }),
+  // `op` is the end of the primary's log: a backup that lost the last Prepare notices it.
+  kind('Commit', { view, op, commit, round }),
+  // Unless it has `entered` the view, the sender only wants it, and is still in the view before (VR12).
+  kind('StartViewChange', { view, entered: v.boolean() }),
+  kind('DoViewChange', { view, lastNormal: view, log: partSchema, lives }),
+  kind('StartView', { view, log: partSchema }),
+  kind('GetState', { view, wanted: wantedSchema }),
+  kind('NewState', { view, log: partSchema }),
+  kind('Recovery', { nonce: integerSchema, lives }),
+  // Only the primary sends its log.
+  kind('RecoveryResponse', { view, nonce: integerSchema, log: v.nullable(partSchema), lives }),
+] as const;
+
+type OwnMessage = Frozen<v.InferOutput<(typeof ownSchemas)[number]>>;
+export type VrMessage = OwnMessage | ForClients;
+export type Message<T extends VrMessage['type']> = Extract<VrMessage, { type: T }>;
+
+export const messageSchema: v.GenericSchema<unknown, VrMessage> = v.variant('type', [
+  ...ownSchemas,
+  ...forClientsSchemas,
+]);
+
+const numbers = { view: integer, op: integer };
+
+/** The binary form of the messages that every commit needs. */
+export const codec = variant<Message<'Prepare' | 'PrepareOk' | 'Commit'>, 'type'>('type', [
+  [
+    'Prepare',
+    record({ type: constant('Prepare'), ...numbers, entries: list(entryCodec), commit: integer }),
+  ],
+  ['PrepareOk', record({ type: constant('PrepareOk'), ...numbers, round: integer })],
+  ['Commit', record({ type: constant('Commit'), ...numbers, commit: integer, round: integer })],
+]) as Codec<VrMessage>;

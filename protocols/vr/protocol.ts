@@ -1,0 +1,109 @@
+/** Viewstamped Replication as the registry knows it. */
+import * as v from 'valibot';
+import { clientQuerySchema, clientRequestSchema } from '../contract/client.ts';
+import { limits } from '../contract/limits.ts';
+import type { Protocol } from '../contract/protocol.ts';
+import { majority } from '../contract/quorum.ts';
+import { crashTerms, type Terms, viewTerms } from '../contract/terms.ts';
+import { seconds } from '../contract/words.ts';
+import { turnOf, vrEvents, type VrNote } from './events.ts';
+import { codec, messageSchema, type VrMessage } from './messages.ts';
+import { createReplica } from './replica.ts';
+import { memoryOnly, timers, type VrState } from './state.ts';
+import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
+
+/** A lease would need a promise not to change views for a while, which VR does not have. */
+const reads = ['index', 'local'] as const;
+
+const terms: Terms = {
+  ...crashTerms,
+  ...viewTerms,
+  votes: (votes, quorum) => `${votes} for the next view, ${quorum} needed`,
+  entry: 'operation',
+  anEntry: 'an operation',
+  entries: 'operations',
+  emptyLog: 'No operation yet.',
+  position: (index) => `operation ${index}`,
+  executedMany: (count, upTo) =>
+    `${count === 1 ? '1 operation is' : `${count} operations are`} committed, up to ${upTo}`,
+  onDisk: 'its view and its log, unless the room runs in memory only',
+  withoutLeader: (withinMs) => `The next in turn takes over within about ${seconds(withinMs)}.`,
+  letters: [
+    {
+      message: 'StartViewChange',
+      letters: 'VC',
+      name: 'start view change',
+      means: 'its sender asks for the next view',
+    },
+    {
+      message: 'DoViewChange',
+      letters: 'DV',
+      name: 'do view change',
+      means: 'offers a log to the new primary',
+    },
+    { message: 'StartView', letters: 'SV', name: 'start view', means: 'brings the chosen log' },
+  ],
+  dots: [
+    { shape: 'request', heavy: false, means: 'Commit: a heartbeat, in the colour of its view' },
+    { shape: 'request', heavy: true, means: 'Brings operations or a command, or asks for a log' },
+    { shape: 'granted', heavy: false, means: 'Answer: yes' },
+    { shape: 'refused', heavy: false, means: 'Answer: no' },
+  ],
+  legend: {
+    leader: 'Primary: orders the operations of its view, v3',
+    candidate: 'Changes views: 2 of 5 do, the tick is the majority',
+    follower: 'Backup; the arc is its patience with the primary',
+  },
+  says: ({ name }) =>
+    ({
+      Prepare: 'sends operations',
+      PrepareOk: 'confirms your log',
+      Commit: 'sends its commit number',
+      StartViewChange: 'asks for a new view',
+      DoViewChange: 'offers its log',
+      StartView: 'starts a new view',
+      GetState: 'asks for your log',
+      NewState: 'sends its log',
+      Recovery: 'has lost its memory',
+      RecoveryResponse: 'tells its view',
+      ForwardRequests: 'forwards a command',
+      ForwardReplies: 'answers a command',
+    })[name],
+  patience: [timers.patience],
+  timers: {
+    [timers.patience]: { does: 'Ask for the next view' },
+    [timers.repeat]: { does: 'Send again' },
+    [timers.heartbeat]: { does: 'Send a heartbeat' },
+    [timers.commitNews]: { does: 'Announce the commit' },
+    [timers.checkQuorum]: { does: 'Check the majority' },
+  },
+};
+
+export const vr: Protocol<VrMessage, VrState, VrNote> = {
+  name: 'vr',
+  title: 'Viewstamped Replication',
+  promise:
+    'For machines that crash. Nobody is elected: they lead in turn, and can even do without disks.',
+  terms,
+  version: 1,
+  message: messageSchema,
+  codec,
+  counts,
+  clientMessage: v.union([clientRequestSchema, clientQuerySchema(reads)]),
+  events: vrEvents,
+  turnOf,
+  signed: false,
+  accountability: null,
+  votersMin: 1,
+  votersMax: limits.votersMax,
+  quorum: majority,
+  switches: [memoryOnly],
+  repliesNeeded: () => 1,
+  reads: () => reads,
+  operations: ['transferLeadership'],
+  create: (context) => createReplica(context),
+  harness: async () => (await import('./testing/index.ts')).vrHarness,
+  detail: detailSchema,
+  summarize,
+  summarizeMessage,
+};

@@ -1,0 +1,110 @@
+/**
+ * The rules of Viewstamped Replication as pure functions, to be read beside Liskov and Cowling, "Viewstamped Replication
+ * Revisited" (2012). VR numbers are those of this folder's README. A test can replace a rule and see what breaks.
+ */
+import type { ReplicaId } from '../contract/ids.ts';
+import { isMajority, majority, majorityReached } from '../contract/quorum.ts';
+import { lastIndexOf } from '../log/log.ts';
+import type { Message } from './messages.ts';
+import type { Changing, Offer, Primary, Recovering, VrState } from './state.ts';
+export * from '../log/rules.ts';
+
+export type Rules = typeof import('./rules.ts');
+
+/** §4: nobody is elected. The replicas are the primary in turn. */
+export function primaryOf(view: number, voters: readonly ReplicaId[]): ReplicaId {
+  return voters[view % voters.length] as ReplicaId;
+}
+
+// The normal case (§4.1).
+
+/** VR1, VR4: an acknowledgement counts only in its own view. In another view, its number names another operation. */
+export function mayCount({ view, op }: Message<'PrepareOk'>, state: VrState): boolean {
+  return view === state.currentTerm && op <= lastIndexOf(state.log);
+}
+
+/** VR4: what a majority holds in this view is committed, of whatever view it is. The primary must be among them. */
+export function committedBy(matched: readonly number[], own: number): number {
+  return Math.min(majorityReached(matched), own);
+}
+
+/** VR6: a new primary enters the requests after this operation into its client table. */
+export function tableRebuiltAfter({ lastApplied }: VrState): number {
+  return lastApplied;
+}
+
+/** A new primary does not know what is committed until the log that it started with is. */
+export function mayGiveReadIndex({ commitIndex }: VrState, { firstOp }: Primary): boolean {
+  return commitIndex >= firstOp;
+}
+
+// The view change (§4.2).
+
+/** VR12: a replica leaves its view only if a majority wants that, itself included. */
+export function mayLeaveView({ self, wants, voters }: VrState): boolean {
+  return wants.has(self) && isMajority(wants, voters);
+}
+
+/** VR12: a primary that no majority answers leaves its view. Its heartbeats would keep the backups waiting. */
+export function hearsQuorum({ heard }: Primary, voters: readonly ReplicaId[]): boolean {
+  return isMajority(heard, voters);
+}
+
+/** VR11: each view that does not start doubles the patience, at most twice. */
+export function patienceFactor({ currentTerm, lastNormal }: VrState): number {
+  return 2 ** Math.min(2, Math.max(0, currentTerm - lastNormal - 1));
+}
+
+/** VR8: a log is offered with the last view in which its replica was normal, whatever the views of its operations. */
+export function labelOf({ lastNormal }: VrState): number {
+  return lastNormal;
+}
+
+/** VR9: the newest label wins. Only among equal labels, the longest log wins. */
+export function isBetter(a: Offer, b: Offer): boolean {
+  return a.lastNormal === b.lastNormal ? a.log.last > b.log.last : a.lastNormal > b.lastNormal;
+}
+
+/** VR9: the logs to choose from, once a majority has offered them; else none. The primary's own is the first. */
+export function logsToCompare({ offers }: Changing, voters: readonly ReplicaId[]): Offer[] {
+  return offers.size >= majority(voters.length) ? [...offers.values()] : [];
+}
+
+// State transfer (§5.2).
+
+/**
+ * VR13, VR14: up to here the log is known to equal a log with `label`. A log with an older label shares only what is
+ * committed. The rest stays in it until the whole new log has arrived.
+ */
+export function sharedWith(label: number, { lastNormal, log, commitIndex }: VrState): number {
+  return label === lastNormal ? lastIndexOf(log) : commitIndex;
+}
+
+/** VR15: a replica gives its log only in the view asked for: if it is normal, or to the new primary that chose it. */
+export function mayGiveState(from: ReplicaId, view: number, state: VrState): boolean {
+  if (view !== state.currentTerm) return false;
+  return state.role.name !== 'changing' || from === primaryOf(view, state.voters);
+}
+
+// After a crash (§4.3).
+
+/** VR18: whose log a recovering replica takes: after a majority of answers, that of the primary of their highest view. */
+export function recoversFrom(
+  { answers }: Recovering,
+  voters: readonly ReplicaId[],
+): ReplicaId | null {
+  if (answers.size < majority(voters.length)) return null;
+  const view = Math.max(...[...answers.values()].map((answer) => answer.view));
+  const primary = primaryOf(view, voters);
+  return answers.get(primary)?.view === view ? primary : null;
+}
+
+/** VR19: a replica may have forgotten what it said in an earlier life, so that no longer counts. */
+export function isOfFormerLife(life: number, newestKnown: number): boolean {
+  return life < newestKnown;
+}
+
+/** VR20: a primary may have sent operations that are not on its disk. It would give their numbers away again. */
+export function mayLeadAfterRestart(): boolean {
+  return false;
+}

@@ -1,0 +1,154 @@
+/** The state of one VR replica (Fig. 2 of the paper), its timers, and its label on the disk. */
+import type { ClientId, ReplicaId } from '../contract/ids.ts';
+import type { ReplicaContext } from '../contract/protocol.ts';
+import type { Effect, Write } from '../contract/replica.ts';
+import type { Switch } from '../contract/switches.ts';
+import type { Copy } from '../log/catching-up.ts';
+import { stoppedWrite } from '../log/durable.ts';
+import { arm, type Core, initialLogState, type Leading, type LogState } from '../log/state.ts';
+import type { VrNote } from './events.ts';
+import type { Message, VrMessage } from './messages.ts';
+import type { Rules } from './rules.ts';
+
+/** Status normal, at the primary. */
+export interface Primary extends Leading {
+  /** For each replica, in the order of the roster: the last operation and round that it acknowledged in this view. */
+  readonly matched: number[];
+  readonly rounds: number[];
+  /** Who answered since the last check of the quorum. */
+  readonly heard: Set<ReplicaId>;
+  /** The client table's part for requests that are in the log and not executed: their numbers, by client and `seq`. */
+  readonly ordered: Map<ClientId, Map<number, number>>;
+  /** The end of the log when the view started. */
+  readonly firstOp: number;
+  commitSent: number;
+  /** The logs that it compared, the chosen one first. Only for screens. */
+  readonly compared: readonly Offer[];
+}
+
+/** The log that a replica offers to the new primary. */
+export interface Offer extends Omit<Message<'DoViewChange'>, 'type' | 'view' | 'lives'> {
+  readonly from: ReplicaId;
+}
+
+/** Status view-change: it is in `currentTerm`, but its log is still that of an earlier view. */
+export interface Changing {
+  readonly name: 'changing';
+  /** Only the new primary gets offers. */
+  readonly offers: Map<ReplicaId, Offer>;
+}
+
+/** Status recovering: it has lost its memory, and takes part in nothing (VR16). */
+export interface Recovering {
+  readonly name: 'recovering';
+  readonly answers: Map<ReplicaId, Message<'RecoveryResponse'>>;
+}
+
+/** `currentTerm` is the view, `commitIndex` the commit number, and the end of the log the op number. */
+export interface VrState extends LogState {
+  readonly voters: readonly ReplicaId[];
+  readonly isMemoryOnly: boolean;
+  role:
+    | Primary
+    | Changing
+    | Recovering
+    | { readonly name: 'backup' }
+    | { readonly name: 'stopped'; readonly reason: string };
+  /** The label of the log: the last view in which its status was normal. Durable in one write with the log. */
+  lastNormal: number;
+  /** Who wants the next view, since this replica last heard its primary (VR12). */
+  readonly wants: Set<ReplicaId>;
+  /** The log of `currentTerm` that it is fetching. */
+  copy: Copy | null;
+  /** The highest incarnation that it knows of each replica (VR19). Replaced, never changed. */
+  lives: readonly number[];
+}
+
+export type VrEffect = Effect<VrMessage, VrNote>;
+
+export interface Vr extends Core {
+  readonly state: VrState;
+  readonly rules: Rules;
+  readonly others: readonly ReplicaId[];
+  effects: VrEffect[];
+}
+
+export const memoryOnly: Switch = {
+  name: 'memory-only',
+  title: 'Memory only',
+  gives: 'No replica waits for a disk. After a crash, a replica gets its log back from the others.',
+  costs: 'If half of the replicas or more are without memory at once, the cluster stops for good.',
+};
+
+export function initialState(context: ReplicaContext): VrState {
+  const { voters, switches = [] } = context;
+  return {
+    ...initialLogState(context),
+    voters,
+    isMemoryOnly: switches.includes(memoryOnly.name),
+    role: { name: 'backup' },
+    lastNormal: 0,
+    wants: new Set(),
+    copy: null,
+    lives: voters.map(() => 0),
+  };
+}
+
+export function send({ effects }: Vr, to: readonly ReplicaId[], message: VrMessage): void {
+  if (to.length > 0) effects.push({ type: 'send', to, message });
+}
+
+export function note({ effects }: Vr, told: VrNote): void {
+  effects.push({ type: 'note', note: told });
+}
+
+/** View and label go to the disk in one write with the changes of the log that they label. */
+export function persistLabel({ state, effects }: Vr, writes: readonly Write[] = []): void {
+  const value = [state.currentTerm, state.lastNormal];
+  effects.push({ type: 'persist', writes: [...writes, { type: 'put', key: 'view', value }] });
+}
+
+export const timers = {
+  /** It waits for its primary. */
+  patience: 'patience',
+  /** It sends again what got no answer. */
+  repeat: 'repeat',
+  heartbeat: 'heartbeat',
+  commitNews: 'commit news',
+  checkQuorum: 'check quorum',
+} as const;
+
+export function armPatience(vr: Vr): void {
+  const { electionTicksMin, electionTicksMax } = vr.context.timing;
+  const factor = vr.rules.patienceFactor(vr.state);
+  arm(vr, timers.patience, factor * electionTicksMin, factor * electionTicksMax);
+}
+
+export function armRepeat(vr: Vr): void {
+  arm(vr, timers.repeat, Math.ceil(vr.context.timing.electionTicksMin / 2));
+}
+
+/** Takes on `role` in the present view, with its timers and no others. */
+export function become(vr: Vr, role: VrState['role']): void {
+  const { state, effects, rules, context } = vr;
+  const isNormal = role.name === 'leader' || role.name === 'backup';
+  state.role = role;
+  state.leaderId = isNormal ? rules.primaryOf(state.currentTerm, state.voters) : null;
+  state.copy = null;
+  state.wants.clear();
+  for (const timer of Object.values(timers)) effects.push({ type: 'cancelTimer', timer });
+  if (role.name === 'leader') {
+    arm(vr, timers.heartbeat, context.timing.heartbeatTicks);
+    arm(vr, timers.checkQuorum, context.timing.electionTicksMax);
+  } else if (role.name !== 'stopped') {
+    armPatience(vr);
+    if (!isNormal) armRepeat(vr);
+  }
+}
+
+/** A replica lies or a disk is damaged. */
+export function stop(vr: Vr, reason: string): void {
+  become(vr, { name: 'stopped', reason });
+  vr.effects.push({ type: 'persist', writes: [stoppedWrite(reason)] });
+  note(vr, { note: 'assumptionBroken', text: reason });
+}

@@ -1,0 +1,121 @@
+/** A VR replica and its messages as a screen shows them, and how many messages VR sends. */
+import * as v from 'valibot';
+import { integerSchema, replicaIdSchema } from '../contract/client.ts';
+import type { Counts } from '../contract/counts.ts';
+import { limits } from '../contract/limits.ts';
+import {
+  entrySchema,
+  type Frozen,
+  type MessageSummary,
+  type ReplicaSummary,
+} from '../contract/summary.ts';
+import { entryAt, type Log } from '../log/log.ts';
+import type { ForClients } from '../log/messages.ts';
+import { summarizeEntry, summarizeForClients, summarizeLog } from '../log/summary.ts';
+import type { VrMessage } from './messages.ts';
+import type { Offer, VrState } from './state.ts';
+
+/** Operations of each log that the picture of a view change shows. */
+export const tailMax = 4;
+
+export const detailSchema = v.strictObject({
+  lastNormal: integerSchema,
+  /** Whether it waits for the log of its view. */
+  isChanging: v.boolean(),
+  /** At a primary: the logs that it compared, the chosen one first, each with its last operations. */
+  compared: v.pipe(
+    v.array(
+      v.strictObject({
+        from: replicaIdSchema,
+        lastNormal: integerSchema,
+        op: integerSchema,
+        commit: integerSchema,
+        tail: v.pipe(v.array(entrySchema), v.maxLength(tailMax)),
+      }),
+    ),
+    v.maxLength(limits.votersMax),
+  ),
+});
+export type Detail = Frozen<v.InferOutput<typeof detailSchema>>;
+
+export function summarize(state: Readonly<VrState>): ReplicaSummary {
+  const { role, self, voters, wants, lastNormal } = state;
+  const isChanging = role.name === 'changing';
+  const asks = wants.has(self);
+  const primary = role.name === 'leader' ? role : null;
+  const matched = voters.flatMap((id, i) =>
+    primary && id !== self ? [[id, primary.matched[i] ?? 0] as const] : [],
+  );
+  const compared = (primary?.compared ?? []).map((offer) => summarizeOffer(offer, state.log));
+  const plain = role.name === 'leader' || role.name === 'stopped' ? role.name : 'follower';
+  return {
+    ...summarizeLog(state),
+    role: isChanging || asks ? 'candidate' : plain,
+    votedFor: null,
+    votes: asks ? [...wants] : isChanging ? [...new Set([self, ...role.offers.keys()])] : [],
+    match: Object.fromEntries(matched),
+    assumptionBroken: role.name === 'stopped' ? role.reason : null,
+    ...(role.name === 'recovering' && { isRecovering: true }),
+    detail: { lastNormal, isChanging, compared } satisfies Detail,
+  };
+}
+
+/** An offer lacks its committed operations: they are those of the primary's own log. */
+function summarizeOffer(
+  { from, lastNormal, log: part }: Offer,
+  log: Log,
+): Detail['compared'][number] {
+  const { after, entries, last: op, commit } = part;
+  const tail = Array.from({ length: tailMax }, (_, i) => op - tailMax + 1 + i).flatMap((index) => {
+    const entry = index > after ? entries[index - after - 1] : entryAt(log, index);
+    return entry ? summarizeEntry(entry, index) : [];
+  });
+  return { from, lastNormal, op, commit, tail };
+}
+
+export function summarizeMessage(message: VrMessage): MessageSummary {
+  const { type: name } = message;
+  if (name === 'Recovery') return { name, term: null, shape: 'request', heavy: true };
+  if (!('view' in message)) return summarizeForClients(message as ForClients);
+  const isAnswer = name === 'PrepareOk' || name === 'NewState' || name === 'RecoveryResponse';
+  const heavy = name !== 'Commit' && name !== 'PrepareOk';
+  return { name, term: message.view, shape: isAnswer ? 'granted' : 'request', heavy };
+}
+
+/** The kind of `message`, which was sent on `cause`. */
+function kindOf(message: VrMessage, cause: VrMessage['type'] | undefined): string {
+  if (message.type === 'Prepare') return 'prepare';
+  if (message.type === 'Commit') return message.round === 0 ? 'news' : 'heartbeat';
+  if (message.type === 'PrepareOk' && cause === 'Prepare') return 'answer';
+  if (message.type === 'PrepareOk' && cause === 'Commit') return 'heartbeat';
+  if (message.type.includes('View') || cause === 'StartView') return 'viewChange';
+  return 'view' in message || 'nonce' in message ? 'transfer' : 'client';
+}
+
+const streamed = (n: number) => ({ prepare: n - 1, answer: n - 1 });
+
+export const counts: Counts<VrMessage> = {
+  kinds: [
+    { id: 'prepare', title: 'Prepare' },
+    { id: 'answer', title: 'PrepareOk' },
+    { id: 'news', title: 'Commit' },
+  ],
+  apart: [
+    { id: 'heartbeat', title: 'heartbeats and rounds for reads, with answers' },
+    { id: 'viewChange', title: 'view changes' },
+    { id: 'transfer', title: 'state transfer and recovery' },
+    { id: 'client', title: 'forwarded for clients' },
+  ],
+  formulas: [
+    { title: 'by itself', text: '3(n − 1)', perDecision: (n) => ({ ...streamed(n), news: n - 1 }) },
+    { title: 'in a stream', text: '2(n − 1)', perDecision: streamed },
+  ],
+  decided: ({ commitIndex }) => commitIndex,
+  sorter() {
+    let cause: VrMessage['type'] | undefined;
+    return {
+      begin: (received) => void (cause = received?.message.type),
+      sort: (_, message) => kindOf(message, cause),
+    };
+  },
+};

@@ -1,0 +1,128 @@
+/** The lies that a replica can tell in VR, which tolerates no liar. */
+import { editSends, halfOf, send, victimsOf } from '../../byzantine/edits.ts';
+import { genericBehaviours } from '../../byzantine/menu.ts';
+import type { Mutator } from '../../byzantine/mutator.ts';
+import type { BehaviourKind } from '../../checking/behaviour.ts';
+import { limits } from '../../contract/limits.ts';
+import { falsifiedEntries, withoutForwarded } from '../../log/testing.ts';
+import type { VrNote } from '../events.ts';
+import type { VrMessage } from '../messages.ts';
+import type { VrState } from '../state.ts';
+
+type Kind = BehaviourKind<VrMessage, VrState, VrNote>;
+
+const oneIsEnough = 'VR tolerates no liar: one is enough.';
+const noLog = { after: 0, entries: [], piece: null, last: 0, commit: 0 } as const;
+
+/** Sends its victims the changed messages. */
+const editing =
+  (change: (message: VrMessage) => VrMessage): Kind['begin'] =>
+  (behaviour, liar) =>
+    editSends(victimsOf(behaviour, liar), (message, to) => send(to, change(message)));
+
+/** Takes honest steps, but adds a message after every fourth. */
+const adding =
+  (word: (state: Readonly<VrState>) => VrMessage): Kind['begin'] =>
+  (behaviour, liar) => {
+    let steps = 0;
+    return (event, step) => {
+      const effects = step(event);
+      if (++steps % 4 !== 0) return effects;
+      return [...effects, ...send<VrMessage, VrNote>(victimsOf(behaviour, liar), word(liar.state))];
+    };
+  };
+
+const lies: readonly Omit<Kind, 'convictedBy'>[] = [
+  {
+    id: 'VB1',
+    title: 'Say “I stored it”, and store nothing',
+    forecast: () =>
+      `It offers an empty log at a view change, so committed operations can vanish. ${oneIsEnough}`,
+    begin: editing((message) =>
+      message.type === 'DoViewChange' ? { ...message, log: noLog } : message,
+    ),
+  },
+  {
+    id: 'VB2',
+    title: 'Claim that your empty log is the newest',
+    forecast: () =>
+      `The next view change chooses its log, and all operations are lost. ${oneIsEnough}`,
+    // With the label of the view before, a longer log with the same label would still win.
+    begin: editing((message) =>
+      message.type === 'DoViewChange'
+        ? { ...message, lastNormal: message.view, log: noLog }
+        : message,
+    ),
+  },
+  {
+    id: 'VB3',
+    title: 'When you lead, send a false command',
+    forecast: () => `Replicas execute logs that differ. ${oneIsEnough}`,
+    begin: (behaviour, liar) =>
+      editSends(halfOf(behaviour, liar), (message, to) =>
+        send(
+          to,
+          message.type === 'Prepare'
+            ? { ...message, entries: falsifiedEntries(message.entries) }
+            : message,
+        ),
+      ),
+  },
+  {
+    id: 'VB4',
+    title: 'Act as the leader, although nobody asked for it',
+    forecast: () =>
+      `Backups obey any later view, and drop what they have not executed. ${oneIsEnough}`,
+    begin: adding((state) => {
+      const { currentTerm, voters, self, commitIndex } = state;
+      const view =
+        currentTerm - (currentTerm % voters.length) + voters.length + voters.indexOf(self);
+      const log = { ...noLog, after: commitIndex, last: commitIndex };
+      return { type: 'StartView', view: Math.min(view, limits.integerMax), log };
+    }),
+  },
+  {
+    id: 'VB5',
+    title: 'Ask for a new leader all the time',
+    forecast: () => 'Nothing happens: a replica leaves its view only if a majority asks for that.',
+    begin: adding(({ currentTerm }) => ({
+      type: 'StartViewChange',
+      view: Math.min(currentTerm + 1, limits.integerMax),
+      entered: false,
+    })),
+  },
+  {
+    id: 'VB6',
+    title: 'Force a new leader all the time',
+    forecast: () =>
+      `It claims to have left the view, so all must follow: endless view changes. ${oneIsEnough}`,
+    begin: adding(({ currentTerm }) => ({
+      type: 'StartViewChange',
+      view: Math.min(currentTerm + 1, limits.integerMax),
+      entered: true,
+    })),
+  },
+];
+
+const mutator: Mutator<VrMessage> = {
+  mutations(message, heard) {
+    const borrowed = heard.filter((other) => other.type === message.type);
+    if (!('view' in message)) return borrowed;
+    const views = [message.view + 1, Math.max(0, message.view - 1)];
+    return [...views.map((view) => ({ ...message, view })), ...borrowed];
+  },
+  withHugeView: (message) =>
+    'view' in message ? { ...message, view: limits.integerMax } : message,
+  forge: () => null,
+  corrupt(message) {
+    if (message.type !== 'NewState' || !message.log.piece) return null;
+    const piece = { ...message.log.piece, data: message.log.piece.data.replaceAll('1', '2') };
+    return { ...message, log: { ...message.log, piece } };
+  },
+  withoutClient: withoutForwarded,
+};
+
+export const behaviours: readonly Kind[] = [
+  ...lies.map((lie) => ({ ...lie, convictedBy: [] })),
+  ...genericBehaviours<VrMessage, VrState, VrNote>(mutator),
+];

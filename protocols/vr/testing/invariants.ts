@@ -1,0 +1,147 @@
+/** The invariants VRI1 to VRI7 of the README, checked from outside after every step. The simulator checks VRI8. */
+import type { Checker, DiskOf, Violation } from '../../checking/checker.ts';
+import { ServiceInvariants } from '../../checking/service-invariants.ts';
+import type { ReplicaId } from '../../contract/ids.ts';
+import type { DurableState } from '../../contract/replica.ts';
+import { Findings, Incarnations } from '../../kit/incarnations.ts';
+import { isSame } from '../../kit/same.ts';
+import { logKey, snapshotPositionOf } from '../../log/durable.ts';
+import { entryAt, lastIndexOf, type LogEntry } from '../../log/log.ts';
+import type { VrNote } from '../events.ts';
+import type { VrMessage } from '../messages.ts';
+import type { VrEffect, VrState } from '../state.ts';
+
+interface Life {
+  readonly state: Readonly<VrState>;
+  role: VrState['role'] | null;
+  view: number;
+  lastNormal: number;
+  commit: number;
+}
+
+export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
+  readonly #diskOf: DiskOf;
+  readonly #findings = new Findings();
+  readonly #service = new ServiceInvariants('VRI1');
+  readonly #lives = new Incarnations<VrState, Life>((state) => ({
+    state,
+    role: null,
+    view: 0,
+    lastNormal: 0,
+    commit: 0,
+  }));
+  /** By operation number: what was committed, and in which view that was first seen. */
+  readonly #committed = new Map<number, { readonly entry: LogEntry; readonly view: number }>();
+  /** By view and operation number: the log of its primary, and what it sent in Prepares. */
+  readonly #logs = new Map<number, Map<number, LogEntry>>();
+  readonly #prepared = new Map<string, LogEntry>();
+  #isMemoryOnly = false;
+
+  constructor(diskOf: DiskOf) {
+    this.#diskOf = diskOf;
+  }
+
+  check(state: Readonly<VrState>, effects: readonly VrEffect[]): readonly Violation[] {
+    const { self, role, currentTerm: view, lastNormal, commitIndex: commit, log } = state;
+    const findings = this.#findings;
+    const life = this.#lives.of(state);
+    this.#isMemoryOnly = state.isMemoryOnly;
+    if (role.name === 'leader') this.#checkPrimary(state, life.role !== role);
+    if (role.name === 'stopped') findings.fail('VRI2', `${self} stopped: ${role.reason}`);
+    if (lastNormal > view || view < life.view || lastNormal < life.lastNormal) {
+      findings.fail('VRI4', `${self} went back to view ${view} with label ${lastNormal}`);
+    }
+    if (commit < life.commit || commit > lastIndexOf(log)) {
+      findings.fail('VRI6', `${self} has commit number ${commit}`);
+    }
+    for (let op = life.commit + 1; op <= commit; op++) {
+      const entry = entryAt(log, op);
+      const known = this.#committed.get(op);
+      if (entry && !known) this.#committed.set(op, { entry, view });
+      if (entry && known && !isSame(entry, known.entry)) {
+        findings.fail('VRI1', `${self} committed another operation ${op}`);
+      }
+    }
+    const last = log.entries.at(-1);
+    const theirs = this.#logs.get(lastNormal)?.get(lastIndexOf(log));
+    if (last && lastIndexOf(log) > commit && !isSame(last, theirs)) {
+      findings.fail('VRI5', `${self} has label ${lastNormal} on a log that the primary never had`);
+    }
+    this.#service.check(self, effects, findings.list);
+    for (const effect of effects) {
+      if (effect.type !== 'note') continue;
+      const { note } = effect;
+      if (note.note === 'repeated')
+        findings.fail('VRI7', `operation ${note.index} repeats operation ${note.first}`);
+      if (note.note === 'compacted') {
+        this.#service.checkSnapshot(
+          self,
+          note.lastIncludedIndex,
+          state.snapshot?.data,
+          findings.list,
+        );
+      }
+    }
+    Object.assign(life, { role, view, lastNormal, commit });
+    return findings.take();
+  }
+
+  #checkPrimary({ self, currentTerm: view, log }: Readonly<VrState>, isNew: boolean): void {
+    const known = this.#logs.get(view) ?? new Map<number, LogEntry>();
+    this.#logs.set(view, known);
+    for (let op = lastIndexOf(log); op > log.baseIndex && (isNew || !known.has(op)); op--) {
+      known.set(op, entryAt(log, op) as LogEntry);
+    }
+    if (!isNew) return;
+    for (const [op, committed] of this.#committed) {
+      if (
+        committed.view >= view ||
+        op <= log.baseIndex ||
+        isSame(committed.entry, entryAt(log, op))
+      )
+        continue;
+      return this.#findings.fail(
+        'VRI2',
+        `${self} starts view ${view} without committed operation ${op}`,
+      );
+    }
+  }
+
+  checkSent(self: ReplicaId, effect: VrEffect): readonly Violation[] {
+    if (effect.type !== 'send') return [];
+    const { message } = effect;
+    if (message.type === 'Prepare') {
+      const first = message.op - message.entries.length + 1;
+      for (const [i, entry] of message.entries.entries()) {
+        const key = `${first + i} in view ${message.view}`;
+        if (!isSame(entry, this.#prepared.get(key) ?? entry)) {
+          this.#findings.fail('VRI3', `${self} prepared two operations ${key}`);
+        }
+        this.#prepared.set(key, entry);
+      }
+    }
+    if (!this.#isMemoryOnly && !isDurable(message, this.#diskOf(self))) {
+      this.#findings.fail('VRI4', `${self} sent a ${message.type} that its disk does not back`);
+    }
+    return this.#findings.take();
+  }
+
+  markCrashed(self: ReplicaId): void {
+    this.#lives.end(self);
+  }
+
+  markByzantine(self: ReplicaId): void {
+    this.#lives.end(self);
+  }
+}
+
+/** K2: whether the disk has what `message` promises, or that of a later view. */
+function isDurable(message: VrMessage, disk: DurableState): boolean {
+  const [view, lastNormal] = (disk.get('view') ?? [-1, -1]) as [number, number];
+  if (message.type === 'DoViewChange') return view >= message.view;
+  if (message.type === 'StartView' || message.type === 'Prepare') return lastNormal >= message.view;
+  if (message.type !== 'PrepareOk' || lastNormal > message.view) return true;
+  const hasOp =
+    disk.has(logKey(message.op)) || message.op <= (snapshotPositionOf(disk)?.index ?? 0);
+  return lastNormal === message.view && hasOp;
+}

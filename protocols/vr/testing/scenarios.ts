@@ -1,0 +1,3 @@
+/** x */
+import type { Scenario } from '../../checking/scenario.ts';
+export const scenarios: readonly Scenario[] = [];

@@ -1,0 +1,168 @@
+/** Schedules that random runs rarely find. All end before a timer could run out by itself, unless they say otherwise. */
+import {
+  type Action,
+  quietWorld,
+  type Script,
+  stepsAt,
+  type World,
+} from '../../checking/schedule.ts';
+import { memoryOnly, timers } from '../state.ts';
+
+export const write = (client: number, value: string): Action => ({
+  type: 'request',
+  client,
+  command: { op: 'put', key: 'lunch', value },
+});
+export const lose = (
+  message: string,
+  from: number | null = null,
+  to: number | null = null,
+): Action => ({ type: 'filter', from, to, message });
+export const cut = (from: number[], to: number[]): Action => ({
+  type: 'cut',
+  from,
+  to,
+  bothWays: true,
+});
+export const mend = (from: number[], to: number[]): Action => ({ type: 'mend', from, to });
+export const crash = (machine: number): Action => ({ type: 'crash', machine, write: 'lost' });
+export const restart = (machine: number): Action => ({ type: 'restart', machine });
+export const suspect = (...machines: number[]): Action[] =>
+  machines.map((machine) => ({ type: 'ring', machine, timer: timers.patience }));
+const handOver = (machine: number, to: number): Action => ({ type: 'transfer', machine, to });
+const vanish = (client: number): Action => ({ type: 'vanish', client });
+const unfilter: Action = { type: 'unfilter' };
+
+/** Client i talks to machine i. */
+export function scriptOf(
+  title: string,
+  actions: Readonly<Record<number, readonly Action[]>>,
+  world: Partial<World> = {},
+): Script {
+  const steps = Object.entries(actions).flatMap(([at, some]) => stepsAt(Number(at), ...some));
+  const { nodes = 3 } = world;
+  const until = (steps.at(-1)?.at ?? 0) + 100;
+  return {
+    title,
+    protocol: 'vr',
+    bug: null,
+    world: { ...quietWorld, clients: nodes, ...world },
+    steps,
+    until,
+  };
+}
+
+export const inMemory = { switches: [memoryOnly.name] };
+
+export const longestLoses = scriptOf(
+  '[VRS3] the longest log has an old label',
+  {
+    10: [write(0, 'bread')],
+    30: [cut([0], [1, 2, 3, 4]), write(0, 'pizza'), write(0, 'cake'), write(0, 'tea')],
+    40: [vanish(0), ...suspect(1, 2, 3, 4)],
+    70: [cut([4], [1]), write(1, 'soup')],
+    110: [crash(1), mend([0], [2, 3, 4]), lose('DoViewChange', 3), ...suspect(2, 3, 4)],
+  },
+  { nodes: 5 },
+);
+
+const missedStart = (title: string, more: readonly Action[]): Script =>
+  scriptOf(title, {
+    5: [lose('Commit'), lose('StartView'), lose('GetState')],
+    10: [write(0, 'pizza')],
+    30: [lose('DoViewChange', 2), handOver(0, 1)],
+    45: [crash(0), restart(0), ...more],
+    60: [write(1, 'cake')],
+    80: [cut([1], [0, 2]), vanish(1), unfilter, ...suspect(0, 2)],
+    110: [write(2, 'soup')],
+  });
+
+export const oneMissesStart = missedStart(
+  '[VRS5] a replica hears of a view whose start it has missed',
+  [cut([1], [0])],
+);
+export const bothMissStart = missedStart(
+  'two replicas hear of a view whose start they have missed',
+  [],
+);
+
+export const figureEight = scriptOf(
+  'an old operation is committed in a later view, beside a newer one',
+  {
+    10: [cut([0], [1, 2]), write(0, 'pizza')],
+    20: [vanish(0), ...suspect(1, 2)],
+    40: [cut([1], [2]), write(1, 'soup')],
+    50: [vanish(1), mend([0], [2]), lose('Commit'), ...suspect(2)],
+    60: suspect(0),
+    90: [crash(2), mend([0], [1]), ...suspect(0)],
+    100: suspect(1),
+  },
+);
+
+export const unwrittenPrepare = scriptOf(
+  '[VRS8] the primary crashes after its Prepare has left, and before its own write',
+  { 50: [write(0, 'pizza')], 55: [crash(0), vanish(0), restart(0)], 60: [write(0, 'soup')] },
+  { disk: { delayMin: 10, delayMean: 0, lieTicks: 0 } },
+);
+
+export const retryInLog = scriptOf(
+  '[VRS10] a retry reaches the new primary while its request is not executed',
+  {
+    5: [lose('PrepareOk')],
+    10: [write(0, 'pizza')],
+    20: [handOver(0, 1)],
+    40: [{ type: 'retry', client: 0 }],
+    60: [unfilter],
+    100: [{ type: 'retry', client: 0 }],
+  },
+);
+
+export const formerLife = scriptOf(
+  '[VR19] a replica offers its log, crashes, recovers into the old view, and acknowledges more',
+  {
+    10: [
+      cut([1], [0, 3, 4]),
+      lose('StartViewChange', 2),
+      lose('StartViewChange', 3, 4),
+      lose('StartViewChange', 4, 3),
+      ...suspect(2, 3, 4),
+    ],
+    20: [crash(2), cut([1], [2]), restart(2)],
+    60: [cut([4], [0, 2, 3]), write(0, 'pizza')],
+    80: [unfilter, mend([1], [4]), { type: 'ring', machine: 1, timer: timers.repeat }],
+  },
+  { nodes: 5, ...inMemory },
+);
+
+export const oldPrimaryAnswers = scriptOf(
+  'a recovering replica hears a deposed primary, and backups of the new one',
+  {
+    10: [cut([0], [1, 2, 3, 4]), ...suspect(1, 2, 3, 4)],
+    30: [cut([1], [4]), write(1, 'pizza')],
+    50: [crash(2), cut([1], [2]), mend([0], [2]), restart(2)],
+    70: [cut([1, 3], [0, 2, 4]), mend([0], [4]), ...suspect(4)],
+    80: suspect(0, 2),
+  },
+  { nodes: 5, ...inMemory },
+);
+
+export const lateAcknowledgement = scriptOf(
+  'an acknowledgement arrives when its primary leads again, with another log',
+  {
+    10: [cut([0], [1, 2, 3]), { type: 'clog', from: 4, to: 0, ticks: 90 }, write(0, 'pizza')],
+    20: [vanish(0), cut([4], [1, 2, 3]), ...suspect(1, 2, 3)],
+    40: [
+      mend([0], [1, 2, 3]),
+      lose('StartViewChange', 0, 4),
+      lose('StartView', 0, 4),
+      lose('Commit', 0, 4),
+      lose('Prepare', 0, 4),
+    ],
+    80: [handOver(1, 0)],
+    92: [cut([0, 1], [2, 3]), write(0, 'soup')],
+    110: [vanish(0), cut([0, 1], [4]), mend([4], [2, 3]), ...suspect(2, 3)],
+    120: [...suspect(4)],
+    140: suspect(2, 3, 4),
+  },
+  { nodes: 5 },
+);

@@ -12,8 +12,8 @@ const waiting = ['**/succession.spec.ts', '**/lessons.spec.ts'];
 
 export default defineConfig({
   testDir: 'tests/e2e',
-  // Tests often wait for a timeout of their protocol, so three at once keep two cores busy.
-  workers: 3,
+  // With more on two cores, tabs stall and their protocols time out.
+  workers: 2,
   retries: 0,
   timeout: 60_000,
   forbidOnly: true,

@@ -21,6 +21,9 @@ export type AnyProtocol = Protocol<unknown, unknown, unknown>;
 /** All names, for schemas: the protocol name in a genesis comes from outside. */
 export const protocolNames = Object.keys(protocols) as ProtocolName[];
 
+/** What runs until somebody chooses another protocol. */
+export const defaultProtocol: ProtocolName = 'raft';
+
 export function protocolNamed(name: ProtocolName): AnyProtocol {
   return protocols[name];
 }

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
+  import { defaultProtocol } from '#protocols/registry.ts';
   import type { LobbyActions, RoomActions } from '$lib/components/actions.ts';
   import GuestLobby from '#lib/components/lobby/GuestLobby.svelte';
   import Lobby from '#lib/components/lobby/Lobby.svelte';
@@ -34,7 +35,7 @@
 
   const app = getApp();
   const view = $derived(screen.view);
-  setRoomProtocol(() => view?.header.protocol ?? 'raft');
+  setRoomProtocol(() => view?.header.protocol ?? defaultProtocol);
   setLookBack(() => screen.lookBack);
   const { lessons } = $derived(screen);
   $effect(() => void (lessons.onWipe = onWipe));

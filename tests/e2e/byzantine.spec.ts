@@ -1,6 +1,7 @@
 /** Tabs that lie: PBFT survives one and names it, two break it, and one is enough to break Raft. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
 import { epochsOf } from './epochs.ts';
 import { expect, test } from './fixtures.ts';
 import {
@@ -31,6 +32,9 @@ import { events, expectStanding } from './screen.ts';
 
 const begin = epochsOf(4);
 
+const put = (page: Page, key: string, value: string) =>
+  page.evaluate((pair) => globalThis.synod.screen?.send({ op: 'put', ...pair }), { key, value });
+
 test('the facilitator forbids lies: liars become honest, and nobody can start lying', async () => {
   const { tabs } = await begin({ protocol: 'pbft' });
   const [ana, ben, cleo] = [at(tabs, 0), at(tabs, 1), at(tabs, 2)];
@@ -56,7 +60,8 @@ test('[V2] two liars of four fork the two honest ones, and the evidence names ex
   for (const { page } of honest) {
     await expect.poll(async () => (await forensicsOf(page)).budget.warning).not.toBe('');
   }
-  await send(cleo.page, 'put two = stories');
+  // Both at once: with one command, the liar waits for a second until the others nearly time out.
+  await Promise.all([put(cleo.page, 'two', 'stories'), put(dan.page, 'two', 'lists')]);
   for (const { page } of honest) {
     await expect
       .poll(async () => [...((await forensicsOf(page)).fork?.liars ?? [])].sort(), {

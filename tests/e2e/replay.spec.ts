@@ -77,7 +77,7 @@ test('a run of five tabs with a crash, a cut and a lie is saved, and every step 
 
   await expectAccessible(page);
   await watchRoom(page);
-  await press(page.getByRole('button', { name: 'Later election, fault or lie' }));
+  await press(page.getByRole('button', { name: 'Later important event' }));
   await expect(events(page)).toContainText("Dan's replica crashed");
   await expectStanding(page, 'Dan', /crashed/);
   await expectAccessible(page);

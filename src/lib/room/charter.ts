@@ -13,6 +13,7 @@ import { sha256Hex } from '#protocols/kit/digest.ts';
 import { canonical } from '#protocols/kit/encoding.ts';
 import { idsSchema } from '#protocols/contract/summary.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { defaultProtocol } from '#protocols/registry.ts';
 import { successionSchema, type Step, type Succession } from '#signaling/messages.ts';
 import {
   compare,
@@ -103,7 +104,7 @@ export function firstCharter(room: string): Charter {
     version: 5,
     room,
     profile: 'wifi',
-    protocol: 'raft',
+    protocol: defaultProtocol,
     switches: [],
     genesis: null,
     frozen: null,

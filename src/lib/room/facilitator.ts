@@ -47,6 +47,8 @@ export type OrderOutcome = { readonly ok: true } | { readonly ok: false; readonl
 
 /** How long to wait for the old cluster to commit its `stop`, in client retries. */
 const stopRetriesMax = 4;
+/** But at least this long, in ms: slow devices need seconds, also at the fast pace. */
+const stopMsMin = 10_000;
 
 export class Facilitator {
   readonly #session: RoomSession;
@@ -241,7 +243,7 @@ export class Facilitator {
     if (found) return found;
     run.submit({ op: 'stop', successor: `epoch ${running.epoch + 1}` });
     const { clock } = session.options;
-    const waitMs = stopRetriesMax * run.setting.timing.clientRetryTicks;
+    const waitMs = Math.max(stopMsMin, stopRetriesMax * run.setting.timing.clientRetryTicks);
     return new Promise((resolve) => {
       const done = (end: EndReport | null): void => {
         stopListening();

@@ -2,7 +2,7 @@
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { Timing } from '#protocols/contract/timing.ts';
-import { protocols } from '#protocols/registry.ts';
+import { defaultProtocol, protocols } from '#protocols/registry.ts';
 import type { LinkStatus } from '../mesh/transport.ts';
 import type { GroupPlace } from '../room/epoch/split.ts';
 import type { EpochRun } from '../room/epoch/epoch-run.ts';
@@ -134,7 +134,7 @@ export function headerOf(
   { signaling, problem, mayOrder, group, facilitation }: HeaderContext,
 ): Omit<RoomHeader, 'inviteUrl' | 'tabUrl'> {
   const { run, charter, options } = session;
-  const name = run?.setting.protocol ?? charter?.protocol ?? 'raft';
+  const name = run?.setting.protocol ?? charter?.protocol ?? defaultProtocol;
   const protocol = protocols[name];
   const switches = run?.genesis.switches ?? charter?.switches ?? [];
   const removed = charter?.removed.includes(session.id) ?? false;
@@ -212,7 +212,7 @@ export function lobbyMembersOf(session: RoomSession): readonly LobbyMember[] {
 
 /** Who gets a seat in the first epoch. If there are too many, people come before bots, then the earliest first. */
 export function firstSeats({ gossip, charter }: RoomSession): readonly MemberInfo[] {
-  const { votersMax } = protocols[charter?.protocol ?? 'raft'];
+  const { votersMax } = protocols[charter?.protocol ?? defaultProtocol];
   const bots = new Set(charter?.bots.map(({ id }) => id));
   const willing = gossip.members.present().filter(({ wantsSeat }) => wantsSeat);
   const first = [
@@ -230,7 +230,7 @@ export function whyNotStart(session: RoomSession): string | null {
   if (unlinked.length > 0) {
     return `Waiting for a link to ${list(unlinked.map(({ name }) => name))}.`;
   }
-  return rosterProblem(charter?.protocol ?? 'raft', seats.length);
+  return rosterProblem(charter?.protocol ?? defaultProtocol, seats.length);
 }
 
 export function vitalsOf(session: RoomSession, folds: SeatFolds, storage: string): Vitals {

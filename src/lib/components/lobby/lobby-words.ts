@@ -7,11 +7,13 @@ import { count } from '../amounts.ts';
 export const seatedOf = (members: readonly LobbyMember[]): readonly LobbyMember[] =>
   members.filter(({ wantsSeat }) => wantsSeat).slice(0, limits.votersMax);
 
-/** `2 here and 2 bots, 4 seats`. */
+/** `2 here and 2 bots, 4 seats`, or `5 here, 4 seats, 1 watching`. */
 export function hereWords(members: readonly LobbyMember[]): string {
   const bots = members.filter(({ bot }) => bot !== '').length;
   const among = bots === 0 ? '' : ` and ${count(bots, 'bot')}`;
-  return `${members.length - bots} here${among}, ${count(seatedOf(members).length, 'seat')}`;
+  const seats = seatedOf(members).length;
+  const others = members.length > seats ? `, ${members.length - seats} watching` : '';
+  return `${members.length - bots} here${among}, ${count(seats, 'seat')}${others}`;
 }
 
 export function groupWords({ group, facilitator, facilitatorName }: RoomHeader): string {

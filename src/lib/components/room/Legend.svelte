@@ -11,7 +11,7 @@
   const { onClose }: Props = $props();
   const keys = [
     ['Space', 'play or pause'],
-    ['← →', 'one event back or on; with Shift, to an election, fault or lie'],
+    ['← →', 'one event back or on; with Shift, to an important event'],
     ['Home', 'to the start'],
     ['End', 'back to live, or to the end'],
     ['?', 'this legend'],

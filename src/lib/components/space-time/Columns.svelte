@@ -49,9 +49,11 @@
       const all = steps.chart.of(seat);
       const start = Math.max(0, placeOf(all, first) - 1);
       const end = placeOf(all, last + 1);
-      return all
-        .slice(start, end)
-        .map((point, i) => ({ point, until: all[start + i + 1]?.row ?? last + 1 }));
+      return all.slice(start, end).map((point, i) => ({
+        point,
+        until: all[start + i + 1]?.row ?? last + 1,
+        isNewEra: point.era !== all[start + i - 1]?.era,
+      }));
     }),
   );
 
@@ -82,7 +84,7 @@
   style:top="{top}px"
   aria-hidden="true"
 >
-  {#each bands as { point, until } (point.id)}
+  {#each bands as { point, until, isNewEra } (point.id)}
     <line
       class="band {point.condition}"
       x1={x(point.seat)}
@@ -93,6 +95,11 @@
         ? eraColour(point.era, room.screen.terms.firstEra)
         : undefined}
     />
+    {#if isNewEra && point.event}
+      <text x={x(point.seat) - 9} y={y(point.row) + 13}>
+        {room.screen.terms.eraMark(point.era)}
+      </text>
+    {/if}
   {/each}
   {#each lost as { point, to }, i (i)}
     <line
@@ -121,6 +128,13 @@
   svg {
     position: absolute;
     left: 0;
+  }
+
+  text {
+    font-size: var(--t-xs);
+    font-weight: 650;
+    fill: var(--ink);
+    text-anchor: end;
   }
 
   .band {

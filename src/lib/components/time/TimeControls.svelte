@@ -55,7 +55,7 @@
 {/snippet}
 
 <div class="controls" class:past>
-  {@render stepper(-1, 'milestones', 'Earlier election, fault or lie', 'Shift ←')}
+  {@render stepper(-1, 'milestones', 'Earlier important event', 'Shift ←')}
   {@render stepper(-1, 'events', 'Earlier event', '←')}
   <button
     class="icon play"
@@ -67,7 +67,7 @@
     <Icon name={lookBack.isPlaying || !past ? 'pause' : 'play'} />
   </button>
   {@render stepper(1, 'events', 'Later event', '→')}
-  {@render stepper(1, 'milestones', 'Later election, fault or lie', 'Shift →')}
+  {@render stepper(1, 'milestones', 'Later important event', 'Shift →')}
   <label class="number">
     <span>Speed {speed}</span>
     <input

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import type { AnyHarness, Bug, Variant } from '#protocols/checking/harness.ts';
 import type { Script } from '#protocols/checking/schedule.ts';
 import { switchesProblem } from '#protocols/contract/switches.ts';
-import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+import { defaultProtocol, protocolNamed, protocolNames } from '#protocols/registry.ts';
 import type { Plan } from '../campaign.ts';
 import { BadArguments, integer, oneOf, parsed, range, type Told } from './command-line.ts';
 import { modes } from '../run.ts';
@@ -45,7 +45,7 @@ type SimulateOptions = Told<(typeof names)[number] | 'json'>;
 export async function simulateArguments(args: readonly string[]): Promise<SimulateArguments> {
   const told: SimulateOptions = parsed(args, [...names, 'json'], ['json']);
   const played = playedBy(told);
-  const harness = await harnessNamed(played?.script.protocol ?? told.protocol ?? 'raft');
+  const harness = await harnessNamed(played?.script.protocol ?? told.protocol ?? defaultProtocol);
   const plan = planOf(harness, told);
   const { save = null, checkers } = told;
   if (save !== null && !existsSync(dirname(save))) {
@@ -144,7 +144,7 @@ export interface BugsArguments {
 
 export async function bugsArguments(args: readonly string[]): Promise<BugsArguments> {
   const told = parsed(args, ['protocol', 'only', 'seconds', 'json'], ['json']);
-  const harness = await harnessNamed(told.protocol ?? 'raft');
+  const harness = await harnessNamed(told.protocol ?? defaultProtocol);
   const { bugs, protocol } = harness;
   if (bugs.length === 0) throw new BadArguments(`${protocol.title} has no planted bugs.`);
   return {

@@ -1,7 +1,12 @@
 /** What a screen says about bots, and what the facilitator can do with them, with a forecast. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Operation } from '#protocols/contract/replica.ts';
-import { protocolNamed, protocols, type ProtocolName } from '#protocols/registry.ts';
+import {
+  defaultProtocol,
+  protocolNamed,
+  protocols,
+  type ProtocolName,
+} from '#protocols/registry.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import type { Bots } from '../../room/seats/bots.ts';
 import { botsMax } from '../../room/charter.ts';
@@ -66,7 +71,7 @@ export function botsOf(
 function botsView({ charter, gossip }: RoomSession): BotsView {
   const charted = charter?.bots ?? [];
   const taken = gossip.members.present().filter(({ wantsSeat }) => wantsSeat).length;
-  const enough = seatsEnough(charter?.protocol ?? 'raft');
+  const enough = seatsEnough(charter?.protocol ?? defaultProtocol);
   return {
     bots: charted.map(({ id }) => ({ id, name: gossip.members.get(id)?.name ?? '' })),
     enough,

@@ -2,7 +2,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { PaceChoice } from '#protocols/contract/timing.ts';
-import type { ProtocolName } from '#protocols/registry.ts';
+import { defaultProtocol, type ProtocolName } from '#protocols/registry.ts';
 import type { Sides } from '../../room/charter.ts';
 import type { Visit } from '../../room/entry/room-entry.ts';
 import type { RoomSession } from '../../room/session.ts';
@@ -82,7 +82,7 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
     async start() {
       await botsAdded;
       await newEpoch({
-        protocol: session.charter?.protocol ?? 'raft',
+        protocol: session.charter?.protocol ?? defaultProtocol,
         profile: session.charter?.profile ?? 'wifi',
         seats: firstSeats(session).map(({ id }) => id),
         state: 'empty',

@@ -1,6 +1,7 @@
 /** The facilitator's side of lessons in a room: it gives out the roles, starts the epochs, and runs the conductor. */
 import { agendas, lessonNamed } from '#lessons/index.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { defaultProtocol } from '#protocols/registry.ts';
 import { castOf, inTurn } from '../../lesson/cast.ts';
 import { Conductor, noProgress, type Surroundings } from '../../lesson/conductor.ts';
 import { firstRun, runAgain, runBefore } from '../../lesson/moves.ts';
@@ -110,13 +111,13 @@ export class Conducting {
     this.#conduct(null);
   }
 
-  /** Gives everybody a seat in a new epoch of Raft, and all controls. */
+  /** Gives everybody a seat in a new epoch of the default protocol, and all controls. */
   leave(): void {
     void this.#inTurn(async () => {
       const { orders } = this.#screen;
       await Promise.all([
         orders.healAll(),
-        orders.chooseProtocol('raft'),
+        orders.chooseProtocol(defaultProtocol),
         orders.chooseProfile('wifi'),
       ]);
       await orders.start();

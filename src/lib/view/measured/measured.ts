@@ -4,7 +4,12 @@ import { isClientId, ownerOf, type MemberId } from '#protocols/contract/ids.ts';
 import { tellOperations, tellViolation } from '#protocols/checking/linearizability/text.ts';
 import type { Verdict } from '#protocols/checking/linearizability/index.ts';
 import type { Counts } from '#protocols/contract/counts.ts';
-import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import {
+  defaultProtocol,
+  protocolNamed,
+  protocolNames,
+  type ProtocolName,
+} from '#protocols/registry.ts';
 import type { Finding, Inquiry, Progress } from '../../room/epoch/inquiry.ts';
 import type { EpochSetting } from '../../tab/worker-messages.ts';
 import { doubtsOf, scopeOf } from './inquiry-words.ts';
@@ -25,7 +30,7 @@ export interface InquiryOptions {
 
 export class Measured {
   inquiry: InquiryView = { state: 'idle' };
-  #protocol: ProtocolName = 'raft';
+  #protocol: ProtocolName = defaultProtocol;
   #decided: Counts<unknown>['decided'] = () => 0;
   #meter: Meter | null = null;
   #inquiries = 0;

@@ -74,6 +74,8 @@ export class LookBack {
   /** Updates {@link run}. Called whenever the room is drawn. */
   publish(): void {
     this.run = this.#options.run();
+    // News can change what is known of the past: a log arrives late, or an entry is removed.
+    if (this.isOpen && this.picture) this.picture = pictureAt(this.run, this.position);
   }
 
   /** The newest moment that can be shown. */

@@ -7,7 +7,7 @@
 import type { EntrySummary } from '#protocols/contract/summary.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Terms } from '#protocols/contract/terms.ts';
-import { protocolNamed } from '#protocols/registry.ts';
+import { defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import type { ConvictionView } from '../forensics-types.ts';
 import type { FlightView } from '../flights.ts';
 import type { EventLine, RoomHeader, RoomView, SeatView } from '../types.ts';
@@ -139,7 +139,7 @@ function removedAt(later: readonly Moment[], id: ReplicaId, entry: EntrySummary)
 
 /** The words of the protocol that ran at `time`. Each epoch may have another one. */
 export const termsAt = (run: Run, time: number): Terms =>
-  protocolNamed(run.moments[indexAt(run, time)]?.picture.header.protocol ?? 'raft').terms;
+  protocolNamed(run.moments[indexAt(run, time)]?.picture.header.protocol ?? defaultProtocol).terms;
 
 /** An important event, which the time bar marks. */
 export interface Milestone {

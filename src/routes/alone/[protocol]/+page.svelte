@@ -1,13 +1,13 @@
 <script lang="ts">
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
-  import { protocolNames } from '#protocols/registry.ts';
+  import { defaultProtocol, protocolNames } from '#protocols/registry.ts';
   import WorldPage from '#lib/components/world/WorldPage.svelte';
   import { alone } from '#lib/view/world/scenarios.ts';
 
   /** An address without a known protocol starts Raft. */
   const opening = $derived(
-    alone(protocolNames.find((name) => name === page.params.protocol) ?? 'raft'),
+    alone(protocolNames.find((name) => name === page.params.protocol) ?? defaultProtocol),
   );
 </script>
 

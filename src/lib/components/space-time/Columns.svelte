@@ -95,7 +95,7 @@
         ? eraColour(point.era, room.screen.terms.firstEra)
         : undefined}
     />
-    {#if isNewEra && point.event}
+    {#if isNewEra && point.era !== null}
       <text x={x(point.seat) - 9} y={y(point.row) + 13}>
         {room.screen.terms.eraMark(point.era)}
       </text>

@@ -4,10 +4,12 @@ import type { Form, Protocol } from './contract/protocol.ts';
 import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
 import { pbft } from './pbft/protocol.ts';
 import { raft } from './raft/protocol.ts';
+import { vr } from './vr/protocol.ts';
 import { zab } from './zab/protocol.ts';
 
 export const protocols = {
   raft,
+  vr,
   zab,
   pbft,
   hotstuff: hotStuff,
@@ -24,7 +26,10 @@ export type AnyProtocol = Protocol<unknown, unknown, unknown>;
 export const protocolNames = Object.keys(protocols) as ProtocolName[];
 
 /** The protocols that are shown side by side until somebody chooses others. */
-export const compared: readonly ProtocolName[] = ['raft', 'pbft', 'hotstuff'];
+export const compared: readonly ProtocolName[] = ['raft', 'vr', 'zab'];
+
+/** What runs until somebody chooses another protocol. */
+export const defaultProtocol: ProtocolName = 'raft';
 
 export function protocolNamed(name: ProtocolName): AnyProtocol {
   return protocols[name];

@@ -41,7 +41,8 @@ export function repeatVote(zab: Zab): void {
 export function onVote(zab: Zab, from: ReplicaId, theirs: Of<'Vote'>): void {
   const { state, context, rules } = zab;
   const { round, candidate, isAnswer } = theirs;
-  const answer = () => send(zab, isAnswer ? [] : [from], { type: 'Vote', ...state.vote, isAnswer: true });
+  const answer = () =>
+    send(zab, isAnswer ? [] : [from], { type: 'Vote', ...state.vote, isAnswer: true });
   if (!context.voters.includes(candidate)) return;
   const isFromLeader = state.role.name === 'follower' && state.role.leader === from;
   if (isFromLeader && !isAnswer && round > state.vote.round) look(zab, 'leader-looks');

@@ -8,6 +8,7 @@ import { supporters } from './election.ts';
 import type { ZabMessage } from './messages.ts';
 import { phases, type ZabState } from './state.ts';
 
+export { phases };
 export const detailSchema = v.strictObject({ phase: v.picklist(phases), label: integerSchema });
 export type ZabDetail = v.InferOutput<typeof detailSchema>;
 

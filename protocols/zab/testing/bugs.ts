@@ -7,13 +7,22 @@ import type { ZabMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import * as honest from '../rules.ts';
 import type { ZabState } from '../state.ts';
+import * as schedules from './schedules.ts';
 
 type ZabBug = Bug<ZabMessage, ZabState, ZabNote>;
+
+/** For the bugs that random runs rarely find. */
+const provoking: Readonly<Record<string, ZabBug['scripts']>> = {
+  'old-acks-counted': [schedules.lateAck],
+  'label-ignored': [schedules.newerLabel],
+  'election-trusted': [schedules.staleElection],
+  'epoch-promised-twice': [schedules.twoProspects],
+};
 
 function bug(name: string, title: string, seenIn: string, replaced: Partial<honest.Rules>): ZabBug {
   const rules = { ...honest, ...replaced };
   return {
-    ...{ name, title, seenIn, breaks: 'safety', scripts: [] },
+    ...{ name, title, seenIn, breaks: 'safety', scripts: provoking[name] ?? [] },
     create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
   };
 }

@@ -4,6 +4,7 @@ import { genericBehaviours } from '../../byzantine/menu.ts';
 import type { Mutator } from '../../byzantine/mutator.ts';
 import type { BehaviourKind } from '../../checking/behaviour.ts';
 import { limits } from '../../contract/limits.ts';
+import { falsifiedEntries, withoutForwarded } from '../../log/testing.ts';
 import type { ZabNote } from '../events.ts';
 import type { ZabMessage } from '../messages.ts';
 import type { ZabState } from '../state.ts';
@@ -14,8 +15,6 @@ const lie = (id: string, title: string, effect: string, begin: Kind['begin']): K
   ...{ id, title, begin, convictedBy: [] },
   forecast: () => `${effect} Zab tolerates no liar: one is enough.`,
 });
-
-const command = { op: 'put', key: 'lie', value: 'lie' } as const;
 
 const own: readonly Kind[] = [
   lie(
@@ -59,10 +58,7 @@ const own: readonly Kind[] = [
     (behaviour, liar) =>
       editSends(halfOf(behaviour, liar), (message, to) => {
         if (message.type !== 'Propose') return send(to, message);
-        const entries = message.entries.map((entry) =>
-          entry.kind === 'command' ? { ...entry, request: { ...entry.request, command } } : entry,
-        );
-        return send(to, { ...message, entries });
+        return send(to, { ...message, entries: falsifiedEntries(message.entries) });
       }),
   ),
 ];
@@ -82,11 +78,7 @@ const mutator: Mutator<ZabMessage> = {
     const piece = { ...message.part.piece, data: message.part.piece.data.replaceAll('1', '2') };
     return { ...message, part: { ...message.part, piece } };
   },
-  withoutClient(message, client) {
-    if (message.type !== 'ForwardRequests') return message;
-    const requests = message.requests.filter((request) => request.client !== client);
-    return requests.length > 0 ? { ...message, requests } : null;
-  },
+  withoutClient: withoutForwarded,
 };
 
 export const behaviours = [...own, ...genericBehaviours<ZabMessage, ZabState, ZabNote>(mutator)];

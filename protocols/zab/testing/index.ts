@@ -8,11 +8,13 @@ import * as rules from '../rules.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
 import { ZabInvariants } from './invariants.ts';
+import { scenarios } from './scenarios.ts';
 
 export const zabHarness = harnessOf(zab, {
   create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
   questions: ['GetHistory'],
   bugs,
+  scenarios,
   behaviours,
   cards: ['ZL3', 'ZL2', 'ZL1', ...genericCards],
   createChecker: (diskOf) => new ZabInvariants(diskOf),

@@ -50,6 +50,23 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['- | - | - | -', /S3 votes for S1 in term 1/, /S4 votes for S2 in term 1/],
     ['- | leads 2: - | - | -'],
   ],
+  'four-phases': [
+    ['tea! pizza | tea! pizza | tea! | tea! | down: tea! pizza soup'],
+    ['tea! pizza | tea! pizza | tea! | tea! | down: tea! pizza soup', /S2 is elected.*label 1, 2/],
+    [
+      'tea! pizza | tea! pizza | tea! | tea! | down: tea! pizza soup',
+      /S2 has a majority of promises for epoch 2/,
+    ],
+    [
+      'tea! pizza | tea! pizza | tea! pizza | tea! pizza | down: tea! pizza soup',
+      /S3 writes the leader’s history of 2 transactions, and labels it 2/,
+    ],
+    ['tea! pizza! | leads 2: tea! pizza! | tea! pizza! | tea! pizza! | down: tea! pizza soup'],
+    [
+      'tea! pizza! | leads 2: tea! pizza! | tea! pizza! | tea! pizza! | tea! pizza!',
+      /S5 removes its log from entry 3 on/,
+    ],
+  ],
   'two-proposals': [
     ['leads 0: teal plum | plum teal | teal plum | plum teal', /3 replicas agree on slot 1/],
     ['leads 0: teal plum | plum teal | teal plum | plum teal'],

@@ -1,0 +1,76 @@
+/** What Zab is known for. `tests/view/world/scenarios.test.ts` checks what the captions say. */
+import type { Scenario } from '../../checking/scenario.ts';
+import {
+  byHand,
+  crash,
+  deliver,
+  deliverAll,
+  dropAll,
+  restart,
+  ring,
+  write,
+  type Move,
+} from './schedules.ts';
+
+const [S1, S2, S3, S4, S5] = [0, 1, 2, 3, 4];
+const followers = [S1, S3, S4];
+const toLeader = followers.map((one) => deliver(one, S2));
+const fromLeader = followers.map((one) => deliver(S2, one));
+
+/** The moves up to each stop. */
+const acts: readonly (readonly [title: string, text: string, ...moves: Move[]])[] = [
+  [
+    'The crash',
+    'S5 led epoch 1, and has crashed. “pizza” is on three of five disks, but nobody knows that. “soup” is only on S5.',
+    ...[deliverAll, ring('quiet', S1, S2, S3, S4, S5), deliverAll, write(S5, 'tea'), deliverAll],
+    ...[write(S5, 'pizza'), [deliver(S5, S1), deliver(S5, S2)], write(S5, 'soup')],
+    [crash(S5), dropAll],
+  ],
+  [
+    'Election',
+    'Phase 0: each replica repeats the best history that it has heard of. S1 and S2 have the best, and the later seat wins. S2 may not serve yet.',
+    ...[ring('election', S1, S2, S3, S4), deliverAll, ring('quiet', S1, S2, S3, S4)],
+  ],
+  [
+    'Discovery',
+    'Phase 1: a majority has promised epoch 2 to S2, so epoch 1 can commit nothing more. None of them has a better history. The followers’ labels are still 1.',
+    ...[toLeader, fromLeader, toLeader],
+  ],
+  [
+    'Synchronisation',
+    'Phase 2: S3 and S4 have copied “pizza”. Each follower wrote the label 2 together with the history, never before it.',
+    fromLeader,
+  ],
+  [
+    'Broadcast',
+    'Phase 3: a majority holds the history under label 2, so all of it is committed, “pizza” too. Raft would need a new entry for that. Only now does S2 serve.',
+    deliverAll,
+  ],
+  [
+    'S5 returns',
+    'S5 has restarted, and passed phases 1 and 2. It has removed “soup”: the leader lacks it, so it was never committed.',
+    ...[restart(S5), ring('heartbeat', S2), deliverAll],
+  ],
+];
+
+const movesOf = (some: typeof acts): Move[] => some.flatMap(([, , ...moves]) => moves);
+const title = 'Four phases: first equal logs, then new commands';
+
+export const scenarios: readonly Scenario[] = [
+  {
+    name: 'four-phases',
+    title,
+    intro: 'A leader crashes with two open transactions. Which of them survives?',
+    script: byHand(title, 5, movesOf(acts)),
+    versions: [
+      {
+        title: '',
+        bug: null,
+        stops: acts.map(([title, text], i) => ({
+          ...{ title, text },
+          at: 100 * movesOf(acts.slice(0, i + 1)).length + 50,
+        })),
+      },
+    ],
+  },
+];

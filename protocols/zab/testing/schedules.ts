@@ -1,0 +1,95 @@
+/** Schedules that random runs rarely find. Time stands still in them: every timer expires by hand. */
+import { quietWorld, stepsAt, type Action, type Script } from '../../checking/schedule.ts';
+
+/** What happens at one tick. */
+export type Move = Action | readonly Action[];
+
+/** One move every 100 ticks, from tick 100 on. Client i talks to machine i. */
+export function byHand(title: string, nodes: number, moves: readonly Move[]): Script {
+  const all = [{ type: 'freeze' } as const, ...moves];
+  const steps = all.flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
+  const world = { ...quietWorld, nodes, clients: nodes };
+  return { title, protocol: 'zab', bug: null, world, steps, until: 100 * all.length };
+}
+
+export const deliverAll: Action = { type: 'deliverAll' };
+export const dropAll: Action = { type: 'dropAll' };
+export const crash = (machine: number): Action => ({ type: 'crash', machine, write: 'lost' });
+export const restart = (machine: number): Action => ({ type: 'restart', machine });
+export const deliver = (from: number, to: number): Action => ({
+  type: 'deliver',
+  from,
+  to,
+  nth: 0,
+});
+export const ring = (timer: string, ...machines: number[]): Action[] =>
+  machines.map((machine) => ({ type: 'ring', machine, timer }));
+export const write = (client: number, value: string): Action => ({
+  type: 'request',
+  client,
+  command: { op: 'put', key: 'x', value },
+});
+const lose = (message: string): Action => ({ type: 'filter', from: null, to: null, message });
+const unfilter: Action = { type: 'unfilter' };
+const hold = (from: number, to: number, nth = 0): Action => ({ type: 'hold', from, to, nth });
+
+const [S1, S2, S3] = [0, 1, 2];
+const powerCut = [crash(S1), crash(S2), crash(S3), dropAll];
+
+/** The machines that are looking vote, and follow the winner. */
+const elect = (...machines: number[]): Move[] => [
+  deliverAll,
+  ring('quiet', ...machines),
+  deliverAll,
+];
+
+/** All crash. These machines restart, and elect a leader. */
+const only = (...machines: number[]): Move[] => [
+  [...powerCut, ...machines.map(restart)],
+  ...elect(...machines),
+];
+
+export const newerLabel = byHand('[ZB3] the newer label wins against the newer zxid', 3, [
+  ...[...only(S1, S2, S3), write(S3, 'pizza')],
+  ...[...only(S1, S2), write(S2, 'soup')],
+  ...only(S1, S3),
+  ...only(S1, S2),
+]);
+
+export const lateAck = byHand('[ZB7] an acknowledgement of an older epoch does not count', 3, [
+  ...[...only(S1, S3), write(S3, 'pizza'), deliver(S3, S1), hold(S1, S3)],
+  ...[lose('NewLeader'), ...only(S2, S3), deliver(S1, S3)],
+]);
+
+export const staleElection = byHand(
+  '[ZB3] late messages elect a replica that lacks a transaction',
+  3,
+  [
+    // Two votes of S2 and a ping of S3 stay on their way.
+    ...[deliver(S3, S2), [hold(S2, S3), hold(S2, S3, 1)], ...elect(S1, S3)],
+    ...[ring('heartbeat', S3), hold(S3, S1)],
+    ...[...only(S1, S2), write(S2, 'pizza'), deliverAll],
+    ...[[...powerCut, restart(S1), restart(S3)], dropAll, deliver(S2, S3), deliver(S2, S3)],
+    ...[ring('quiet', S3), deliver(S3, S1), deliverAll],
+  ],
+);
+
+export const twoProspects = byHand('[ZBS4] two replicas propose the same epoch', 3, [
+  ...[lose('NewEpoch'), ...only(S1, S3)],
+  [unfilter, lose('NewLeader'), { type: 'cut', from: [S1, S2], to: [S3], bothWays: true }],
+  ...[[crash(S1), restart(S1), restart(S2)], ...elect(S1, S2)],
+  ...[
+    [crash(S1), crash(S2), { type: 'mend', from: [S1], to: [S3] } as const, restart(S1)],
+    ...elect(S1),
+  ],
+]);
+
+export const higherEpoch = byHand(
+  '[ZBS5] a follower has accepted a higher epoch than its leader',
+  3,
+  [
+    ...[lose('NewEpoch'), ...only(S1, S3), ...only(S1, S3), ...only(S1, S3), unfilter],
+    ...[...only(S1, S2), restart(S3), ring('heartbeat', S2), deliverAll],
+    [{ type: 'unfreeze' }, { type: 'heal', core: [S1, S2, S3] }],
+  ],
+);

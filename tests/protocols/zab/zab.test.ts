@@ -1,0 +1,169 @@
+/** Zab in the simulator: its scenarios, its message counts, its planted bugs and its lies. */
+import { describe, expect, test } from 'vitest';
+import { stepsAt, type Script } from '#protocols/checking/schedule.ts';
+import * as schedules from '#protocols/zab/testing/schedules.ts';
+import { hunt } from '#lib/simulator/bug-lab.ts';
+import { modes, runScript, runSeed } from '#lib/simulator/run.ts';
+import { faults, measure } from '#lib/view/world/comparison.ts';
+import { logsOf, played } from '../../view/world/played.ts';
+import { harnessOf } from '../fixtures/harnesses.ts';
+
+const harness = harnessOf('zab');
+const { byHand, crash, deliver, deliverAll, dropAll, restart, ring, write } = schedules;
+
+/** The logs at the end of `script`, and all events in words. No invariant may be violated. */
+async function ending(script: Script) {
+  const { last, run, story } = await played(script);
+  expect(story.violation).toBeNull();
+  return { logs: logsOf(last), told: run.events.map(({ text }) => text).join('\n') };
+}
+
+/** S3 leads epoch 1, and has committed “tea”. */
+const begun = [deliverAll, ring('quiet', 0, 1, 2), deliverAll, write(2, 'tea'), deliverAll];
+const withoutS3 = [[crash(2), dropAll], ring('election', 0, 1), deliverAll, ring('quiet', 0, 1)];
+const after = (...moves: schedules.Move[]) => ending(byHand('a test', 3, [...begun, ...moves]));
+
+describe('scenarios', () => {
+  test('[ZBS1] [ZB4] a follower removes the transaction that only it has from a dead leader', async () => {
+    const { logs, told } = await after(
+      ...[write(2, 'soup'), ...withoutS3, deliverAll, write(1, 'rice'), deliverAll],
+      ...[restart(2), ring('heartbeat', 1), deliverAll],
+    );
+    expect(told).toContain('S3 removes its log from entry 2 on');
+    expect(logs).toBe('tea! rice! | leads 2: tea! rice! | tea! rice!');
+  });
+
+  test('[ZBS2] [ZB4] a follower that has acknowledged the new leader has its history after a crash', async () => {
+    const roundTrip = [deliver(0, 1), deliver(1, 0)];
+    const { logs } = await after(
+      ...[write(2, 'pizza'), deliver(2, 1), ...withoutS3, ...roundTrip, ...roundTrip],
+      ...[crash(0), deliver(0, 1), dropAll, restart(0)],
+    );
+    expect(logs).toBe('tea pizza | leads 2: tea! pizza! | down: tea! pizza');
+  });
+
+  test('[ZBS3] [ZB0] [ZB5] the next leader commits what a majority had before any Commit', async () => {
+    const { logs } = await after(write(2, 'pizza'), deliver(2, 0), ...withoutS3, deliverAll);
+    expect(logs).toBe('leads 2: tea! pizza! | tea! pizza! | down: tea! pizza');
+  });
+
+  test('[ZBS4] [ZB2] of two replicas that propose the same epoch, only one gets a majority', async () => {
+    const { told } = await ending(schedules.twoProspects);
+    expect(told.match(/S\d(?= proposes epoch 1)/g)).toEqual(['S3', 'S2']);
+    expect(told.match(/S\d(?= has a majority of promises)/g)).toEqual(['S2']);
+  });
+
+  test('[ZBS5] [ZB1] a follower with a higher accepted epoch causes one new epoch above it', async () => {
+    const { told } = await ending(schedules.higherEpoch);
+    expect(told.match(/(?<=leads epoch )\d+/g)).toEqual(['1', '4']);
+  });
+
+  test('[ZB3] an elected replica gives up when a follower has a better history', async () => {
+    const { told } = await ending(schedules.staleElection);
+    expect(told).toContain('S3 looks for a leader: a follower has a better history');
+  });
+
+  test('[ZB3] the newer label wins against the newer zxid', async () => {
+    expect((await ending(schedules.newerLabel)).logs).toBe('leads 4: - | - | down: -');
+  });
+
+  test('[ZB7] an acknowledgement of an older epoch does not count', async () => {
+    expect((await ending(schedules.lateAck)).logs).toBe('down: pizza | - | pizza');
+  });
+
+  test('[ZB6] a follower that misses a proposal fetches it', async () => {
+    const { logs } = await after(write(2, 'pizza'), dropAll, write(2, 'rice'), deliverAll);
+    expect(logs).toBe('tea! pizza! rice! | tea! pizza! rice! | leads 1: tea! pizza! rice!');
+  });
+
+  test('[ZB8] a leader that hears no majority gives up', async () => {
+    const { told } = await after(ring('quorum', 2), ring('quorum', 2));
+    expect(told.match(/S3 looks for a leader: no majority follows it/g)).toHaveLength(1);
+  });
+
+  test('[ZB10] the best candidate is heard by all and hears only one: the others elect another', () => {
+    const steps = stepsAt(
+      0,
+      { type: 'cut', from: [0, 1, 2], to: [4], bothWays: false },
+      { type: 'cut', from: [3], to: [0, 1, 2], bothWays: false },
+      { type: 'heal', core: [0, 1, 2] },
+    );
+    const script = { ...byHand('a test', 5, []), steps };
+    expect(runScript({ harness }, script)).toMatchObject({ violation: null, leaders: 1 });
+  });
+});
+
+test.each([3, 5, 7])(
+  '%i replicas send 3(n − 1) messages for a command, and 6 for each follower of a new leader',
+  (nodes) => {
+    const work = measure(harness, { fault: faults[0], nodes, seed: 1 });
+    let next = work.next();
+    while (!next.done) next = work.next();
+    const { alone, streamed, extra } = next.value;
+    const each = { Propose: nodes - 1, Ack: nodes - 1, Commit: nodes - 1 };
+    expect(harness.protocol.counts?.formulas[0]?.perDecision(nodes)).toEqual(each);
+    expect([alone.byName, streamed.byName]).toEqual([each, each]);
+    expect([alone.firstTicks, alone.allTicks]).toEqual([200, 300]);
+    const { Vote, ...others } = extra.byName;
+    expect(Vote).toBeGreaterThanOrEqual((nodes - 1) ** 2);
+    expect(Object.values(others)).toEqual(Array(6).fill(nodes - 2));
+  },
+);
+
+test.each(modes)('random faults in %s mode violate nothing', (mode) => {
+  for (const [seed, nodes] of [1, 3, 4, 5].entries()) {
+    const { violation, commits } = runSeed(
+      { harness },
+      { seed: seed + 1, nodes, mode, eventsMax: 3_000 },
+    );
+    expect(violation).toBeNull();
+    expect(commits).toBeGreaterThan(0);
+  }
+});
+
+const foundBy: Readonly<Record<string, string>> = {
+  'acknowledges-before-writing': 'ZBI6',
+  'counter-goes-on': 'ZBI3',
+  'old-acks-counted': 'ZBI5',
+  'serves-before-synchronised': 'ZBI5',
+  'label-ignored': 'ZBI4',
+  'election-trusted': 'ZBI4',
+  'epoch-promised-twice': 'ZBI2',
+};
+
+test.each(harness.bugs)('the bug $name is found', (bug) => {
+  const seedsMax = bug.scripts.length > 0 ? 0 : 5;
+  const { killedBy } = hunt({ harness, bug, seedsMax, secondsMax: 1, clock: () => 0 });
+  expect(killedBy?.id).toBe(foundBy[bug.name]);
+});
+
+describe('one liar is enough', () => {
+  const turn = (machine: number, what: string) =>
+    ({ type: 'turn', machine, behaviour: { what, to: null, with: [], when: null } }) as const;
+
+  test.each([
+    [
+      'ZL1',
+      'ZBI4',
+      [turn(0, 'ZL1'), write(2, 'pizza'), deliver(2, 0), deliver(0, 2), ...withoutS3, deliverAll],
+    ],
+    [
+      'ZL2',
+      'ZBI1',
+      [
+        write(2, 'pizza'),
+        deliver(2, 1),
+        deliver(1, 2),
+        turn(0, 'ZL2'),
+        ...withoutS3,
+        deliverAll,
+        write(0, 'rice'),
+        deliverAll,
+      ],
+    ],
+    ['ZL3', 'ZBI3', [turn(2, 'ZL3'), write(2, 'pizza'), deliverAll]],
+  ])('%s violates %s', (_, id, moves) => {
+    const script = byHand('a test', 3, [...begun, ...moves]);
+    expect(runScript({ harness }, script).violation?.id).toBe(id);
+  });
+});

@@ -31,7 +31,14 @@ const kinds = {
       }),
     },
     '{who} looks for a leader: {reason}',
-    { rule: { 'no-leader': 'ZB8', 'no-majority': 'ZB8', 'better-history': 'ZB3' } },
+    {
+      rule: {
+        'no-leader': 'ZB8',
+        'no-majority': 'ZB8',
+        'better-history': 'ZB3',
+        'no-result': 'ZB10',
+      },
+    },
   ),
   elected: event(
     'election',

@@ -56,7 +56,7 @@ export const glossary: readonly Word[] = [
   word(
     'epoch',
     'empty-disk',
-    'An epoch is one run of one protocol; the next epoch may have other seats and another protocol.',
+    'An epoch of a room is one run of one protocol with its seats; within Zab, an epoch is the time of one leader.',
   ),
   word(
     'leader',

@@ -42,7 +42,7 @@ describe('scenarios', () => {
     expect(logs).toBe('tea pizza | leads 2: tea! pizza! | down: tea! pizza');
   });
 
-  test('[ZBS3] [ZB0] [ZB5] the next leader commits what a majority had before any Commit', async () => {
+  test('[ZBS3] [ZB0] [ZB5] [ZB9] the next leader commits what a majority had before any Commit', async () => {
     const { logs } = await after(write(2, 'pizza'), deliver(2, 0), ...withoutS3, deliverAll);
     expect(logs).toBe('leads 2: tea! pizza! | tea! pizza! | down: tea! pizza');
   });

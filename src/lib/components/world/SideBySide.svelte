@@ -81,15 +81,15 @@
   </Fold>
   <p class="script">
     A client writes ten commands a second to {nodes} replicas. <strong>{fault.text}</strong> Every
-    message takes 0.1 s: one delay. Timeouts are random, so each protocol plays this {seeds.length}
+    message takes 0.1 s: one delay. Timeouts may be random, so each protocol plays this {seeds.length}
     times in the simulator. Press a figure to see its run.
   </p>
   <SideBySideTable {titles} {columns} />
   <p class="small soft" role="status">
     {#if hasFailed}The protocols could not be loaded. Is the server running?
     {:else if columns.length < titles.length}Simulating {titles[columns.length]}…
-    {:else}All figures were measured just now. They describe Synod’s implementations, with timeouts
-      of 1.5 s or more.{/if}
+    {:else}All figures were measured just now. They describe Synod’s implementations. A replica
+      waits 1.5 s for its leader, or up to 3 s if its protocol draws that time at random.{/if}
   </p>
 </TextPage>
 

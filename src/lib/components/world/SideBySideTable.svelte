@@ -18,6 +18,7 @@
   </thead>
   <tbody>
     {#each rowTitles as { title, about }, row (title)}
+      {@const most = Math.max(1, ...columns.map((cells) => cells[row]?.amount ?? 0))}
       <tr>
         <th scope="row">{title} <span class="about small soft">{about}</span></th>
         {#each titles as protocol, column (protocol)}
@@ -27,6 +28,10 @@
             {#if cell}
               <div>
                 <a class="figure number tone-{cell.tone}" href={cell.href}>{cell.text}</a>
+                {#if cell.amount}<div
+                    class="bar"
+                    style:width="{(100 * cell.amount) / most}%"
+                  ></div>{/if}
                 <ul class="small soft" class:runs={cell.all}>
                   {#each cell.parts ?? [] as part (part)}<li>{part}</li>{/each}
                   {#each cell.all ?? [] as { href, text }, i (i)}<li>
@@ -77,6 +82,13 @@
   .figure {
     font-size: var(--t-l);
     font-weight: 650;
+  }
+
+  .bar {
+    height: 6px;
+    margin: 2px 0 var(--s1);
+    background: var(--line-strong);
+    border-radius: 3px;
   }
 
   .runs {

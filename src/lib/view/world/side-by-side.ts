@@ -38,6 +38,8 @@ export interface Figure {
 }
 
 export interface Cell extends Figure {
+  /** For its bar. */
+  readonly amount?: number;
   /** What the figure consists of. */
   readonly parts?: readonly string[];
   /** The same figure in each of the runs. */
@@ -65,34 +67,36 @@ function messages(run: Measures, { at, byName }: Messages): Cell {
   const all = Object.entries(byName);
   const sum = all.reduce((total, [, count]) => total + count, 0);
   const parts = all.map(([name, count]) => `${rounded(count)} ${name}`);
-  return { ...figure(run, `${rounded(sum)}`, at), parts };
+  return { ...figure(run, `${rounded(sum)}`, at), amount: sum, parts };
 }
 
-const promises: Readonly<Record<keyof Measures['held'], string>> = {
-  invariants: 'No invariant is violated',
-  linearizable: 'The answers are linearizable',
-  answered: 'Every command is answered',
-  equal: 'All replicas end equal',
-};
+const failures: readonly (readonly [keyof Measures['held'], string])[] = [
+  ['invariants', 'An invariant is violated'],
+  ['linearizable', 'The answers are not shown to be linearizable'],
+  ['answered', 'A command has no answer'],
+  ['equal', 'The replicas end with different states'],
+];
 
 const rows: readonly Row[] = [
   {
     title: 'What held',
-    about: `in all ${seeds.length} runs`,
+    about: 'invariants; linearizable answers to all commands; equal states at the end',
     cell(median, runs) {
       const failed = runs.find(({ held }) => Object.values(held).includes(false));
       const run = failed ?? median;
-      const parts = Object.entries(promises).map(([name, text]) =>
-        run.held[name as keyof typeof promises] ? text : `Not true: ${text.toLowerCase()}`,
-      );
-      const shown = figure(run, failed ? 'Not all' : 'All', run.script.until);
+      const parts = failures.flatMap(([name, text]) => (run.held[name] ? [] : text));
+      const shown = figure(run, failed ? 'Not all' : 'All, in every run', run.script.until);
       return { ...shown, parts, tone: failed ? 'fail' : 'ok' };
     },
   },
   {
     title: 'Longest stop',
     about: 'the longest time without an answer: the median run, then each run',
-    cell: (median, runs) => ({ ...stopOf(median), all: runs.map(stopOf) }),
+    cell: (median, runs) => ({
+      ...stopOf(median),
+      amount: median.stop.ticks,
+      all: runs.map(stopOf),
+    }),
   },
   {
     title: 'Leader',
@@ -122,6 +126,7 @@ const rows: readonly Row[] = [
     about: 'from its arrival until the first replica executes it',
     cell: (run) => ({
       ...figure(run, delays(run.alone.firstTicks), run.alone.at),
+      amount: run.alone.firstTicks,
       parts: [`All replicas: ${delays(run.alone.allTicks)}`],
     }),
   },

@@ -67,7 +67,7 @@ export async function past(url: string, n: number, { repeat, done }: PastOptions
   for (let round = 1; round <= repeat; round++) {
     for (const share of [0.9, 0.1, 0.5, 0.3, 0.7]) jumps.push(await jump(page, share));
     await page.keyboard.press('w');
-    rates.diagram.push(await scrolled(page, '[aria-label^="Steps"]'));
+    rates.diagram.push(await scrolled(page, 'section[aria-label^="Steps"]'));
     await page.keyboard.press('Escape');
     const empty = await context.newPage();
     await empty.setContent(

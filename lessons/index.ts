@@ -25,6 +25,7 @@ import { whatALeaderSaves } from './what-a-leader-saves.ts';
 import { whoCounts } from './who-counts.ts';
 import { whoTakesOver } from './who-takes-over.ts';
 import { whoTalks } from './who-talks.ts';
+import { whoseLog } from './whose-log.ts';
 
 export const lessons: readonly Lesson[] = [
   whoCounts,
@@ -39,6 +40,7 @@ export const lessons: readonly Lesson[] = [
   threeOfFive,
   twoAreLeft,
   emptyDisk,
+  whoseLog,
   oneLiar,
   findTheLiar,
   onlyOneSawIt,

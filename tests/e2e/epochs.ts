@@ -63,7 +63,7 @@ async function nextEpoch(page: Page, options: RoomOptions): Promise<number> {
 
 async function atWork({ tabs }: Room, protocol: ProtocolName = 'raft'): Promise<void> {
   if (protocol === 'raft') await waitForLeader(tabs);
-  if (protocol === 'pbft') await waitForPrimary(tabs);
+  if (protocol === 'pbft' || protocol === 'vr') await waitForPrimary(tabs);
 }
 
 /**

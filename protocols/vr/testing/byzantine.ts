@@ -46,7 +46,7 @@ const lies: readonly Omit<Kind, 'convictedBy'>[] = [
     id: 'VB2',
     title: 'Claim that your empty log is the newest',
     forecast: () =>
-      `The next view change chooses its log, and all operations are lost. ${oneIsEnough}`,
+      `The next view change chooses its log, which lacks all committed operations. Replicas that notice this stop. ${oneIsEnough}`,
     // With the label of the view before, a longer log with the same label would still win.
     begin: editing((message) =>
       message.type === 'DoViewChange'

@@ -1,3 +1,125 @@
-/** x */
-import type { Scenario } from '../../checking/scenario.ts';
-export const scenarios: readonly Scenario[] = [];
+/** Moments of VR that people ask about. `tests/view/world/scenarios.test.ts` checks what the captions say. */
+import type { Scenario, Stop } from '../../checking/scenario.ts';
+import { longestLoses, oneMissesStart, withoutDisks } from './schedules.ts';
+
+const beforeTheChoice: readonly Stop[] = [
+  {
+    at: 39,
+    title: 'A long log',
+    text: 'All five have committed “bread”. Now the primary S1 is cut off. It takes three more commands, but nobody acknowledges them.',
+  },
+  {
+    at: 100,
+    title: 'A new label',
+    text: 'The others have started view 1, so their logs have the label “view 1”. S2, S3 and S4 have committed “soup”, and its client got the answer.',
+  },
+];
+
+const pizzaIsCommitted: Stop = {
+  at: 29,
+  title: 'Committed',
+  text: 'S1 has committed “pizza”, and its client got the answer. All three have it, but S2 and S3 do not know yet that it is committed.',
+};
+
+export const scenarios: readonly Scenario[] = [
+  {
+    name: 'whose-log',
+    title: 'Whose log does the new primary choose?',
+    script: longestLoses,
+    versions: [
+      {
+        title: 'By label',
+        bug: null,
+        stops: [
+          ...beforeTheChoice,
+          {
+            at: 150,
+            title: 'The choice',
+            text: 'S2 has crashed, and S1 is back. S3 compares three logs. That of S1 is the longest, but has the oldest label, so it loses. S1 removes three commands that were never answered, and “soup” stays.',
+          },
+        ],
+      },
+      {
+        title: 'By length',
+        bug: 'longest-log-wins',
+        stops: [
+          ...beforeTheChoice,
+          {
+            at: 150,
+            title: 'The choice',
+            text: 'S2 has crashed, and S1 is back. S3 chooses the longest log, that of S1, which has “pizza” as operation 2. But S3 has executed “soup” there: the ledgers differ.',
+          },
+        ],
+      },
+    ],
+  },
+  {
+    name: 'state-transfer',
+    title: 'The mistake in the paper: state transfer loses a committed command',
+    script: oneMissesStart,
+    versions: [
+      {
+        title: 'As published',
+        bug: 'transfer-as-published',
+        stops: [
+          pizzaIsCommitted,
+          {
+            at: 79,
+            title: 'The cut',
+            text: 'S2 has started view 1, but its StartView was lost, and S1 has restarted. S3 hears of view 1 by a Prepare. As the paper says, it cuts its log to what it knows to be committed, takes the label “view 1”, and asks for the rest. The question is lost.',
+          },
+          {
+            at: 150,
+            title: 'Two ledgers',
+            text: 'S2 is cut off. In the next view change, the empty log of S3 has the newest label, and wins. S1 and S3 execute “soup” as operation 1, where S2 has executed “pizza”.',
+          },
+        ],
+      },
+      {
+        title: 'Repaired',
+        bug: null,
+        stops: [
+          pizzaIsCommitted,
+          {
+            at: 79,
+            title: 'No cut',
+            text: 'S2 has started view 1, but its StartView was lost, and S1 has restarted. S3 hears of view 1 by a Prepare, and asks for its log. The question is lost. S3 keeps its log and its old label.',
+          },
+          {
+            at: 150,
+            title: 'One ledger',
+            text: 'S2 is cut off. Both logs in the next view change have “pizza”, so it stays operation 1, and “soup” follows.',
+          },
+        ],
+      },
+    ],
+  },
+  {
+    name: 'without-disks',
+    title: 'Without disks: one replica may crash, but not two at once',
+    script: withoutDisks,
+    versions: [
+      {
+        title: '',
+        bug: null,
+        stops: [
+          {
+            at: 41,
+            title: 'Forgotten',
+            text: 'No replica writes its log to a disk. S3 has crashed and restarted, and its log is empty. It takes part in nothing, and asks the others.',
+          },
+          {
+            at: 70,
+            title: 'Recovered',
+            text: 'Both others have answered, and the primary has sent its log. S3 has “pizza” again.',
+          },
+          {
+            at: 2_000,
+            title: 'Two at once',
+            text: 'S2 and S3 have crashed together. Each needs two answers, but only S1 can answer. They cannot know whether S1 has the newest log, so they wait for good, and “soup” is never committed.',
+          },
+        ],
+      },
+    ],
+  },
+];

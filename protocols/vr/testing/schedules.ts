@@ -55,13 +55,14 @@ export function scriptOf(
 export const inMemory = { switches: [memoryOnly.name] };
 
 export const longestLoses = scriptOf(
-  '[VRS3] the longest log has an old label',
+  'the longest log has an old label',
   {
     10: [write(0, 'bread')],
     30: [cut([0], [1, 2, 3, 4]), write(0, 'pizza'), write(0, 'cake'), write(0, 'tea')],
     40: [vanish(0), ...suspect(1, 2, 3, 4)],
     70: [cut([4], [1]), write(1, 'soup')],
     110: [crash(1), mend([0], [2, 3, 4]), lose('DoViewChange', 3), ...suspect(2, 3, 4)],
+    120: suspect(0),
   },
   { nodes: 5 },
 );
@@ -77,10 +78,9 @@ const missedStart = (title: string, more: readonly Action[]): Script =>
     110: [write(2, 'soup')],
   });
 
-export const oneMissesStart = missedStart(
-  '[VRS5] a replica hears of a view whose start it has missed',
-  [cut([1], [0])],
-);
+export const oneMissesStart = missedStart('a replica hears of a view whose start it has missed', [
+  cut([1], [0]),
+]);
 export const bothMissStart = missedStart(
   'two replicas hear of a view whose start they have missed',
   [],
@@ -100,13 +100,13 @@ export const figureEight = scriptOf(
 );
 
 export const unwrittenPrepare = scriptOf(
-  '[VRS8] the primary crashes after its Prepare has left, and before its own write',
+  'the primary crashes after its Prepare has left, and before its own write',
   { 50: [write(0, 'pizza')], 55: [crash(0), vanish(0), restart(0)], 60: [write(0, 'soup')] },
   { disk: { delayMin: 10, delayMean: 0, lieTicks: 0 } },
 );
 
 export const retryInLog = scriptOf(
-  '[VRS10] a retry reaches the new primary while its request is not executed',
+  'a retry reaches the new primary while its request is not executed',
   {
     5: [lose('PrepareOk')],
     10: [write(0, 'pizza')],
@@ -118,7 +118,7 @@ export const retryInLog = scriptOf(
 );
 
 export const formerLife = scriptOf(
-  '[VR19] a replica offers its log, crashes, recovers into the old view, and acknowledges more',
+  'a replica offers its log, crashes, recovers into the old view, and acknowledges more',
   {
     10: [
       cut([1], [0, 3, 4]),
@@ -165,4 +165,15 @@ export const lateAcknowledgement = scriptOf(
     140: suspect(2, 3, 4),
   },
   { nodes: 5 },
+);
+
+export const withoutDisks = scriptOf(
+  'one replica without a disk recovers, and two at once do not',
+  {
+    10: [write(0, 'pizza')],
+    40: [crash(2), restart(2)],
+    80: [crash(1), crash(2), restart(1), restart(2), write(0, 'soup')],
+    1_900: [unfilter],
+  },
+  inMemory,
 );

@@ -117,7 +117,18 @@ export const glossary: readonly Word[] = [
   word(
     'backup',
     'only-one-saw-it',
-    'A backup checks the proposals of the primary and votes on them.',
+    'A backup gets the proposals of the primary and confirms them.',
+  ),
+  word('operation', 'whose-log', 'An operation is a command with its number in the log.'),
+  word(
+    'label',
+    'whose-log',
+    'The label of a log is the last view in which its replica took it over from a primary.',
+  ),
+  word(
+    'recovering',
+    'empty-disk',
+    'A recovering replica has lost its memory, and takes part in nothing until it has a log again.',
   ),
   word(
     'slot',

@@ -94,7 +94,7 @@ export function standing(seat: SeatView, { roles }: Terms): string {
   const { slow } = seat;
   if (slow && slow.why !== 'late') return `${slowWords[slow.why]} ${duration(slow.ms)}`;
   if (seat.stale) return seat.heardAgoMs === null ? 'stale' : `stale ${duration(seat.heardAgoMs)}`;
-  const own = seat.summary && roles[seat.summary.role];
+  const own = seat.summary && (seat.summary.isRecovering ? 'recovering' : roles[seat.summary.role]);
   const role = seat.membership === 'voter' ? own : seat.membership;
   if (seat.condition === 'frozen' && seat.waiting === undefined)
     return `${role ?? 'replica'}, frozen`;

@@ -161,7 +161,7 @@ export function headerOf(
     relayed: charter?.relayed ?? false,
     voters: voters.length,
     learners: seats.filter(({ membership }) => membership === 'learner').length,
-    alive: voters.filter(isAlive).length,
+    alive: voters.filter((seat) => isAlive(seat) && !seat.summary?.isRecovering).length,
     quorum: protocol.quorum(voters.length),
     unheard: voters.filter(isUnheard).length,
     signaling,

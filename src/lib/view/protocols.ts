@@ -7,9 +7,11 @@ import { votesCollected as progress } from './hotstuff/progress.ts';
 import SlotMatrix from './pbft/SlotMatrix.svelte';
 import { progressOf } from './pbft/slots.ts';
 import type { Picture, ProtocolScreen } from './protocol-screen.ts';
+import LogChoice from './vr/LogChoice.svelte';
 
 /** By the protocol's name. The others have only the table of their logs. */
 const pictures: Readonly<Record<string, Picture>> = {
+  vr: { closeUp: LogChoice, progress: () => null },
   pbft: { closeUp: SlotMatrix, progress: progressOf },
   hotstuff: { closeUp: ChainedTree, progress },
   jolteon: { closeUp: JolteonTree, progress },

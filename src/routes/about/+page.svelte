@@ -12,6 +12,10 @@
       need no entry in the log.
     </li>
     <li>
+      Viewstamped Replication, in which the replicas lead in turn. It can run without disks: a
+      replica then gets its log back from the others.
+    </li>
+    <li>
       PBFT, for rooms in which somebody may lie. It has three phases, view changes, checkpoints and
       state transfer. With n = 3f + 1 seats, f of them may fail or lie, so it needs at least four.
       Replicas sign everything that they say.

@@ -17,6 +17,12 @@ const ab: Claim[] = [
 const refusals = [/^S2 .*S5.*log/, /^S3 .*S5.*log/];
 const twoLeaders = 'leads 1: tea! | leads 2: tea! soup! | tea! soup! | tea! soup! | tea!';
 
+const beforeTheChoice: Claim[] = [
+  ['leads 0: bread! pizza cake tea | bread! | bread! | bread! | bread!'],
+  ['leads 0: bread! pizza cake tea | leads 1: bread! soup! | bread! soup! | bread! soup! | bread!'],
+];
+const onlyOneKnows: Claim = ['leads 0: pizza! | pizza | pizza'];
+
 const claims: Readonly<Record<string, readonly Claim[]>> = {
   'figure-8 Without the rule': [
     ...ab,
@@ -49,6 +55,35 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
   'split-vote': [
     ['- | - | - | -', /S3 votes for S1 in term 1/, /S4 votes for S2 in term 1/],
     ['- | leads 2: - | - | -'],
+  ],
+  'whose-log By label': [
+    ...beforeTheChoice,
+    [
+      'bread! soup! | down: bread! soup! | leads 2: bread! soup! | bread! soup! | bread! soup!',
+      /^S1 removes its log from entry 2/,
+    ],
+  ],
+  'whose-log By length': [
+    ...beforeTheChoice,
+    [
+      'bread! pizza! cake! tea! | down: bread! soup! | leads 2: bread! soup! cake! tea! | bread! soup! cake! tea! | bread! soup! cake! tea!',
+      /^Violation/,
+    ],
+  ],
+  'state-transfer As published': [
+    onlyOneKnows,
+    ['pizza | leads 1: pizza! cake | -', /^S3 asks S2 for the log of view 1/],
+    ['soup! | leads 1: pizza! cake | leads 2: soup!', /^Violation/],
+  ],
+  'state-transfer Repaired': [
+    onlyOneKnows,
+    ['pizza | leads 1: pizza! cake | pizza', /^S3 asks S2 for the log of view 1/],
+    ['pizza! soup! | leads 1: pizza! cake | leads 2: pizza! soup!'],
+  ],
+  'without-disks': [
+    ['leads 0: pizza! | pizza! | -', /^S3 is back without its memory/],
+    ['leads 0: pizza! | pizza! | pizza!', /^S3 has recovered/],
+    ['pizza! soup | - | -'],
   ],
   'two-proposals': [
     ['leads 0: teal plum | plum teal | teal plum | plum teal', /3 replicas agree on slot 1/],

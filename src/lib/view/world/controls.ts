@@ -57,7 +57,9 @@ export const isCutOff = ({ faults }: SeatView, all: readonly SeatView[]): boolea
   all.length > 1 && faults.filter(({ cut }) => cut === 'both').length === all.length - 1;
 
 const takesPart = (seat: SeatView, all: readonly SeatView[]): boolean =>
-  seat.condition === 'running' && (seat.mine || !isCutOff(seat, all));
+  seat.condition === 'running' &&
+  !seat.summary?.isRecovering &&
+  (seat.mine || !isCutOff(seat, all));
 
 export interface WaitingPacket {
   readonly id: number;

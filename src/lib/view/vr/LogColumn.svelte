@@ -1,0 +1,61 @@
+<script lang="ts">
+  import { eraColour } from '../colours.ts';
+  import { shortText, type Column } from './logs.ts';
+
+  /** The last operations of one log. The border is solid if its replica knew that the operation is committed. */
+  const { log }: { readonly log: NonNullable<Column['log']> } = $props();
+  const first = $derived(log.tail[0]?.index ?? log.op + 1);
+  const last = $derived(log.tail.at(-1)?.index ?? log.op);
+</script>
+
+{#if first > 1 || log.op === 0}<p>{log.op === 0 ? 'empty' : `1 to ${first - 1} …`}</p>{/if}
+<ol>
+  {#each log.tail as entry (entry.index)}
+    {@const isCommitted = entry.index <= log.commit}
+    <li class:committed={isCommitted} title="Operation {entry.index}: {entry.text}">
+      <b style:background={eraColour(entry.term, 0)}>v{entry.term}</b>
+      <span>{shortText(entry)}</span>
+      <span class="unseen">{isCommitted ? 'committed' : 'not committed'}</span>
+    </li>
+  {/each}
+</ol>
+{#if last < log.op}<p>… to {log.op}</p>{/if}
+
+<style>
+  p {
+    color: var(--ink-soft);
+  }
+
+  ol {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 2px;
+  }
+
+  li {
+    position: relative;
+    display: flex;
+    overflow: hidden;
+    border: 1.5px dashed var(--line-strong);
+    border-radius: 4px;
+    color: var(--ink-soft);
+    line-height: 1.6;
+  }
+
+  .committed {
+    border: 1.5px solid var(--ink-soft);
+    color: var(--ink);
+  }
+
+  b {
+    padding: 0 2px;
+    color: var(--on-term);
+  }
+
+  span {
+    padding: 0 2px;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+</style>

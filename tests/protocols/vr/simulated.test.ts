@@ -1,0 +1,88 @@
+/** VR under random faults, with its planted bugs and with liars; and its README against the code. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { hunt } from '#lib/simulator/bug-lab.ts';
+import { runScript, runSeed } from '#lib/simulator/run.ts';
+import { harnessOf } from '../fixtures/harnesses.ts';
+import { crash, cut, scriptOf, suspect, write } from '#protocols/vr/testing/schedules.ts';
+
+const harness = harnessOf('vr');
+
+test.each([
+  ['safety', 3, []],
+  ['safety', 5, ['memory-only']],
+  ['liveness', 4, []],
+  ['liveness', 3, ['memory-only']],
+] as const)('[VRI1–VRI8] %s with %i replicas %j', (mode, nodes, switches) => {
+  const runs = [1, 2, 3].map((seed) =>
+    runSeed({ harness }, { seed, nodes, mode, switches, eventsMax: 4_000 }),
+  );
+  expect(runs.map(({ violation }) => violation)).toEqual([null, null, null]);
+  expect(runs.some(({ leaders, commits }) => leaders > 0 && commits > 0)).toBe(true);
+});
+
+test.each(harness.bugs.flatMap((bug) => bug.scripts.map((script) => ({ bug, script }))))(
+  '$bug.name is found by its schedule, which the honest protocol passes',
+  ({ bug, script }) => {
+    expect(runScript({ harness, bug }, script).violation?.id).toMatch(/^VRI/);
+    expect(runScript({ harness }, script).violation).toBeNull();
+  },
+);
+
+test('own-log-left-out is found by random runs', () => {
+  const [bug] = harness.bugs.filter(({ name }) => name === 'own-log-left-out');
+  const found = bug && hunt({ harness, bug, secondsMax: 1, seedsMax: 10, clock: () => 0 });
+  expect(found?.killedBy?.id).toBe('VRI2');
+});
+
+test.each([
+  ['VB1', 2, 'VRI2'],
+  ['VB2', 2, 'VRI2'],
+  ['VB3', 0, 'VRI5'],
+  ['VB4', 2, 'VRI2'],
+  ['VB5', 2, undefined],
+])('[%s] one liar at seat %i breaks %s', (what, machine, id) => {
+  const turn = {
+    type: 'turn',
+    machine,
+    behaviour: { what, to: null, with: [], when: null },
+  } as const;
+  // Only S1 and the liar S3 have the command, unless S1 is the liar. Then S2 takes over.
+  const script = scriptOf(what, {
+    5: [turn, ...(machine === 0 ? [] : [cut([0], [1])])],
+    10: [write(0, 'pizza')],
+    200: [crash(0), ...suspect(1, 2)],
+  });
+  expect(runScript({ harness }, script).violation?.id).toBe(id);
+});
+
+test('[VB6] one liar forces view changes without end', () => {
+  const behaviour = { what: 'VB6', to: null, with: [], when: null };
+  const script = scriptOf('VB6', {
+    5: [{ type: 'turn', machine: 2, behaviour }],
+    300: [write(0, 'pizza')],
+  });
+  expect(runScript({ harness }, script).leaders).toBeGreaterThan(5);
+});
+
+test('the README has every rule, its functions and tests, and every bug', () => {
+  const read = (...paths: string[]): string =>
+    paths.map((path) => readFileSync(path, 'utf8')).join();
+  const readme = read('protocols/vr/README.md');
+  const code = read(
+    ...['rules', 'ordering', 'view-change', 'replica'].map((name) => `protocols/vr/${name}.ts`),
+  );
+  const tests = read('tests/protocols/vr/scenarios.test.ts');
+  for (let i = 1; i <= 21; i++) {
+    expect(readme).toContain(`\n| ✓ VR${i} | `);
+    const [, , , functions = '', named = ''] =
+      readme
+        .split('\n')
+        .find((row) => row.startsWith(`| ✓ VR${i} `))
+        ?.split('|') ?? [];
+    for (const name of functions.split(','))
+      expect(code).toContain(`${name.replace(/[` ]/g, '')}(`);
+    for (const id of named.split(',')) expect(tests).toContain(`[${id.trim()}]`);
+  }
+  for (const { name } of harness.bugs) expect(readme).toContain(`\`${name}\``);
+});

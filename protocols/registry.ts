@@ -2,6 +2,7 @@
 import { more } from '#more-protocols';
 import type { Form, Protocol } from './contract/protocol.ts';
 import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
+import { fastPaxos, multiPaxos, paxos } from './paxos/protocol.ts';
 import { pbft } from './pbft/protocol.ts';
 import { raft } from './raft/protocol.ts';
 import { vr } from './vr/protocol.ts';
@@ -9,6 +10,9 @@ import { zab } from './zab/protocol.ts';
 
 export const protocols = {
   raft,
+  paxos,
+  multipaxos: multiPaxos,
+  fastpaxos: fastPaxos,
   vr,
   zab,
   pbft,
@@ -26,7 +30,7 @@ export type AnyProtocol = Protocol<unknown, unknown, unknown>;
 export const protocolNames = Object.keys(protocols) as ProtocolName[];
 
 /** The protocols that are shown side by side until somebody chooses others. */
-export const compared: readonly ProtocolName[] = ['raft', 'vr', 'zab'];
+export const compared: readonly ProtocolName[] = ['raft', 'multipaxos', 'vr', 'zab'];
 
 /** What runs until somebody chooses another protocol. */
 export const defaultProtocol: ProtocolName = 'raft';

@@ -22,6 +22,7 @@ const beforeTheChoice: Claim[] = [
   ['leads 0: bread! pizza cake tea | leads 1: bread! soup! | bread! soup! | bread! soup! | bread!'],
 ];
 const onlyOneKnows: Claim = ['leads 0: pizza! | pizza | pizza'];
+const pizzaUnknown = 'pizza | down: pizza | - | pizza | -';
 
 const claims: Readonly<Record<string, readonly Claim[]>> = {
   'figure-8 Without the rule': [
@@ -131,6 +132,27 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
       /^S4 does not vote .* leaves out/,
     ],
     ['down: teal! | teal! plum! | teal! plum! | leads 11: teal! plum!'],
+  ],
+  'chosen-and-unknown With the rule': [
+    [pizzaUnknown],
+    ['pizza | down: pizza | pizza | pizza | -', /Eva wanted .*soup, but must propose .*pizza/],
+    ['pizza! soup! | down: pizza | pizza! soup! | pizza! soup! | pizza! soup!'],
+  ],
+  'chosen-and-unknown Without the rule': [
+    [pizzaUnknown],
+    ['soup! | down: pizza | soup! | soup! | soup!', /^Violation/],
+  ],
+  duel: [
+    ['- | pizza | soup | - | -', /Eva gives up ballot 17/],
+    [Array(5).fill('soup! pizza!').join(' | '), /Ben gives up ballot 21/],
+  ],
+  gaps: [
+    ['down: tea soup pizza | pizza | -'],
+    ['down: tea soup pizza | leads 4: pizza! | pizza!', /one value again, and fills 2 gaps/],
+  ],
+  collision: [
+    ['leads 5: pizza | pizza | pizza | soup | soup'],
+    [`leads 5: ${Array(5).fill('pizza! soup!').join(' | ')}`, /^Values collide in slot 1/],
   ],
   'next-leader': [
     ['leads 4: teal! | teal! | teal! | teal!'],

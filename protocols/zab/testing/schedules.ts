@@ -79,7 +79,7 @@ export const twoProspects = byHand('[ZBS4] two replicas propose the same epoch',
   [unfilter, lose('NewLeader'), { type: 'cut', from: [S1, S2], to: [S3], bothWays: true }],
   ...[[crash(S1), restart(S1), restart(S2)], ...elect(S1, S2)],
   ...[
-    [crash(S1), crash(S2), { type: 'mend', from: [S1], to: [S3] } as const, restart(S1)],
+    [crash(S1), crash(S2), { type: 'mend', from: [S1], to: [S3] } satisfies Action, restart(S1)],
     ...elect(S1),
   ],
 ]);

@@ -25,6 +25,22 @@ test.each(protocolNames)('%s keeps its promises when the leader crashes', async 
   expect(stop.ticks).toBeLessThan(10_000);
 });
 
+test.each([
+  ['raft', 8, 16],
+  ['multipaxos', 8, 12],
+  ['vr', 8, 12],
+  ['zab', 12, 12],
+] as const)('%s sends %i messages for a command in a stream, and %i for a single one', async (name, streamed, alone) => {
+  expect(compared).toContain(name);
+  const run = await measured(name, 'leader-crashes/5');
+  expect(cellOf(run, 'Messages for a command in a stream')?.text).toBe(`${streamed}`);
+  expect(cellOf(run, 'Messages for a single command')?.text).toBe(`${alone}`);
+  expect(cellOf(run, 'Delays for that command')).toMatchObject({ text: '2 delays', parts: ['All replicas: 3 delays'] });
+  expect(cellOf(run, 'Leader')?.text).toMatch(/^\w+, then \w+$/);
+  expect(run.stop.ticks).toBeGreaterThan(1_500);
+  expect(run.stop.ticks).toBeLessThan(4_000);
+});
+
 describe('the scripts, under Raft', () => {
   test.each([
     ['no-fault/3', 100, 100],
@@ -51,12 +67,15 @@ describe('the scripts, under Raft', () => {
     const { script } = scriptIn(version, code);
     const playback = playbackOf(script, await protocolNamed('raft').harness());
     playback.simulation.start();
-    while (playback.next <= run.script.until) playback.runNext();
-    const answers = playback.simulation.clients.history.map(({ answeredAt }) => answeredAt ?? 0);
-    expect(answers).toContain(script.until);
-    expect(Math.min(...answers.filter((at) => at > script.until))).toBe(
-      script.until + run.stop.ticks,
-    );
+    const commitsBefore = (at: number) => {
+      while (playback.next < at) playback.runNext();
+      return playback.simulation.watch.applied.length;
+    };
+    const [begin, end] = [script.until, script.until + run.stop.ticks];
+    const [before, first, last, after] = [begin, begin + 1, end, end + 1].map(commitsBefore);
+    expect(first).toBeGreaterThan(before as number);
+    expect(last).toBe(first);
+    expect(after).toBeGreaterThan(last as number);
   });
 });
 

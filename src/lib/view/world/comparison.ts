@@ -55,7 +55,7 @@ export const faults: readonly [Fault, ...Fault[]] = [
   {
     name: 'partition',
     title: 'A partition',
-    text: 'The network is cut in two for 10 s. The leader is on the smaller side, and the client on the larger.',
+    text: 'The network is cut in two for 10 s. The leader is on the smaller side, and the client’s replica on the larger.',
     ...{ does: 'cut', ticks: 10_000, hits: (all) => all.slice(0, (all.length - 1) >> 1) },
   },
   {
@@ -92,7 +92,7 @@ export interface Measures {
   readonly alone: Messages & { readonly firstTicks: Ticks; readonly allTicks: Ticks };
   /** For each command of the stream, before the fault. */
   readonly streamed: Messages;
-  /** The longest time without an answer for the client, from the fault on. */
+  /** The longest time in which no replica executed a new command, from the fault on. */
   readonly stop: { readonly at: Ticks; readonly ticks: Ticks };
   /** From the fault to the end of that stop: the messages of all names that the stream did not need before. */
   readonly extra: Messages;
@@ -121,13 +121,14 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
   const askedAt = queue.now + delayTicks;
   run.write(run.fromLeader()[0] as number);
   yield* run.wait(2 * quietTicks);
-  const times = executed.filter((at) => at >= askedAt).map((at) => at - askedAt);
+  const times = executed.filter(({ at }) => at >= askedAt).map(({ at }) => at - askedAt);
   const [firstTicks, allTicks] = [times[0] ?? Infinity, times[plan.nodes - 1] ?? Infinity];
   const alone = { ...count(askedAt, queue.now, decides), firstTicks, allTicks };
 
   const streamAt = queue.now;
-  yield* run.stream(run.fromLeader().at(-1) as number, 3_000);
-  const streamed = count(queue.now - 10 * delayTicks, queue.now, decides, 10);
+  yield* run.stream(run.fromLeader().at(-1) as number, 36 * delayTicks);
+  // Some protocols decide 2, 3 or 4 commands at once.
+  const streamed = count(queue.now - 24 * delayTicks, queue.now, decides, 24);
   const usual = count(streamAt, queue.now, () => true).byName;
 
   const faultAt = queue.now;
@@ -135,8 +136,8 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
   const isEqual = () => new Set(machines.map(({ service }) => service?.digest())).size === 1;
   yield* run.waitFor(() => isAnswered() && isEqual());
 
-  const answers = clients.history.map(({ answeredAt }) => answeredAt ?? queue.now);
-  const stop = longestGap(answers, faultAt);
+  const firstTimes = executed.filter(({ isFirst }) => isFirst).map(({ at }) => at);
+  const stop = longestGap(isAnswered() ? firstTimes : [...firstTimes, queue.now], faultAt);
   const end = stop.at + stop.ticks;
   const leaderAt = (at: Ticks) => run.leaders.findLast((one) => one.at <= at)?.machine ?? -1;
   return {
@@ -154,10 +155,9 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
 
 /** The first of the longest gaps between `times` that end after `from`. */
 function longestGap(times: readonly Ticks[], from: Ticks): Measures['stop'] {
-  const sorted = times.toSorted((a, b) => a - b);
   let longest = { at: from, ticks: 0 };
-  for (const [i, end] of sorted.entries()) {
-    const at = sorted[i - 1] ?? 0;
+  for (const [i, end] of times.entries()) {
+    const at = times[i - 1] ?? 0;
     if (end > from && end - at > longest.ticks) longest = { at, ticks: end - at };
   }
   return longest;
@@ -174,14 +174,15 @@ interface Sent {
 class Run {
   readonly simulation: Simulation;
   readonly sent: Sent[] = [];
-  /** When a replica executed a command. */
-  readonly executed: Ticks[] = [];
+  /** When a replica executed a command, and whether it was the first to reach that index. */
+  readonly executed: { readonly at: Ticks; readonly isFirst: boolean }[] = [];
   readonly leaders: { readonly at: Ticks; readonly machine: number }[] = [];
   readonly #script: Script & { readonly steps: Step[] };
   readonly #playback: Playback;
   readonly #protocol: AnyHarness['protocol'];
   readonly #sorters = new Map<string, CountSorter<unknown> | undefined>();
   #written = 0;
+  #reached = 0;
 
   constructor(harness: AnyHarness, { fault, nodes, seed }: Plan) {
     const { name: protocol, title } = (this.#protocol = harness.protocol);
@@ -261,7 +262,10 @@ class Run {
     const sorter = this.#sorters.get(replica);
     sorter?.begin(cause.type === 'receive' ? cause : null);
     for (const effect of effects) {
-      if (effect.type === 'apply' && effect.command) this.executed.push(at);
+      if (effect.type === 'apply' && effect.command) {
+this.executed.push({ at, isFirst: effect.index > this.#reached });
+this.#reached = Math.max(this.#reached, effect.index);
+}
       if (effect.type !== 'send') continue;
       const { name } = this.#protocol.summarizeMessage(effect.message);
       for (const to of effect.to.filter((id) => id !== replica)) {

@@ -91,7 +91,7 @@ const rows: readonly Row[] = [
   },
   {
     title: 'Longest stop',
-    about: 'the longest time without an answer: the median run, then each run',
+    about: 'the longest time without a commit: the median run, then each run',
     cell: (median, runs) => ({
       ...stopOf(median),
       amount: median.stop.ticks,

@@ -26,6 +26,7 @@ import { whatALeaderSaves } from './what-a-leader-saves.ts';
 import { whoCounts } from './who-counts.ts';
 import { whoTakesOver } from './who-takes-over.ts';
 import { whoTalks } from './who-talks.ts';
+import { whoseLog } from './whose-log.ts';
 import { whoseValueWins } from './whose-value-wins.ts';
 
 export const lessons: readonly Lesson[] = [
@@ -43,6 +44,7 @@ export const lessons: readonly Lesson[] = [
   threeOfFive,
   twoAreLeft,
   emptyDisk,
+  whoseLog,
   oneLiar,
   findTheLiar,
   onlyOneSawIt,

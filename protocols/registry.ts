@@ -5,6 +5,7 @@ import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
 import { fastPaxos, multiPaxos, paxos } from './paxos/protocol.ts';
 import { pbft } from './pbft/protocol.ts';
 import { raft } from './raft/protocol.ts';
+import { vr } from './vr/protocol.ts';
 import { zab } from './zab/protocol.ts';
 
 export const protocols = {
@@ -12,6 +13,7 @@ export const protocols = {
   paxos,
   multipaxos: multiPaxos,
   fastpaxos: fastPaxos,
+  vr,
   zab,
   pbft,
   hotstuff: hotStuff,
@@ -28,7 +30,10 @@ export type AnyProtocol = Protocol<unknown, unknown, unknown>;
 export const protocolNames = Object.keys(protocols) as ProtocolName[];
 
 /** The protocols that are shown side by side until somebody chooses others. */
-export const compared: readonly ProtocolName[] = ['raft', 'pbft', 'hotstuff'];
+export const compared: readonly ProtocolName[] = ['raft', 'multipaxos', 'vr', 'zab'];
+
+/** What runs until somebody chooses another protocol. */
+export const defaultProtocol: ProtocolName = 'raft';
 
 export function protocolNamed(name: ProtocolName): AnyProtocol {
   return protocols[name];

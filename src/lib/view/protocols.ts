@@ -8,12 +8,16 @@ import Ballots from './paxos/Ballots.svelte';
 import SlotMatrix from './pbft/SlotMatrix.svelte';
 import { progressOf } from './pbft/slots.ts';
 import type { Picture, ProtocolScreen } from './protocol-screen.ts';
+import LogChoice from './vr/LogChoice.svelte';
+import Phases from './zab/Phases.svelte';
 
 /** By the protocol's name. The others have only the table of their logs. */
 const pictures: Readonly<Record<string, Partial<Picture>>> = {
   paxos: { closeUp: Ballots },
   multipaxos: { closeUp: Ballots },
   fastpaxos: { closeUp: Ballots },
+  vr: { closeUp: LogChoice },
+  zab: { closeUp: Phases },
   pbft: { closeUp: SlotMatrix, progress: progressOf },
   hotstuff: { closeUp: ChainedTree, progress },
   jolteon: { closeUp: JolteonTree, progress },

@@ -11,7 +11,7 @@ const beforeTheChoice: readonly Stop[] = [
   {
     at: 100,
     title: 'A new label',
-    text: 'The others have started view 1, so their logs have the label “view 1”. S2, S3 and S4 have committed “soup”, and its client got the answer.',
+    text: 'The others have started view 1, so their logs have the label “view 1”. Three of them have “soup”. So S2 has committed it, and answered its client. S3 and S4 do not know that yet.',
   },
 ];
 
@@ -47,7 +47,7 @@ export const scenarios: readonly Scenario[] = [
           {
             at: 150,
             title: 'The choice',
-            text: 'S2 has crashed, and S1 is back. S3 chooses the longest log, that of S1, which has “pizza” as operation 2. But S3 has executed “soup” there: the ledgers differ.',
+            text: 'S2 has crashed, and S1 is back. S3 chooses the longest log, that of S1, which has “pizza” as operation 2. But S2 has executed “soup” there, and answered its client. That write is lost.',
           },
         ],
       },

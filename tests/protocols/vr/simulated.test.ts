@@ -1,10 +1,11 @@
 /** VR under random faults, with its planted bugs and with liars; and its README against the code. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import type { Action } from '#protocols/checking/schedule.ts';
 import { hunt } from '#lib/simulator/bug-lab.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
-import { crash, cut, scriptOf, suspect, write } from '#protocols/vr/testing/schedules.ts';
+import { crash, cut, lose, scriptOf, suspect, write } from '#protocols/vr/testing/schedules.ts';
 
 const harness = harnessOf('vr');
 
@@ -42,15 +43,16 @@ test.each([
   ['VB4', 2, 'VRI2'],
   ['VB5', 2, undefined],
 ])('[%s] one liar at seat %i breaks %s', (what, machine, id) => {
-  const turn = {
+  const turn: Action = {
     type: 'turn',
     machine,
     behaviour: { what, to: null, with: [], when: null },
-  } as const;
-  // Only S1 and the liar S3 have the command, unless S1 is the liar. Then S2 takes over.
+  };
+  // Only S1 and the liar S3 get the command, and only S1 knows that it is committed. Then S2 takes over.
   const script = scriptOf(what, {
-    5: [turn, ...(machine === 0 ? [] : [cut([0], [1])])],
+    5: machine === 0 ? [turn] : [cut([0], [1]), lose('Commit')],
     10: [write(0, 'pizza')],
+    20: [turn, { type: 'query', client: 2, key: 'lunch' }],
     200: [crash(0), ...suspect(1, 2)],
   });
   expect(runScript({ harness }, script).violation?.id).toBe(id);

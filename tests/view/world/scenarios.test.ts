@@ -19,7 +19,7 @@ const twoLeaders = 'leads 1: tea! | leads 2: tea! soup! | tea! soup! | tea! soup
 
 const beforeTheChoice: Claim[] = [
   ['leads 0: bread! pizza cake tea | bread! | bread! | bread! | bread!'],
-  ['leads 0: bread! pizza cake tea | leads 1: bread! soup! | bread! soup! | bread! soup! | bread!'],
+  ['leads 0: bread! pizza cake tea | leads 1: bread! soup! | bread! soup | bread! soup | bread!'],
 ];
 const onlyOneKnows: Claim = ['leads 0: pizza! | pizza | pizza'];
 
@@ -66,7 +66,7 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
   'whose-log By length': [
     ...beforeTheChoice,
     [
-      'bread! pizza! cake! tea! | down: bread! soup! | leads 2: bread! soup! cake! tea! | bread! soup! cake! tea! | bread! soup! cake! tea!',
+      'bread! pizza! cake! tea! | down: bread! soup! | leads 2: bread! pizza! cake! tea! | bread! pizza! cake! tea! | bread! pizza! cake! tea!',
       /^Violation/,
     ],
   ],

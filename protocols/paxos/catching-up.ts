@@ -39,7 +39,8 @@ export function tellDecided(paxos: Paxos, to: ReplicaId, slot: number, has?: Mes
   }
   if (votes.length > 0) return send(paxos, [to], { type: 'Decided', votes, decidedUpTo });
   // A transfer goes on with its snapshot, even if there is a newer one.
-  const snapshot = state.lent && state.lent.slot === has?.of ? state.lent : state.snapshot;
+  const goesOn = has !== undefined && has.of >= slot && has.of === state.lent?.slot;
+  const snapshot = goesOn ? state.lent : state.snapshot;
   if (!snapshot) return;
   state.lent = snapshot;
   const { slot: of, lastIncludedIndex: index, data: whole } = snapshot;

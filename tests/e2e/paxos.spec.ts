@@ -25,7 +25,8 @@ for (const protocol of ['paxos', 'multipaxos', 'fastpaxos'] as const) {
 /** Two tabs write while the room is frozen, so neither is first, however slow the machine is. */
 async function writeAtOnce(tabs: readonly Tab[], meanwhile: () => Promise<void>): Promise<void> {
   await press(lever(at(tabs, 0).page, 'Freeze the room'));
-  for (const { page } of tabs) await expect(page.getByText('Frozen', { exact: true }).first()).toBeVisible();
+  for (const { page } of tabs)
+    await expect(page.getByText('Frozen', { exact: true }).first()).toBeVisible();
   await send(at(tabs, 1).page, 'put lunch = pizza');
   await send(at(tabs, 2).page, 'put lunch = soup');
   await press(lever(at(tabs, 0).page, 'Let time run again'));
@@ -38,7 +39,9 @@ test('[SPS5] two proposers duel for one slot, and back-off ends it', async () =>
   const { tabs } = await begin({ protocol: 'paxos', profile: 'lecture' });
   const { page } = at(tabs, 0);
   await writeAtOnce(tabs, async () => {
-    await expect(page.getByText(/gives up ballot \d+ in slot 1/).first()).toBeVisible({ timeout: patienceMs });
+    await expect(page.getByText(/gives up ballot \d+ in slot 1/).first()).toBeVisible({
+      timeout: patienceMs,
+    });
   });
   await page.bringToFront();
   await expect(ballots(page)).toHaveAccessibleName('Ballots of slot 1');
@@ -55,8 +58,11 @@ test('[FPS4] two values collide in a fast step, and both get a slot', async () =
   await press(lever(lost.page, 'Crash'));
   const rest = without(tabs, lost);
   await writeAtOnce(rest, async () => {
-    await expect(ballots(at(rest, 0).page)).toContainText('Different values got votes in one fast step', {
-      timeout: patienceMs,
-    });
+    await expect(ballots(at(rest, 0).page)).toContainText(
+      'Different values got votes in one fast step',
+      {
+        timeout: patienceMs,
+      },
+    );
   });
 });

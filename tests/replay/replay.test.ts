@@ -122,10 +122,12 @@ describe.each(protocolNames)('a saved run of %s', (name) => {
 function changedRequest(text: string): { readonly text: string; readonly step: number } | null {
   const lines = text.split('\n');
   for (const [i, line] of lines.entries()) {
+    const [event = '', effects = ''] = line.split('"effects":');
     const [, value] =
-      /"event":\{"type":"request".*?"op":"put".*?"value":("[^"]+")/.exec(line) ?? [];
-    const effects = line.slice(line.indexOf('"effects":'));
-    if (value === undefined || !effects.includes(value)) continue;
+      /"event":\{"type":"request".*?"op":"put".*?"value":("[^"]+")/.exec(event) ?? [];
+    // The effects have the value itself, or an event that names the command.
+    if (value === undefined || ![value, `=${value.slice(1)}`].some((one) => effects.includes(one)))
+      continue;
     const changed = line.replace(`"value":${value}`, '"value":"changed"');
     return { text: lines.with(i, changed).join('\n'), step: i + 1 };
   }

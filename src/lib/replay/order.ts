@@ -89,16 +89,24 @@ function clocksOf(lives: readonly MarkedLife[]): ReadonlyMap<ReplicaId, number> 
 /** By `epoch sender receiver`: the shortest time of a message, in ms, by the clocks of both. */
 function quickestOf(lives: readonly MarkedLife[]) {
   const quickest = new Map<string, { epoch: number; from: ReplicaId; to: ReplicaId; ms: number }>();
-  for (const { member: to, epoch, marks } of lives) {
-    const firsts = lives.filter((life) => life.epoch === epoch && !life.isLater);
-    for (const { at, heard } of marks) {
-      if (!heard || heard.from === to) continue;
-      const { from, steps } = heard;
-      // If it sent the message in a later life, this step was earlier, and the message only seems slower.
-      const sent = firsts.find((life) => life.member === from)?.marks[steps - 1];
-      if (!sent) continue;
-      const [pair, ms] = [`${epoch} ${from} ${to}`, at - sent.at];
-      if (ms < (quickest.get(pair)?.ms ?? Infinity)) quickest.set(pair, { epoch, from, to, ms });
+  for (const isLater of [false, true]) {
+    for (const { member: to, epoch, marks } of lives) {
+      const all = lives.filter((life) => life.epoch === epoch);
+      const firsts = all.filter(
+        (life) => !life.isLater && all.find(({ member }) => member === life.member) === life,
+      );
+      const senders = isLater ? all.filter((life) => !firsts.includes(life)) : firsts;
+      for (const { at, heard } of marks) {
+        if (!heard || heard.from === to) continue;
+        const { from, steps } = heard;
+        // If it sent the message in a later life, this step was earlier, and the message only seems slower.
+        const sent = senders.find((life) => life.member === from)?.marks[steps - 1];
+        if (!sent) continue;
+        const [pair, ms] = [`${epoch} ${from} ${to}`, at - sent.at];
+        // A step of a later life cannot have sent it if a round trip would then take less than no time.
+        if (isLater && ms + (quickest.get(`${epoch} ${to} ${from}`)?.ms ?? -Infinity) < 0) continue;
+        if (ms < (quickest.get(pair)?.ms ?? Infinity)) quickest.set(pair, { epoch, from, to, ms });
+      }
     }
   }
   return quickest;

@@ -263,9 +263,9 @@ class Run {
     sorter?.begin(cause.type === 'receive' ? cause : null);
     for (const effect of effects) {
       if (effect.type === 'apply' && effect.command) {
-this.executed.push({ at, isFirst: effect.index > this.#reached });
-this.#reached = Math.max(this.#reached, effect.index);
-}
+        this.executed.push({ at, isFirst: effect.index > this.#reached });
+        this.#reached = Math.max(this.#reached, effect.index);
+      }
       if (effect.type !== 'send') continue;
       const { name } = this.#protocol.summarizeMessage(effect.message);
       for (const to of effect.to.filter((id) => id !== replica)) {

@@ -131,6 +131,21 @@ export const glossary: readonly Word[] = [
     'A recovering replica has lost its memory, and takes part in nothing until it has a log again.',
   ),
   word(
+    'ballot',
+    'whose-value-wins',
+    'A ballot is one numbered attempt of one replica to get a value chosen.',
+  ),
+  word(
+    'acceptor',
+    'whose-value-wins',
+    'An acceptor is a replica that votes for values, unless it has promised a higher ballot.',
+  ),
+  word(
+    'back-off',
+    'two-stubborn-proposers',
+    'Back-off is a random wait before the next attempt, so that a rival has time to finish.',
+  ),
+  word(
     'slot',
     'only-one-saw-it',
     'A slot is a numbered place in the log; the replicas vote on the commands that fill it.',

@@ -12,6 +12,10 @@
       need no entry in the log.
     </li>
     <li>
+      Paxos in three forms: one decree at a time without a leader, Multi-Paxos with one, and Fast
+      Paxos, in which commands skip the leader.
+    </li>
+    <li>
       Viewstamped Replication, in which the replicas lead in turn. It can run without disks: a
       replica then gets its log back from the others.
     </li>
@@ -76,7 +80,7 @@
   </ul>
   <h2>What is still missing</h2>
   <ul>
-    <li>The other protocols of the field, such as Paxos and Tendermint.</li>
+    <li>The other protocols of the field, such as Tendermint.</li>
   </ul>
   <h2>What is real</h2>
   <p>

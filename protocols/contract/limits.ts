@@ -35,7 +35,7 @@ export const limits = {
   requestsPerMessageMax: 1_024,
   /** Log entries in one AppendEntries; the mesh cuts its bytes into frames. */
   entriesPerAppendMax: 1_024,
-  /** Unanswered AppendEntries to one follower (R21). */
+  /** Unanswered AppendEntries to one follower (R21), and new slots that a Paxos leader has in flight (MP5). */
   appendsInFlightMax: 16,
   /** Queries waiting in a replica for their index, which may never come. Above this the oldest is refused. */
   queriesWaitingMax: 4_096,

@@ -1,11 +1,12 @@
 /** The acceptor of all three forms: it promises and it votes. Both are on the disk before anybody hears of them (K2). */
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
+import type { Write } from '../contract/replica.ts';
 import { cutIntoBatches } from '../kit/batches.ts';
 import { fetchUpTo, tellDecided } from './catching-up.ts';
 import { persist, promiseWrite, voteWrite } from './durable.ts';
 import { follow, hearsLeader } from './leader.ts';
-import { valueBytes, type Message, type Vote } from './messages.ts';
+import { noop, valueBytes, type Message, type Value, type Vote } from './messages.ts';
 import { onHigherBallot } from './proposer.ts';
 import { ownerOf, promisedIn, record, send, tell, type Paxos } from './state.ts';
 
@@ -41,16 +42,19 @@ export function onAccept(paxos: Paxos, from: ReplicaId, message: Message<'Accept
   promise(paxos, slot, ballot);
   if (isLed && from !== state.self) follow(paxos, from, message);
   if (values.length > 0 && slot <= state.decidedUpTo) tellDecided(paxos, from, slot);
-  const votes = values
-    .map((value, i) => ({ slot: slot + i, ballot, step, value }))
-    .filter((vote) => rules.isInWindow(state.decidedUpTo, vote.slot));
+  const votes: Vote[] = [];
+  for (let i = 0; i < values.length; i++) {
+    if (!rules.isInWindow(state.decidedUpTo, slot + i)) continue;
+    votes.push({ slot: slot + i, ballot, step, value: values[i] as Value });
+  }
   accept(paxos, votes);
   let last = state.decidedUpTo;
-  for (const vote of step > 0 ? state.accepted.values() : []) {
-    if (vote.ballot === ballot) last = Math.max(last, vote.slot);
+  if (step > 0) {
+    for (const vote of state.accepted.values())
+      if (vote.ballot === ballot) last = Math.max(last, vote.slot);
   }
-  const slots = { slot: votes[0]?.slot ?? slot, count: votes.length };
-  send(paxos, [from], { type: 'Accepted', ballot, ...slots, round, last });
+  const first = votes[0]?.slot ?? slot;
+  send(paxos, [from], { type: 'Accepted', ballot, slot: first, count: votes.length, round, last });
 }
 
 /** Without a leader: whether to answer a ballot in `slot`. If one of the two lacks decisions, it gets them. */
@@ -66,24 +70,23 @@ export function promise(paxos: Paxos, slot: number, ballot: number): void {
   const key = rules.promiseKey(state.setting, slot);
   state.promises.set(key, ballot);
   persist(paxos, [promiseWrite(key, ballot)]);
-  record(paxos, { did: 'promise', slot, ballot });
+  record(paxos, 'promise', { slot, ballot, step: 0, value: noop });
   onHigherBallot(paxos, slot, ballot);
 }
 
 export function accept(paxos: Paxos, votes: readonly Vote[]): void {
   const { state, rules } = paxos;
-  const fresh = votes.filter((vote) => {
-    const last = state.accepted.get(vote.slot);
-    return !last || rules.compareVotes(vote, last) !== 0;
-  });
-  if (fresh.length === 0) return;
-  for (const vote of fresh) {
-    state.accepted.set(vote.slot, vote);
-    record(paxos, { did: 'accept', ...vote });
+  const writes: Write[] = [];
+  for (const vote of votes) {
+    const { slot, ballot } = vote;
+    const last = state.accepted.get(slot);
+    if (last && rules.compareVotes(vote, last) === 0) continue;
+    state.accepted.set(slot, vote);
+    writes.push(voteWrite(vote));
+    record(paxos, 'accept', vote);
+    if (!state.setting.isLed) tell(paxos, { note: 'accepted', slot, ballot });
   }
-  persist(paxos, fresh.map(voteWrite));
-  const { slot, ballot } = fresh[0] as Vote;
-  if (!state.setting.isLed) tell(paxos, { note: 'accepted', slot, ballot });
+  if (writes.length > 0) persist(paxos, writes);
 }
 
 function refuse(paxos: Paxos, from: ReplicaId, { ballot, slot }: Message<'Prepare' | 'Accept'>) {

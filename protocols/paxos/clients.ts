@@ -18,13 +18,14 @@ export function take(paxos: Paxos, { taker, requests }: Value): void {
     return refuseRequests(paxos, voters[taker] ?? self, requests, reason);
   }
   let fresh = requests;
-  if (count > 0) {
-    const same = waiting.filter((value) => value.taker === taker);
-    const known = new Set(same.flatMap((value) => value.requests.map(requestKey)));
+  // A leader soon proposes all that waits. Elsewhere the retries of clients would pile up.
+  if (count > 0 && !officeOf(paxos.state)) {
+    const own = waiting.filter((value) => value.taker === taker);
+    const known = new Set(own.flatMap((value) => value.requests.map(requestKey)));
     fresh = requests.filter((request) => !known.has(requestKey(request)));
-    const last = waiting.findLastIndex((value) => value.taker === taker);
-    if (last > 0) fresh = [...(waiting.splice(last, 1)[0] as Value).requests, ...fresh];
   }
+  const last = waiting.findLastIndex((value) => value.taker === taker);
+  if (last > 0) fresh = (waiting.splice(last, 1)[0] as Value).requests.concat(fresh);
   for (const batch of cutIntoBatches(fresh, requestBytes, limits.requestsPerMessageMax)) {
     waiting.push({ taker, requests: batch });
   }
@@ -40,7 +41,9 @@ export function proposeWaiting(paxos: Paxos): void {
   const anyFrom = state.anyFrom ?? Infinity;
   const office = officeOf(state);
   if (office && office.last + 1 < anyFrom) {
-    const end = Math.min(anyFrom - 1, state.decidedUpTo + limits.slotsUndecidedMax);
+    // MP5: with many slots in flight, later requests wait, and share a slot.
+    const end = Math.min(anyFrom - 1, state.decidedUpTo + limits.appendsInFlightMax);
+    if (end <= office.last) return;
     propose(paxos, office, office.last + 1, waiting.splice(0, end - office.last));
   }
   const [first] = waiting;

@@ -9,7 +9,7 @@ import { damage, readAs, readAt, readBack } from '../kit/damage.ts';
 import { slicesOf } from '../kit/slices.ts';
 import { restore } from './catching-up.ts';
 import { execute } from './execution.ts';
-import { countSchema, voteSchema, type Vote } from './messages.ts';
+import { countSchema, noop, voteSchema, type Vote } from './messages.ts';
 import { promisedIn, record, tell, type Paxos } from './state.ts';
 
 /** 16 digits are enough for every number, and the keys sort like the numbers. */
@@ -35,10 +35,10 @@ export const voteWrite = (vote: Vote): Write => ({
 export function persist({ state, effects }: Paxos, writes: Write[]): void {
   if (state.storedUpTo < state.decidedUpTo) {
     state.storedUpTo = state.decidedUpTo;
-    writes.push(...state.unstored.splice(0).map(voteWrite));
+    while (state.unstored.length > 0) writes.push(voteWrite(state.unstored.pop() as Vote));
     writes.push({ type: 'put', key: 'decided', value: state.decidedUpTo });
   }
-  if (writes.length > 0) effects.push({ type: 'persist', writes });
+  effects.push({ type: 'persist', writes });
 }
 
 /** The snapshot of `decidedUpTo` replaces the previous one, and the records of its slots. */
@@ -87,10 +87,11 @@ export function recover(paxos: Paxos, durable: DurableState): string | null {
     if (slot <= upTo) continue;
     if (vote.slot !== slot) return damage(`slot ${slot}`);
     state.accepted.set(slot, vote);
-    record(paxos, { did: 'accept', ...vote });
+    record(paxos, 'accept', vote);
   }
   const promised = promisedIn(paxos, upTo + 1);
-  if (promised > 0) record(paxos, { did: 'promise', slot: upTo + 1, ballot: promised });
+  if (promised > 0)
+    record(paxos, 'promise', { slot: upTo + 1, ballot: promised, step: 0, value: noop });
   if (durable.size > 0) tell(paxos, { note: 'recovered', slot: upTo, votes: state.accepted.size });
   return null;
 }

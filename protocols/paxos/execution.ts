@@ -36,13 +36,14 @@ function settle(paxos: Paxos, { slot, value }: Vote): void {
     office.open.delete(slot);
     office.last = Math.max(office.last, slot);
   }
-  const [wanted] = state.waiting;
+  const wanted = state.waiting[0];
   const wasProposed = state.setting.isLed
     ? state.offeredIn === slot
     : state.running.has(timers.retry);
   if (wanted && isSame(wanted, value)) {
     state.waiting.shift();
-    Object.assign(state, { slotsLost: 0, offeredIn: null });
+    state.slotsLost = 0;
+    state.offeredIn = null;
   } else if (wanted && wasProposed) {
     if (!state.setting.isLed) state.slotsLost++;
     tell(paxos, { note: 'slotLost', slot, wanted: textOf(wanted), value: textOf(value) });

@@ -115,13 +115,13 @@ export function onCommit(paxos: Paxos, from: ReplicaId, news: Message<'Commit' |
 export function announce(paxos: Paxos, { ballot }: Proposer, before: number): void {
   const { state } = paxos;
   const { decidedUpTo, voters, self } = state;
-  const takers = new Set<ReplicaId>();
+  const takers: ReplicaId[] = [];
   for (let slot = before + 1; slot <= decidedUpTo; slot++) {
-    const { value = noop } = state.decided.get(slot) ?? {};
+    const value = state.decided.get(slot)?.value ?? noop;
     const taker = voters[value.taker] ?? self;
-    if (taker !== self && value.requests.length > 0) takers.add(taker);
+    if (taker !== self && value.requests.length > 0 && !takers.includes(taker)) takers.push(taker);
   }
-  send(paxos, [...takers], { type: 'Commit', ballot, decidedUpTo });
+  send(paxos, takers, { type: 'Commit', ballot, decidedUpTo });
   if (!state.running.has(timers.commitNews)) arm(paxos, timers.commitNews, commitNewsTicks);
 }
 

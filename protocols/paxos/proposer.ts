@@ -42,7 +42,7 @@ export function prepare(paxos: Paxos, classicSlots = 0): void {
   if (state.setting.isLed) return tell(paxos, { note: 'electionStarted', ballot });
   const [value = noop] = state.waiting;
   state.idleSince = state.polls;
-  record(paxos, { did: 'want', slot, ballot, step: 0, value });
+  record(paxos, 'want', { slot, ballot, step: 0, value });
   tell(paxos, { note: 'prepared', slot, ballot, wanted: textOf(value) });
   const { electionTicksMin: ticks } = context.timing;
   const [least] = rules.backOff(state.failures + 1, ticks);
@@ -103,7 +103,8 @@ export function pickFrom({ state, rules }: Paxos, reports: readonly Report[], sl
 /** Phase 2a, for consecutive slots from `first` on. */
 export function propose(paxos: Paxos, proposer: Proposer, first: number, values: readonly Value[]) {
   const { state } = paxos;
-  const [{ ballot }, step] = [proposer, state.setting.fastSteps];
+  const { ballot } = proposer;
+  const step = state.setting.fastSteps;
   let slot = first;
   for (const batch of cutIntoBatches(values, valueBytes, limits.slotsUndecidedMax)) {
     send(paxos, state.voters, acceptOf(paxos, proposer, slot, batch));
@@ -143,7 +144,7 @@ export function onAccepted(paxos: Paxos, from: ReplicaId, message: Message<'Acce
     const { size } = proposal.acceptors.add(from);
     if (size >= rules.classicQuorum(state.voters.length)) chosen.push(proposal.vote);
   }
-  const [first] = chosen;
+  const first = chosen[0];
   if (!first) return;
   const before = state.decidedUpTo;
   if (!state.setting.isLed) {

@@ -55,10 +55,11 @@ export interface Snapshot extends LogSnapshot {
 }
 
 /** Something that this replica did, for the picture. No rule reads it. */
-export type Deed =
-  | { readonly did: 'promise'; readonly slot: number; readonly ballot: number }
-  | ({ readonly did: 'accept' } & Vote)
-  | ({ readonly did: 'want' } & Vote);
+export interface Deed {
+  readonly did: 'promise' | 'accept' | 'want';
+  /** Of a promise, only slot and ballot count. */
+  readonly vote: Vote;
+}
 
 /** The layer's indices count commands, and its `log` stays empty: slots have gaps, and hold several commands. */
 export interface PaxosState extends LogState {
@@ -168,8 +169,8 @@ export function tell({ effects }: Paxos, note: PaxosNote): void {
 /** Enough for the ballots of a duel that fit on a screen. */
 export const deedsMax = 24;
 
-export function record({ state: { deeds } }: Paxos, deed: Deed): void {
-  if (deeds.push(deed) > deedsMax) deeds.shift();
+export function record({ state: { deeds } }: Paxos, did: Deed['did'], vote: Vote): void {
+  if (deeds.push({ did, vote }) > 2 * deedsMax) deeds.splice(0, deedsMax);
 }
 
 export const othersOf = ({ voters, self }: PaxosState): ReplicaId[] =>

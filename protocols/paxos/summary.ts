@@ -50,14 +50,13 @@ const summarized = new WeakMap<Deed, BallotSummary['deeds'][number]>();
 function summarizeDeed(deed: Deed): BallotSummary['deeds'][number] {
   const known = summarized.get(deed);
   if (known) return known;
-  const { did, slot, ballot } = deed;
-  const summary = { did, slot, ballot, step: 0, key: '', text: '' };
+  const { slot, ballot, step, value } = deed.vote;
+  const summary = { did: deed.did, slot, ballot, step, key: '', text: '' };
   if (deed.did !== 'promise') {
-    const { taker, requests } = deed.value;
+    const { taker, requests } = value;
     const [{ client = '', seq = 0 } = {}] = requests;
     summary.key = `${taker} ${client.slice(0, 4)}${client.slice(-8)} ${seq} ${requests.length}`;
-    summary.text = textOf(deed.value);
-    summary.step = deed.step;
+    summary.text = textOf(value);
   }
   summarized.set(deed, summary);
   return summary;
@@ -72,7 +71,7 @@ function summarizeBallots(
     steps: setting.isLed ? setting.fastSteps + 1 : 0,
     quorum: rules.classicQuorum(voters.length),
     fastQuorum: rules.fastQuorum(voters.length),
-    deeds: deeds.map(summarizeDeed),
+    deeds: deeds.slice(-deedsMax).map(summarizeDeed),
     promised: promises.get(0) ?? 0,
     known: log.map(({ index }) => index).filter((slot) => slot > decidedUpTo && decided.has(slot)),
     backsOff: failures > 0 && !proposer && state.waiting.length > 0,

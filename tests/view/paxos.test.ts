@@ -29,7 +29,9 @@ test('a value is chosen before anybody knows it; promises close its row, and the
 });
 
 test('two chosen values are named', async () => {
-  expect((await shown('chosen-and-unknown', 'own-value')).tableAt(1_000).text).toContain('are both chosen');
+  expect((await shown('chosen-and-unknown', 'own-value')).tableAt(1_000).text).toContain(
+    'are both chosen',
+  );
 });
 
 test('the ballots of a duel alternate, until one proposer waits', async () => {

@@ -115,14 +115,14 @@ test('[MPS6] a command that is chosen and sent again has two slots, and executes
 
 test('[MPS7] [MP5] a full window waits, and a new leader proposes all of it in one message', () => {
   const desk = led();
-  for (let i = 0; i <= limits.slotsUndecidedMax; i++) desk.write(0, 'x');
+  for (let i = 0; i <= limits.appendsInFlightMax; i++) desk.write(0, 'x');
   expect(desk.state(0).waiting).toHaveLength(1);
   desk.delay([0, 1]);
   desk.crash(0);
   desk.sent.length = 0;
   desk.elect(2);
   expect(desk.sent.filter(({ name, to }) => name === 'Accept' && to === 1)).toHaveLength(1);
-  expect(desk.state(2).decidedUpTo).toBe(limits.slotsUndecidedMax);
+  expect(desk.state(2).decidedUpTo).toBe(limits.appendsInFlightMax);
 });
 
 test('[MP2] a promise in pieces counts only when it is whole', () => {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isFull } from '../../view/story/event-book.ts';
   import { folded } from '../../view/story/folded.ts';
   import type { EventLine } from '../../view/types.ts';
   import { roomProtocol } from '../protocol.ts';
@@ -13,9 +14,8 @@
     readonly events: readonly EventLine[];
     /** Hides the filter, as on a projector. */
     readonly bare?: boolean;
-    readonly linesMax?: number;
   }
-  const { events, bare = false, linesMax = 120 }: Props = $props();
+  const { events, bare = false }: Props = $props();
 
   type Tone = EventLine['tone'];
   const room = roomProtocol();
@@ -31,6 +31,8 @@
   const position = $derived(lookBack().picture ? lookBack().position : Infinity);
   /** How many later events are shown in the past. */
   const laterMax = 1;
+  /** The past has fewer, because each jump draws all of them again. */
+  const linesMax = $derived(position < Infinity ? 20 : 120);
 
   let only = $state<Tone | 'all'>('all');
   let away = $state(false);
@@ -85,7 +87,11 @@
       {#each before as line (line.id)}
         <EventRow {line} {position} />
       {:else}
-        <p class="soft"><span></span>No events yet.</p>
+        <p class="soft">
+          <span></span>{isFull(events)
+            ? 'The list no longer reaches back so far.'
+            : 'No events yet.'}
+        </p>
       {/each}
       {#if position < Infinity}<p class="here small">You are here</p>{/if}
       {#each after as line (line.id)}<EventRow {line} {position} />{/each}

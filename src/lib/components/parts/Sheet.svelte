@@ -52,6 +52,7 @@
     max-width: none;
     max-height: min(92dvh, 860px);
     padding: 0;
+    visibility: visible;
     color: inherit;
     background: var(--surface);
     border: 1px solid var(--line);
@@ -72,6 +73,11 @@
     border: 0;
     border-radius: 0;
     overflow: hidden;
+  }
+
+  /* The browser would still draw the page behind it. */
+  :global(body):has(dialog.full) {
+    visibility: hidden;
   }
 
   .full .body {

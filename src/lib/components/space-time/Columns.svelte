@@ -147,14 +147,15 @@
     stroke-dasharray: 2 5;
   }
 
+  /* Without a graphics card, wider or dashed lines would make scrolling stutter. */
   .arrow {
     stroke: var(--ink);
-    stroke-width: 1.6;
+    stroke-width: 1;
     pointer-events: none;
   }
 
   .arrow.answer {
-    stroke-dasharray: 4 3;
+    stroke-opacity: 0.55;
   }
 
   .arrow.after {
@@ -167,7 +168,7 @@
   }
 
   .arrow.apart {
-    opacity: 0.25;
+    stroke-opacity: 0.2;
   }
 
   .lost {

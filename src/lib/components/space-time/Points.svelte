@@ -17,7 +17,7 @@
   }
   let { points, chosen, pointed = $bindable(), width, x, y, relation, onChoose }: Props = $props();
 
-  /** A row has space for the name of one message: its first request. Answers are dashed. */
+  /** A row has space for the name of one message: its first request. Answers are paler. */
   const named = $derived(
     points
       .filter(({ sent }) => sent[0]?.message.shape === 'request')

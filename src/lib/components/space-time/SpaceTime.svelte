@@ -91,9 +91,14 @@
     {onscroll}
     {onkeydown}
   >
-    <div class="names" style:width="{columns.width}px">
+    <div class="names" style:width="{columns.width}px" style:--column="{columns.step}px">
       {#each seats as seat (seat.id)}
-        <span class="small" class:mine={seat.mine} style:left="{columns.x.get(seat.id)}px">
+        <span
+          class="small"
+          title={seat.name}
+          class:mine={seat.mine}
+          style:left="{columns.x.get(seat.id)}px"
+        >
           {seat.name}
         </span>
       {/each}
@@ -148,7 +153,7 @@
 
   .names span {
     position: absolute;
-    max-width: 9em;
+    max-width: var(--column);
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;

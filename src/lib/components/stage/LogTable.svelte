@@ -20,7 +20,9 @@
 
   const room = roomProtocol();
   const words = $derived(room.screen.terms);
-  const rows = $derived(logRows(seats, rowsMax));
+  /** Large clusters show fewer rows, because drawing takes time for each cell. */
+  const height = $derived(Math.min(rowsMax, Math.max(6, Math.floor(120 / seats.length))));
+  const rows = $derived(logRows(seats, height));
   const newest = $derived(rows.at(-1)?.index ?? 0);
 
   function title(seat: SeatView, index: number, cell: LogCell): string {
@@ -60,7 +62,8 @@
       </tr>
     </thead>
     <tbody>
-      {#each rows as row (row.index)}
+      <!-- A new row reuses the elements of an old one. -->
+      {#each rows as row (row.index % height)}
         <tr>
           <th class="index number" scope="row">{row.index}</th>
           {#each seats as seat, i (seat.id)}

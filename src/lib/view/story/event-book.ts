@@ -8,6 +8,9 @@ const linesMax = 2_000;
 /** A line that comes later than this, in ms, counts as heard late: traces wait for a second at most. */
 const lateMs = 2_000;
 
+/** Whether older lines may have been dropped. */
+export const isFull = (lines: readonly EventLine[]): boolean => lines.length === linesMax;
+
 export class EventBook {
   /** The present, in ms of `performance.now()`; an earlier time while a saved run is played. */
   readonly now: () => number;

@@ -73,7 +73,9 @@ export function pictureAt(run: Run, time: number): PastPicture | null {
   const index = indexAt(run, time);
   const picture = run.moments[index]?.picture;
   if (!picture) return null;
-  const seats = picture.seats.map((seat) => heardLater(run, index, seat, time));
+  const seats = picture.seats.map((seat) =>
+    run.isExact ? seat : heardLater(run, index, seat, time),
+  );
   const removed = removedLater(run, seats, time);
   return { ...picture, seats, removed, flights: flightsAround(run, index) };
 }

@@ -40,8 +40,8 @@ function genesisOf(protocol: ProtocolName, { born: [context] }: Life): Genesis {
 export function recorded(
   protocol: ProtocolName,
   size: Size = { eventsMax: 1_500 },
+  harness = harnessOf(protocol),
 ): readonly Life[] {
-  const harness = harnessOf(protocol);
   const create = (context: Parameters<typeof harness.create>[0]) =>
     harness.protocol.create(context);
   return livesOf({ ...harness, create }, 1, size);

@@ -1,5 +1,6 @@
 /** Measures the stage of a saved run: a jump to another moment, and scrolling the space–time diagram. */
 import type { Page } from '@playwright/test';
+import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { fileOf, recorded } from '../../replay/saved.ts';
 import { median, type Row } from './rounds.ts';
 import { launch } from './tabs.ts';
@@ -46,7 +47,10 @@ const scrolled = (page: Page, box: string): Promise<number> =>
 
 /** A saved run of `n` replicas of Raft with {@link events} events. */
 export async function past(url: string, n: number, { repeat, done }: PastOptions): Promise<Row> {
-  const file = await fileOf('raft', recorded('raft', { nodes: n, eventsMax: events }));
+  const raft = harnessOf('raft');
+  // Without membership changes, so that all replicas stay.
+  const fixed = { ...raft, protocol: { ...raft.protocol, operations: [] } };
+  const file = await fileOf('raft', recorded('raft', { nodes: n, eventsMax: events }, fixed));
   const profile = await mkdtemp(join(tmpdir(), 'synod-bench-'));
   const context = await launch(profile);
   const page = await context.newPage();

@@ -121,6 +121,10 @@ export interface Core {
   effects: { push(effect: Effect<ForClients, LogNote>): unknown };
 }
 
+/**
+ * Spread this and `initialLeading` last. If an object literal begins with a spread, V8 gives each such object its own
+ * shape, and all handlers become slower by a third or more.
+ */
 export function initialLogState({ self, voters }: ReplicaContext): Omit<LogState, 'role'> {
   return {
     self,

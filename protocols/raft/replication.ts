@@ -56,7 +56,6 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
   }
   progress.set(state.self, initialProgress(lastIndex));
   const leader: Leader = {
-    ...initialLeading(),
     progress,
     change: null,
     settledIndex,
@@ -64,6 +63,7 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
     leaseRound: null,
     transfer: null,
     toldSuccessor: false,
+    ...initialLeading(),
   };
   state.role = leader;
   state.leaderId = state.self;

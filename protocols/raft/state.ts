@@ -95,7 +95,7 @@ export interface Raft extends Core {
 
 export function initialState(context: ReplicaContext): RaftState {
   const role = { name: 'follower' } as const;
-  return { ...initialLogState(context), role, votedFor: null, incoming: null, heardLeader: false };
+  return { role, votedFor: null, incoming: null, heardLeader: false, ...initialLogState(context) };
 }
 
 /** The configuration in force, from the log (R27). Always use this function to find it. */

@@ -14,7 +14,6 @@ import { become, type Offer, type Primary, send, timers, type Vr } from './state
 export function becomePrimary(vr: Vr, compared: readonly Offer[]): void {
   const { log, voters, commitIndex } = vr.state;
   const primary: Primary = {
-    ...initialLeading(),
     matched: voters.map(() => 0),
     rounds: voters.map(() => 0),
     heard: new Set(),
@@ -22,6 +21,7 @@ export function becomePrimary(vr: Vr, compared: readonly Offer[]): void {
     firstOp: lastIndexOf(log),
     commitSent: commitIndex,
     compared,
+    ...initialLeading(),
   };
   for (let op = vr.rules.tableRebuiltAfter(vr.state) + 1; op <= primary.firstOp; op++) {
     const entry = entryAt(log, op);

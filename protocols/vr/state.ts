@@ -83,7 +83,6 @@ export const memoryOnly: Switch = {
 export function initialState(context: ReplicaContext): VrState {
   const { voters, switches = [] } = context;
   return {
-    ...initialLogState(context),
     voters,
     isMemoryOnly: switches.includes(memoryOnly.name),
     role: { name: 'backup' },
@@ -91,6 +90,7 @@ export function initialState(context: ReplicaContext): VrState {
     wants: new Set(),
     copy: null,
     lives: voters.map(() => 0),
+    ...initialLogState(context),
   };
 }
 

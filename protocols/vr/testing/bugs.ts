@@ -52,7 +52,7 @@ function cutsFirst(takesLabel: boolean): VrBug['create'] {
       } as const;
       return state.isMemoryOnly
         ? effects
-        : [{ type: 'persist', writes: [removal, label] }, ...effects];
+        : [...effects, { type: 'persist', writes: [removal, label] }];
     };
     return { state, step };
   };
@@ -168,6 +168,7 @@ export const bugs: readonly VrBug[] = [
       name: 'read-before-log-is-committed',
       title: 'A new primary answers reads before the log that it chose is committed',
       seenIn: '§6.3 applied to a view that has just started',
+      scripts: [schedules.earlyRead],
     },
     { mayGiveReadIndex: () => true },
   ),

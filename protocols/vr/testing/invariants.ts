@@ -63,8 +63,10 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
       }
     }
     const last = log.entries.at(-1);
-    const theirs = this.#logs.get(lastNormal)?.get(lastIndexOf(log));
-    if (last && lastIndexOf(log) > commit && !isSame(last, theirs)) {
+    // The primary may have had this operation only in a snapshot.
+    const op = lastIndexOf(log);
+    const theirs = this.#logs.get(lastNormal)?.get(op) ?? this.#committed.get(op)?.entry;
+    if (last && op > commit && !isSame(last, theirs)) {
       findings.fail('VRI5', `${self} has label ${lastNormal} on a log that the primary never had`);
     }
     this.#service.check(self, effects, findings.list);

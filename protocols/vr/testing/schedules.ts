@@ -177,3 +177,14 @@ export const withoutDisks = scriptOf(
   },
   inMemory,
 );
+
+export const earlyRead = scriptOf(
+  'a backup reads before the new primary knows what was committed',
+  {
+    5: [lose('Commit', 0)],
+    10: [write(0, 'pizza')],
+    30: [crash(0), lose('PrepareOk'), ...suspect(1, 2)],
+    45: [{ type: 'query', client: 2, key: 'lunch' }],
+    60: [unfilter],
+  },
+);

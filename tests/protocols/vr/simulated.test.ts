@@ -25,7 +25,7 @@ test.each([
 test.each(harness.bugs.flatMap((bug) => bug.scripts.map((script) => ({ bug, script }))))(
   '$bug.name is found by its schedule, which the honest protocol passes',
   ({ bug, script }) => {
-    expect(runScript({ harness, bug }, script).violation?.id).toMatch(/^(VRI\d|I15)$/);
+    expect(runScript({ harness, bug }, script).violation?.id).toMatch(/^(VRI\d|I16)$/);
     expect(runScript({ harness }, script).violation).toBeNull();
   },
 );

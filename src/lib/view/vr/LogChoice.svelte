@@ -33,7 +33,7 @@
             <td class="corner"></td>
             {#each columns as { id, name, turn, wins } (id)}
               <th scope="col" class:wins>
-                {name}<small class:now={turn === view}>leads v{turn}</small>
+                {name}<small>leads v{turn}</small>
               </th>
             {/each}
           </tr>
@@ -143,8 +143,7 @@
   }
 
   th[scope='col'],
-  .chosen,
-  .now {
+  .chosen {
     color: var(--ink);
     font-weight: 700;
   }

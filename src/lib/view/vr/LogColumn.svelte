@@ -13,7 +13,7 @@
   {#each log.tail as entry (entry.index)}
     {@const isCommitted = entry.index <= log.commit}
     <li class:committed={isCommitted} title="Operation {entry.index}: {entry.text}">
-      <b style:background={eraColour(entry.term, 0)}>v{entry.term}</b>
+      <b style:background={eraColour(entry.term, 0)}><i>v</i>{entry.term}</b>
       <span>{shortText(entry)}</span>
       <span class="unseen">{isCommitted ? 'committed' : 'not committed'}</span>
     </li>
@@ -27,6 +27,7 @@
   }
 
   ol {
+    container-type: inline-size;
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 2px;
@@ -57,5 +58,19 @@
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+
+  i {
+    font-style: normal;
+  }
+
+  @container (max-width: 70px) {
+    i {
+      display: none;
+    }
+
+    span {
+      padding: 0 0 0 1px;
+    }
   }
 </style>

@@ -50,7 +50,7 @@ export function comparisonOf(seats: readonly Seat[]): Comparison | null {
     const ahead = voters.indexOf(id) - (view % voters.length);
     return {
       ...{ id, name, log, isNewest, turn: view + ((ahead + voters.length) % voters.length) },
-      absence: winner ? 'not compared' : seat.summary?.isRecovering ? 'recovering' : 'no log',
+      absence: winner ? 'not used' : seat.summary?.isRecovering ? 'recovering' : 'no log',
       isLongest: isNewest ? log?.op === winner?.op : null,
       wins: winner?.from === id,
     };

@@ -20,7 +20,8 @@ export const twoStubbornProposers: Lesson = {
       acts: both,
       look: 'decision',
       waits: 'eight lost ballots',
-      until: ({ all, events }) => events('ballotLost').length >= 8 || all.some(({ committed }) => committed > 0),
+      until: ({ all, events }) =>
+        events('ballotLost').length >= 8 || all.some(({ committed }) => committed > 0),
       result: ({ all, events }) =>
         all.some(({ committed }) => committed > 0)
           ? unexpected('One of them was so early that its value was chosen.')
@@ -30,9 +31,14 @@ export const twoStubbornProposers: Lesson = {
       title: 'Back off',
       cluster,
       ask: {
-        given: 'Each Prepare arrives before the Accept of the other, so the acceptors refuse every Accept.',
+        given:
+          'Each Prepare arrives before the Accept of the other, so the acceptors refuse every Accept.',
         text: 'Who can end the duel?',
-        answers: ['The proposer with the higher number.', 'The proposer that waits.', 'The acceptors.'],
+        answers: [
+          'The proposer with the higher number.',
+          'The proposer that waits.',
+          'The acceptors.',
+        ],
         right: 1,
         why: 'There is always a higher number, and acceptors must promise it. Only a pause of one proposer gives the other time for both phases.',
       },
@@ -46,5 +52,6 @@ export const twoStubbornProposers: Lesson = {
         `Both writes are decided after ${seconds} s. Ballots lost: ${events('ballotLost').length}.`,
     },
   ],
-  verdict: 'The rules of Paxos keep it safe. It ends only if one proposer works alone for a while: that is why real systems elect a leader.',
+  verdict:
+    'The rules of Paxos keep it safe. It ends only if one proposer works alone for a while: that is why real systems elect a leader.',
 };

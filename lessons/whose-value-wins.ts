@@ -19,7 +19,13 @@ export const whoseValueWins: Lesson = {
       say: '{A} is cut off. {L} proposes tea, and {B} accepts it. But the answer of {B} gets lost.',
       acts: [
         together(
-          act('L', 'Write tea, then stop receiving', put('lunch', 'tea'), { on: 'proposed' }, { links: 'all', cut: 'in' }),
+          act(
+            'L',
+            'Write tea, then stop receiving',
+            put('lunch', 'tea'),
+            { on: 'proposed' },
+            { links: 'all', cut: 'in' },
+          ),
         ),
         act('A', 'Cut yourself off', cutOff),
         act('B', 'Accept, then cut yourself off', { on: 'accepted' }, cutOff),
@@ -35,7 +41,8 @@ export const whoseValueWins: Lesson = {
     {
       title: 'Coffee',
       ask: {
-        given: '{L} will crash. {A} has never heard of tea, and wants coffee. {A} will get a higher ballot, with the promise of {B}.',
+        given:
+          '{L} will crash. {A} has never heard of tea, and wants coffee. {A} will get a higher ballot, with the promise of {B}.',
         text: 'What will {A} propose for slot 1?',
         answers: ['Coffee: the higher ballot wins.', 'Tea.', 'Whatever more acceptors hold.'],
         right: 1,
@@ -57,5 +64,6 @@ export const whoseValueWins: Lesson = {
           : unexpected('Slot 1 does not have tea.'),
     },
   ],
-  verdict: 'A higher ballot wins the right to propose, but not the choice of the value. So all ballots together choose only one.',
+  verdict:
+    'A higher ballot wins the right to propose, but not the choice of the value. So all ballots together choose only one.',
 };

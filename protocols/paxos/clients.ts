@@ -49,7 +49,8 @@ export function proposeWaiting(paxos: Paxos): void {
   if (slot < anyFrom) {
     // What others have forwarded is never forwarded again: their clients repeat it.
     for (const { taker, requests } of waiting.splice(0)) {
-      if (state.voters[taker] === state.self) send(paxos, [leader], { type: 'ForwardRequests', requests });
+      if (state.voters[taker] === state.self)
+        send(paxos, [leader], { type: 'ForwardRequests', requests });
     }
   } else if (rules.isInWindow(state.decidedUpTo, slot)) offer(paxos, slot, first);
 }

@@ -81,7 +81,8 @@ export function recover(paxos: Paxos, durable: DurableState): string | null {
     execute(paxos, vote, 'silent');
   }
   state.storedUpTo = upTo;
-  for (const [key, ballot] of promises) if (key === 0 || key > upTo) state.promises.set(key, ballot);
+  for (const [key, ballot] of promises)
+    if (key === 0 || key > upTo) state.promises.set(key, ballot);
   for (const [slot, vote] of votes) {
     if (slot <= upTo) continue;
     if (vote.slot !== slot) return damage(`slot ${slot}`);

@@ -30,10 +30,15 @@ const kinds = {
     '{who} wanted {wanted}, but must propose {value}: an acceptor accepted it in ballot {acceptedIn}',
     { ...routine, rule: 'SP4' },
   ),
-  accepted: event('plain', ballot, '{who} accepts the proposal of ballot {ballot} for slot {slot}', {
-    ...routine,
-    rule: 'SP2',
-  }),
+  accepted: event(
+    'plain',
+    ballot,
+    '{who} accepts the proposal of ballot {ballot} for slot {slot}',
+    {
+      ...routine,
+      rule: 'SP2',
+    },
+  ),
   chosen: event(
     'commit',
     { ...ballot, value: text },
@@ -48,7 +53,10 @@ const kinds = {
   ),
   ballotLost: event(
     'election',
-    { ...ballot, by: optional({ ...number, say: (by) => `ballot ${by} is higher` }, 'too few answered') },
+    {
+      ...ballot,
+      by: optional({ ...number, say: (by) => `ballot ${by} is higher` }, 'too few answered'),
+    },
     '{who} gives up ballot {ballot} in slot {slot}: {by}',
     { ...routine, rule: 'SP7' },
   ),
@@ -111,7 +119,10 @@ const kinds = {
     '{who} orders the next {slots} slots itself: {reason}',
     { rule: 'FP8' },
   ),
-  compacted: { ...shared.compacted, sentence: '{who} takes a snapshot up to slot {lastIncludedIndex}' },
+  compacted: {
+    ...shared.compacted,
+    sentence: '{who} takes a snapshot up to slot {lastIncludedIndex}',
+  },
   snapshotRestored: {
     ...shared.snapshotRestored,
     sentence: '{who} loads a snapshot up to slot {lastIncludedIndex} from {from}',

@@ -37,7 +37,9 @@ function settle(paxos: Paxos, { slot, value }: Vote): void {
     office.last = Math.max(office.last, slot);
   }
   const [wanted] = state.waiting;
-  const wasProposed = state.setting.isLed ? state.offeredIn === slot : state.running.has(timers.retry);
+  const wasProposed = state.setting.isLed
+    ? state.offeredIn === slot
+    : state.running.has(timers.retry);
   if (wanted && isSame(wanted, value)) {
     state.waiting.shift();
     Object.assign(state, { slotsLost: 0, offeredIn: null });
@@ -73,7 +75,13 @@ export function execute(paxos: Paxos, { slot, value }: Vote, mode: 'answer' | 's
   for (const request of value.requests) {
     const { index, result } = apply(paxos, request);
     if (mode === 'silent') continue;
-    const reply = { type: 'done', seq: request.seq, index, result, leader: state.leaderId } as const;
+    const reply = {
+      type: 'done',
+      seq: request.seq,
+      index,
+      result,
+      leader: state.leaderId,
+    } as const;
     effects.push({ type: 'reply', to: request.client, reply });
   }
 }

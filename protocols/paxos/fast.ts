@@ -30,7 +30,8 @@ export function offer(paxos: Paxos, slot: number, value: Value): void {
 /** FP1: whether `vote` belongs to a fast step of the promised ballot. */
 function isFast(paxos: Paxos, { slot, ballot, step }: Vote): boolean {
   const { state, rules } = paxos;
-  if (slot < (state.anyFrom ?? Infinity) || !rules.isInWindow(state.decidedUpTo, slot)) return false;
+  if (slot < (state.anyFrom ?? Infinity) || !rules.isInWindow(state.decidedUpTo, slot))
+    return false;
   return ballot === promisedIn(paxos, slot) && step < state.setting.fastSteps;
 }
 
@@ -67,7 +68,8 @@ export function onVote(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   if (!tally.hasCollided) {
     tally.hasCollided = true;
     tell(paxos, { note: 'collided', slot, ballot, needed: fast });
-    if (office && rules.collidesOften(slot, office.collidedAt)) return fallBack(paxos, 'collisions');
+    if (office && rules.collidesOften(slot, office.collidedAt))
+      return fallBack(paxos, 'collisions');
     if (office) office.collidedAt = slot;
   }
   const next = recovered(paxos, votes);

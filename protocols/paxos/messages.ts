@@ -62,7 +62,12 @@ export const messageSchema = v.variant('type', [
   message('Fetch', { slot: int, of: int, offset: int }),
   /** A piece of the snapshot of slot `of` and command `index`, which has `length` characters. */
   message('Snapshot', {
-    ...{ of: countSchema, index: countSchema, offset: int, length: v.pipe(int, v.maxValue(limits.snapshotCharactersMax)) },
+    ...{
+      of: countSchema,
+      index: countSchema,
+      offset: int,
+      length: v.pipe(int, v.maxValue(limits.snapshotCharactersMax)),
+    },
     data: v.pipe(v.string(), v.maxLength(limits.pieceCharactersMax), wellFormed),
   }),
   /** MP10: asks whether the receiver would promise, and its yes. */

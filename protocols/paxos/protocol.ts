@@ -106,7 +106,11 @@ const fastTerms: Terms = {
   ],
   size(n) {
     const { figures, text } = crashTerms.size(n);
-    const fast = { symbol: 'fast quorum', value: fastQuorum(n), meaning: 'decide without a leader' };
+    const fast = {
+      symbol: 'fast quorum',
+      value: fastQuorum(n),
+      meaning: 'decide without a leader',
+    };
     return {
       figures: [...figures, fast],
       text: `${text} The fast path needs ${fast.value}. Its two delays begin at the replica that takes a command.`,
@@ -167,5 +171,8 @@ export const fastPaxos = formOf(
       },
     ],
   },
-  ['Fast Paxos', 'Commands skip the leader. That needs three quarters of the votes, and they can collide.'],
+  [
+    'Fast Paxos',
+    'Commands skip the leader. That needs three quarters of the votes, and they can collide.',
+  ],
 );

@@ -27,7 +27,13 @@ export function createReplica(
 ): Replica<PaxosMessage, PaxosState, PaxosNote> {
   const state = initialState(context, setting);
   // Copied, because in a bundle every read from a module's namespace calls a getter.
-  const paxos: Paxos = { state, context, rules: { ...rules }, office: leader.readingOffice, effects: [] };
+  const paxos: Paxos = {
+    state,
+    context,
+    rules: { ...rules },
+    office: leader.readingOffice,
+    effects: [],
+  };
   return {
     state,
     step(event) {
@@ -128,7 +134,8 @@ function onTimeout(paxos: Paxos, timer: string): void {
   switch (timer) {
     case timers.retry:
       if (!state.setting.isLed) return proposer.onRetryTimeout(paxos);
-      if (state.offeredIn !== null && state.waiting[0]) offer(paxos, state.offeredIn, state.waiting[0]);
+      if (state.offeredIn !== null && state.waiting[0])
+        offer(paxos, state.offeredIn, state.waiting[0]);
       return;
     case timers.poll:
       return proposer.onPollTimeout(paxos);
@@ -156,6 +163,7 @@ function onWake(paxos: Paxos, elapsedTicks: Ticks): void {
   for (const timer of [timers.retry, timers.poll, timers.election, timers.checkQuorum]) {
     if (running.has(timer)) armTimeout(paxos, timer);
   }
-  if (running.has(timers.leaderHeard)) arm(paxos, timers.leaderHeard, context.timing.electionTicksMin);
+  if (running.has(timers.leaderHeard))
+    arm(paxos, timers.leaderHeard, context.timing.electionTicksMin);
   onTimeout(paxos, timers.heartbeat);
 }

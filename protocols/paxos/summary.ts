@@ -63,7 +63,10 @@ function summarizeDeed(deed: Deed): BallotSummary['deeds'][number] {
   return summary;
 }
 
-function summarizeBallots(state: Readonly<PaxosState>, log: readonly EntrySummary[]): BallotSummary {
+function summarizeBallots(
+  state: Readonly<PaxosState>,
+  log: readonly EntrySummary[],
+): BallotSummary {
   const { setting, voters, deeds, promises, decided, decidedUpTo, proposer, failures } = state;
   return {
     steps: setting.isLed ? setting.fastSteps + 1 : 0,
@@ -110,7 +113,8 @@ const answers = new Set(['Promise', 'Accepted', 'Vote', 'PreVoteResponse', 'Read
 export function summarizeMessage(message: PaxosMessage): MessageSummary {
   const { type } = message;
   const isBeat =
-    (type === 'Accept' && message.values.length === 0) || (type === 'Accepted' && message.count === 0);
+    (type === 'Accept' && message.values.length === 0) ||
+    (type === 'Accepted' && message.count === 0);
   const { ballot = null } = ('vote' in message ? message.vote : message) as { ballot?: number };
   return {
     name: isBeat ? (type === 'Accept' ? 'Heartbeat' : 'HeartbeatResponse') : type,

@@ -37,7 +37,9 @@ test('[SPS5] two proposers duel for one slot, and back-off ends it', async () =>
   const { tabs } = await begin({ protocol: 'paxos', profile: 'lecture' });
   const { page } = at(tabs, 0);
   await writeAtOnce(tabs, async () => {
-    await expect(page.getByText(/gives up ballot \d+ in slot 1/).first()).toBeVisible({ timeout: patienceMs });
+    await expect(page.getByText(/gives up ballot \d+ in slot 1/).first()).toBeVisible({
+      timeout: patienceMs,
+    });
   });
   await page.bringToFront();
   await expect(ballots(page)).toHaveAccessibleName('Ballots of slot 1');
@@ -54,8 +56,11 @@ test('[FPS4] two values collide in a fast step, and both get a slot', async () =
   await press(lever(lost.page, 'Crash'));
   const rest = without(tabs, lost);
   await writeAtOnce(rest, async () => {
-    await expect(ballots(at(rest, 0).page)).toContainText('Different values got votes in one fast step', {
-      timeout: patienceMs,
-    });
+    await expect(ballots(at(rest, 0).page)).toContainText(
+      'Different values got votes in one fast step',
+      {
+        timeout: patienceMs,
+      },
+    );
   });
 });

@@ -15,7 +15,11 @@ test('four protocols play one script, and a figure opens its run', async ({ page
   const streamed = row(/^Messages for a command in a stream/).getByRole('link');
   await expect(streamed).toHaveText(['4', '4', '4', '6']);
   await expectAccessible(page);
-  await press(row(/^Leader/).getByRole('link', { name: 'Eva, then Ben' }).last());
+  await press(
+    row(/^Leader/)
+      .getByRole('link', { name: 'Eva, then Ben' })
+      .last(),
+  );
   await expect(page.getByText('Zab: the leader crashes')).toBeVisible({ timeout: 60_000 });
   await expect(page.getByRole('log', { name: 'Events' })).toContainText('Ben leads epoch 2');
 });

@@ -61,7 +61,7 @@ const usage = `Usage: npm run long -- <name> [options]
   hidden        has a leader in a hidden tab of a real window (--minutes 6)
   partition     cuts and disturbs links at random under load (--runs 60)
   soak          opens a thousand rooms of eight scripted members on one server, several times (--runs 4)
-  fuzz          sends malformed messages to signaling, and hostile frames to the protocols (--runs 1000000)
+  fuzz          sends malformed messages to signaling, and hostile frames to Raft, PBFT and HotStuff (--runs 1000000)
   away          has devices without network, asleep or stopped for a minute each (--runs 6)
   closed-tab    closes one of four tabs and goes on writing (--protocol hotstuff --minutes 5)
   blocks        counts the messages of 100 decisions, also with PBFT (--protocol hotstuff --tabs 16)

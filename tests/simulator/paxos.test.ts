@@ -1,7 +1,15 @@
 /** The three forms of Paxos in the simulator: honest, with planted bugs, and with liars. */
 import { describe, expect, test } from 'vitest';
 import type { Step } from '#protocols/checking/schedule.ts';
-import { byHand, chosenUnknown, deliver, deliverAll, answer, scriptOf, write } from '#protocols/paxos/testing/schedules.ts';
+import {
+  byHand,
+  chosenUnknown,
+  deliver,
+  deliverAll,
+  answer,
+  scriptOf,
+  write,
+} from '#protocols/paxos/testing/schedules.ts';
 import { modes, runScript, runSeed } from '#lib/simulator/run.ts';
 import { harnessOf } from '../protocols/fixtures/harnesses.ts';
 

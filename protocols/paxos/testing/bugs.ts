@@ -18,7 +18,10 @@ interface Mistake extends Pick<PaxosBug, 'name' | 'title' | 'seenIn'> {
   readonly breaks?: 'liveness';
   readonly rules?: Partial<honest.Rules>;
   /** Changes the effects of each step. */
-  readonly edit?: (effects: readonly PaxosEffect[], replica: PaxosReplica) => readonly PaxosEffect[];
+  readonly edit?: (
+    effects: readonly PaxosEffect[],
+    replica: PaxosReplica,
+  ) => readonly PaxosEffect[];
 }
 
 /** `rules`, with snapshots as often as a simulated world asks. */
@@ -34,7 +37,9 @@ const withoutWrites =
   (effects) =>
     effects.map((effect) => {
       if (effect.type !== 'persist') return effect;
-      const writes = effect.writes.filter((one) => one.type !== 'put' || !one.key.startsWith(prefix));
+      const writes = effect.writes.filter(
+        (one) => one.type !== 'put' || !one.key.startsWith(prefix),
+      );
       return { ...effect, writes };
     });
 
@@ -49,7 +54,11 @@ function fightBack(before: readonly PaxosEffect[], replica: PaxosReplica): Paxos
   }
   for (const from of state.voters) {
     if (state.proposer?.phase !== 'asking') break;
-    const message = { type: 'PreVoteResponse', ballot: state.proposer.ballot, promised: 0 } as const;
+    const message = {
+      type: 'PreVoteResponse',
+      ballot: state.proposer.ballot,
+      promised: 0,
+    } as const;
     effects.push(...replica.step({ type: 'receive', from, message }));
   }
   if (state.proposer) hadBallot.add(replica);
@@ -165,12 +174,20 @@ const multi: readonly Mistake[] = [
     seenIn: 'half of MP7',
     edit: (effects, { state: { decided, decidedUpTo, lastApplied, self } }) => [
       ...effects,
-      ...(decided.get(decidedUpTo + 2)?.value.requests ?? []).flatMap(({ client, seq, command }) => {
-        if (command.op !== 'put') return [];
-        const result = { ok: true, value: command.value } as const;
-        const reply = { type: 'done', seq, index: lastApplied + 1, result, leader: self } as const;
-        return { type: 'reply', to: client, reply } as const;
-      }),
+      ...(decided.get(decidedUpTo + 2)?.value.requests ?? []).flatMap(
+        ({ client, seq, command }) => {
+          if (command.op !== 'put') return [];
+          const result = { ok: true, value: command.value } as const;
+          const reply = {
+            type: 'done',
+            seq,
+            index: lastApplied + 1,
+            result,
+            leader: self,
+          } as const;
+          return { type: 'reply', to: client, reply } as const;
+        },
+      ),
     ],
   },
   {
@@ -195,7 +212,8 @@ const multi: readonly Mistake[] = [
   },
   {
     name: 'any-vote-is-decided',
-    title: 'A follower takes its vote of an older ballot for the decision that the leader announces',
+    title:
+      'A follower takes its vote of an older ballot for the decision that the leader announces',
     seenIn: 'leaves out MP8',
     rules: { isLeadersValue: () => true },
   },
@@ -228,7 +246,10 @@ const fast: readonly Mistake[] = [
       pick(votes, asked, n, quorum) {
         const [first, ...rest] = latestOf(votes);
         if (!first || rest.every(({ value }) => isSame(value, first.value))) return first ?? null;
-        return { ...(honest.pick(votes, asked, n, quorum) as Vote), value: { taker: 0, requests: [] } };
+        return {
+          ...(honest.pick(votes, asked, n, quorum) as Vote),
+          value: { taker: 0, requests: [] },
+        };
       },
     },
   },

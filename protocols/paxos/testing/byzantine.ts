@@ -26,7 +26,10 @@ function invented({ self, voters }: Readonly<PaxosState>, seq: number): Value {
 
 /** A lie that replaces some of the messages to its victims. */
 const editing =
-  (edit: (message: PaxosMessage, state: Readonly<PaxosState>) => PaxosMessage, who = victimsOf): Kind['begin'] =>
+  (
+    edit: (message: PaxosMessage, state: Readonly<PaxosState>) => PaxosMessage,
+    who = victimsOf,
+  ): Kind['begin'] =>
   (behaviour, liar) =>
     editSends(who(behaviour, liar), (message, to) => send(to, edit(message, liar.state)));
 
@@ -34,23 +37,30 @@ const editing =
 const stepsBetween = 4;
 
 const lies: readonly Kind[] = [
-  lie('SB1', 'Break your promise', 'An old ballot and a new one both choose a value.', (behaviour, liar) => {
-    const victims = victimsOf(behaviour, liar);
-    return (event, step) =>
-      step(event).map((effect) => {
-        if (event.type !== 'receive' || event.message.type !== 'Accept') return effect;
-        if (effect.type !== 'send' || effect.message.type !== 'Refused') return effect;
-        if (!victims.includes(event.from)) return effect;
-        const { ballot, slot, values, round } = event.message;
-        const count = values.length;
-        return { ...effect, message: { type: 'Accepted', ballot, slot, count, round, last: 0 } };
-      });
-  }),
+  lie(
+    'SB1',
+    'Break your promise',
+    'An old ballot and a new one both choose a value.',
+    (behaviour, liar) => {
+      const victims = victimsOf(behaviour, liar);
+      return (event, step) =>
+        step(event).map((effect) => {
+          if (event.type !== 'receive' || event.message.type !== 'Accept') return effect;
+          if (effect.type !== 'send' || effect.message.type !== 'Refused') return effect;
+          if (!victims.includes(event.from)) return effect;
+          const { ballot, slot, values, round } = event.message;
+          const count = values.length;
+          return { ...effect, message: { type: 'Accepted', ballot, slot, count, round, last: 0 } };
+        });
+    },
+  ),
   lie(
     'SB2',
     'Hide what you have accepted',
     'The next proposer overwrites a chosen value.',
-    editing((message) => (message.type === 'Promise' ? { ...message, count: 0, votes: [] } : message)),
+    editing((message) =>
+      message.type === 'Promise' ? { ...message, count: 0, votes: [] } : message,
+    ),
   ),
   lie(
     'SB3',
@@ -69,33 +79,50 @@ const lies: readonly Kind[] = [
     'Acceptors hold different values for one ballot, and replicas can execute both.',
     editing((message, state) => {
       if (message.type !== 'Accept') return message;
-      return { ...message, values: message.values.map((_, i) => invented(state, message.slot + i)) };
+      return {
+        ...message,
+        values: message.values.map((_, i) => invented(state, message.slot + i)),
+      };
     }, halfOf),
   ),
-  lie('SB5', 'Say that your own command is decided', 'Whoever hears it executes it.', (behaviour, liar) => {
-    const victims = halfOf(behaviour, liar);
-    return (event, step) => {
-      const { decidedUpTo } = liar.state;
-      const effects = step(event);
-      if (liar.state.decidedUpTo === decidedUpTo) return effects;
-      const slot = liar.state.decidedUpTo + 1;
-      const votes = [{ slot, ballot: 1, step: 0, value: invented(liar.state, slot) }];
-      return [...effects, ...send<PaxosMessage, PaxosNote>(victims, { type: 'Decided', votes, decidedUpTo: slot })];
-    };
-  }),
-  lie('SB6', 'Outbid every ballot', 'Nothing wrong is chosen, but little or nothing else.', (behaviour, liar) => {
-    const { state, voters, self } = liar;
-    let [steps, ballot] = [0, 0];
-    return (event, step) => {
-      const effects = step(event);
-      const isRival = event.type === 'receive' && event.message.type === 'Prepare' && event.from !== self;
-      if (++steps % stepsBetween !== 0 && !isRival) return effects;
-      const above = Math.max(ballot, ...state.promises.values());
-      ballot = nextBallot(above, voters.indexOf(self), voters.length);
-      const prepare = { type: 'Prepare', ballot, slot: state.decidedUpTo + 1 } as const;
-      return [...effects, ...send<PaxosMessage, PaxosNote>(victimsOf(behaviour, liar), prepare)];
-    };
-  }),
+  lie(
+    'SB5',
+    'Say that your own command is decided',
+    'Whoever hears it executes it.',
+    (behaviour, liar) => {
+      const victims = halfOf(behaviour, liar);
+      return (event, step) => {
+        const { decidedUpTo } = liar.state;
+        const effects = step(event);
+        if (liar.state.decidedUpTo === decidedUpTo) return effects;
+        const slot = liar.state.decidedUpTo + 1;
+        const votes = [{ slot, ballot: 1, step: 0, value: invented(liar.state, slot) }];
+        return [
+          ...effects,
+          ...send<PaxosMessage, PaxosNote>(victims, { type: 'Decided', votes, decidedUpTo: slot }),
+        ];
+      };
+    },
+  ),
+  lie(
+    'SB6',
+    'Outbid every ballot',
+    'Nothing wrong is chosen, but little or nothing else.',
+    (behaviour, liar) => {
+      const { state, voters, self } = liar;
+      let [steps, ballot] = [0, 0];
+      return (event, step) => {
+        const effects = step(event);
+        const isRival =
+          event.type === 'receive' && event.message.type === 'Prepare' && event.from !== self;
+        if (++steps % stepsBetween !== 0 && !isRival) return effects;
+        const above = Math.max(ballot, ...state.promises.values());
+        ballot = nextBallot(above, voters.indexOf(self), voters.length);
+        const prepare = { type: 'Prepare', ballot, slot: state.decidedUpTo + 1 } as const;
+        return [...effects, ...send<PaxosMessage, PaxosNote>(victimsOf(behaviour, liar), prepare)];
+      };
+    },
+  ),
 ];
 
 /** The link proves the sender, and no field names one (K9). */
@@ -106,7 +133,8 @@ const mutator: Mutator<PaxosMessage> = {
     const slots = [message.slot + 1, Math.max(0, message.slot - 1)];
     return [...slots.map((slot) => ({ ...message, slot })), ...borrowed];
   },
-  withHugeView: (message) => ('ballot' in message ? { ...message, ballot: limits.integerMax } : message),
+  withHugeView: (message) =>
+    'ballot' in message ? { ...message, ballot: limits.integerMax } : message,
   forge: () => null,
   corrupt: (message) =>
     message.type === 'Snapshot' ? { ...message, data: message.data.replaceAll('1', '2') } : null,

@@ -107,7 +107,11 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   }
 
   #history(slot: number): History {
-    const history = this.#slots.get(slot) ?? { votes: new Map(), proposed: new Map(), chosen: null };
+    const history = this.#slots.get(slot) ?? {
+      votes: new Map(),
+      proposed: new Map(),
+      chosen: null,
+    };
     this.#slots.set(slot, history);
     return history;
   }
@@ -124,7 +128,9 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
       if (!write.key.startsWith('slot/')) continue;
       const vote = write.value as unknown as Vote;
       // A decision is written like a vote, and followed by the number of decided slots.
-      const upTo = writes.findLast((one, k) => k > i && one.type === 'put' && one.key === 'decided');
+      const upTo = writes.findLast(
+        (one, k) => k > i && one.type === 'put' && one.key === 'decided',
+      );
       if (upTo?.type === 'put' && vote.slot <= (upTo.value as number)) continue;
       life.pending.push(vote);
       const promised = promises.get(0) ?? promises.get(vote.slot) ?? vote.ballot;
@@ -178,7 +184,8 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
       if (!history.chosen || isBefore(vote, history.chosen)) history.chosen = vote;
     }
     const { chosen } = history;
-    const wrong = chosen && all.find((one) => isBefore(chosen, one) && !isSame(one.value, chosen.value));
+    const wrong =
+      chosen && all.find((one) => isBefore(chosen, one) && !isSame(one.value, chosen.value));
     if (!wrong || this.#hasLiar) return;
     const id = wrong.value.requests.length === 0 ? 'MPI3' : setting.fastSteps > 0 ? 'FPI3' : 'SPI3';
     this.#fail(id, `ballot ${wrong.ballot} has another value than the chosen one in slot ${slot}`);
@@ -186,15 +193,20 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
 
   #checkDecided(life: Life, effects: readonly PaxosEffect[]): void {
     const { self, decided, decidedUpTo, snapshot } = life.state;
-    if (snapshot && effects.some(({ type }) => type === 'restore')) life.checkedUpTo = snapshot.slot;
+    if (snapshot && effects.some(({ type }) => type === 'restore'))
+      life.checkedUpTo = snapshot.slot;
     if (this.#hasLiar) return;
     while (life.checkedUpTo < decidedUpTo) {
       const slot = ++life.checkedUpTo;
       const { chosen } = this.#history(slot);
       const known = decided.get(slot);
-      if (!chosen) return this.#fail('SPI6', `${self} is past slot ${slot}, where nothing is chosen`);
+      if (!chosen)
+        return this.#fail('SPI6', `${self} is past slot ${slot}, where nothing is chosen`);
       if (known && !isSame(known.value, chosen.value)) {
-        return this.#fail('SPI6', `${self} executed a value in slot ${slot} that is not the chosen one`);
+        return this.#fail(
+          'SPI6',
+          `${self} executed a value in slot ${slot} that is not the chosen one`,
+        );
       }
     }
   }
@@ -220,7 +232,10 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
       if (before || state.setting.fastSteps > 0 || this.#hasLiar) continue;
       // SPI3: some majority has no vote below this ballot, or its highest one has this value.
       const tops = state.voters.map((id) => votes.get(id)?.findLast((one) => one.ballot < ballot));
-      const bound = Math.max(0, ...tops.map((top) => (isSame(top?.value, value) ? (top as Vote).ballot : 0)));
+      const bound = Math.max(
+        0,
+        ...tops.map((top) => (isSame(top?.value, value) ? (top as Vote).ballot : 0)),
+      );
       if (2 * tops.filter((top) => (top?.ballot ?? 0) <= bound).length <= tops.length) {
         this.#fail('SPI3', `no majority allows the value of ballot ${ballot} in slot ${slot}`);
       }

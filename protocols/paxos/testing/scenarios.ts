@@ -18,15 +18,28 @@ const chosen = stop(
 );
 
 const unknown: Scenario = {
-  ...scenarioOf('chosen-and-unknown', chosenUnknown, 'Ben wants pizza, and Eva will want soup.', []),
+  ...scenarioOf(
+    'chosen-and-unknown',
+    chosenUnknown,
+    'Ben wants pizza, and Eva will want soup.',
+    [],
+  ),
   versions: [
     {
       title: 'With the rule',
       bug: null,
       stops: [
         chosen,
-        stop(890, 'Eva asks', 'Eva wants “soup”, and has three promises for ballot 2. Ana has reported “pizza”. Eva cannot know who else has it, so she must propose it.'),
-        stop(1_000, 'Known', 'Ballot 2 has chosen “pizza” again, and now the replicas know it. “Soup” has the next slot.'),
+        stop(
+          890,
+          'Eva asks',
+          'Eva wants “soup”, and has three promises for ballot 2. Ana has reported “pizza”. Eva cannot know who else has it, so she must propose it.',
+        ),
+        stop(
+          1_000,
+          'Known',
+          'Ballot 2 has chosen “pizza” again, and now the replicas know it. “Soup” has the next slot.',
+        ),
       ],
     },
     {
@@ -34,14 +47,20 @@ const unknown: Scenario = {
       bug: 'own-value',
       stops: [
         chosen,
-        stop(1_000, 'Two values', 'Eva has ignored the report of Ana. Ballot 1 has chosen “pizza” and ballot 2 “soup”, for the same slot.'),
+        stop(
+          1_000,
+          'Two values',
+          'Eva has ignored the report of Ana. Ballot 1 has chosen “pizza” and ballot 2 “soup”, for the same slot.',
+        ),
       ],
     },
   ],
 };
 
 /** SPS5: eight times, the proposer that has just lost does not wait. */
-const rungs = Array.from({ length: 8 }, (_, i) => stepsAt(220 + 120 * i, ring(1 + (i % 2), timers.retry)));
+const rungs = Array.from({ length: 8 }, (_, i) =>
+  stepsAt(220 + 120 * i, ring(1 + (i % 2), timers.retry)),
+);
 const duel: Script = {
   ...scriptOf(
     ['paxos', 5, 'Two proposers duel'],
@@ -54,24 +73,63 @@ const duel: Script = {
 /** FPS3. */
 const collision = scriptOf(
   ['fastpaxos', 5, 'Two values collide'],
-  byHand(stands(0, 5), deliverAll, write(1, 'pizza'), write(4, 'soup'), [...deliver(1, 0, 2), ...deliver(4, 3)], deliverAll, [
-    ring(0, timers.heartbeat),
+  byHand(
+    stands(0, 5),
     deliverAll,
-  ]),
+    write(1, 'pizza'),
+    write(4, 'soup'),
+    [...deliver(1, 0, 2), ...deliver(4, 3)],
+    deliverAll,
+    [ring(0, timers.heartbeat), deliverAll],
+  ),
 );
 
 export const scenarios: readonly Scenario[] = [
   unknown,
-  scenarioOf('duel', duel, 'Ben and Eva write at the same time. At first, neither waits after a lost ballot.', [
-    stop(1_200, 'Duel', 'Each Prepare has arrived before the Accept of the other. After ten ballots nothing is chosen, and nobody broke a rule. From now on, the loser waits.'),
-    stop(2_400, 'Back-off', 'Ben has waited, so Eva had time for both phases. The other value has the next slot.'),
-  ]),
+  scenarioOf(
+    'duel',
+    duel,
+    'Ben and Eva write at the same time. At first, neither waits after a lost ballot.',
+    [
+      stop(
+        1_200,
+        'Duel',
+        'Each Prepare has arrived before the Accept of the other. After ten ballots nothing is chosen, and nobody broke a rule. From now on, the loser waits.',
+      ),
+      stop(
+        2_400,
+        'Back-off',
+        'Ben has waited, so Eva had time for both phases. The other value has the next slot.',
+      ),
+    ],
+  ),
   scenarioOf('gaps', gaps, 'Ana will lead, and send three commands.', [
-    stop(790, 'Crash', 'Ana has proposed slots 1, 2 and 3, and has crashed. Only slot 3 has reached Ben.'),
-    stop(1_100, 'No-ops', 'Ben leads. “Pizza” may be chosen, so it keeps slot 3. No promise reports slots 1 and 2, so they get no-ops.'),
+    stop(
+      790,
+      'Crash',
+      'Ana has proposed slots 1, 2 and 3, and has crashed. Only slot 3 has reached Ben.',
+    ),
+    stop(
+      1_100,
+      'No-ops',
+      'Ben leads. “Pizza” may be chosen, so it keeps slot 3. No promise reports slots 1 and 2, so they get no-ops.',
+    ),
   ]),
-  scenarioOf('collision', collision, 'Ana will open the fast path. Then Ben and Leo write at the same time.', [
-    stop(590, 'Collision', 'Each acceptor has voted for the first value that it got: three for “pizza”, two for “soup”. A fast step needs four equal votes.'),
-    stop(800, 'Recovery', 'Ana has taken the votes as promises, and has proposed one of the values in a classic step. The other has the next slot.'),
-  ]),
+  scenarioOf(
+    'collision',
+    collision,
+    'Ana will open the fast path. Then Ben and Leo write at the same time.',
+    [
+      stop(
+        590,
+        'Collision',
+        'Each acceptor has voted for the first value that it got: three for “pizza”, two for “soup”. A fast step needs four equal votes.',
+      ),
+      stop(
+        800,
+        'Recovery',
+        'Ana has taken the votes as promises, and has proposed one of the values in a classic step. The other has the next slot.',
+      ),
+    ],
+  ),
 ];

@@ -1,5 +1,11 @@
 /** Schedules by hand: for the scenarios, and for the bugs that random runs rarely find. */
-import { quietWorld, stepsAt, type Action, type Script, type Step } from '../../checking/schedule.ts';
+import {
+  quietWorld,
+  stepsAt,
+  type Action,
+  type Script,
+  type Step,
+} from '../../checking/schedule.ts';
 import { timers } from '../state.ts';
 
 export const write = (client: number, value: string): Action => ({
@@ -15,7 +21,8 @@ export const dropAll: Action = { type: 'dropAll' };
 export const deliver = (from: number, ...to: number[]): Action[] =>
   to.map((one) => ({ type: 'deliver', from, to: one, nth: 0 }));
 /** The oldest packet from each of `from` arrives at `to`. */
-export const answer = (to: number, ...from: number[]): Action[] => from.flatMap((one) => deliver(one, to));
+export const answer = (to: number, ...from: number[]): Action[] =>
+  from.flatMap((one) => deliver(one, to));
 /** The machine crashes with its client, and all packets are lost. */
 export const die = (machine: number): Action[] => [
   { type: 'crash', machine, write: 'lost' },
@@ -67,13 +74,23 @@ export const gaps = scriptOf(
 );
 
 /** Every packet takes as long as every other, so two proposers keep in step. */
-export const evenDelays = { network: { ...quietWorld.network, delayMin: 100 }, pace: 'wifi' } as const;
+export const evenDelays = {
+  network: { ...quietWorld.network, delayMin: 100 },
+  pace: 'wifi',
+} as const;
 
 /** SPS9. */
 const latePromise = scriptOf(
   ['paxos', 3, 'A promise arrives one ballot late'],
   byHand(
-    ...[write(1, 'pizza'), deliver(1, 0), write(2, 'soup'), deliver(2, 0), answer(2, 0), deliver(2, 0)],
+    ...[
+      write(1, 'pizza'),
+      deliver(1, 0),
+      write(2, 'soup'),
+      deliver(2, 0),
+      answer(2, 0),
+      deliver(2, 0),
+    ],
     ...[ring(1, timers.retry), answer(1, 0)],
   ),
 );

@@ -165,7 +165,8 @@ export class Participant {
 
   /** Undoes the faults that the person set outside the lesson. If there are none, undoes the press of this step. */
   undo(): void {
-    if (!this.isAstray && this.mayUndo) [this.actedBy, this.#isPerformed, this.#awaited] = [null, false, null];
+    if (!this.isAstray && this.mayUndo)
+      [this.actedBy, this.#isPerformed, this.#awaited] = [null, false, null];
     this.#restore();
   }
 

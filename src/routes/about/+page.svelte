@@ -15,7 +15,10 @@
       Viewstamped Replication, in which the replicas lead in turn. It can run without disks: a
       replica then gets its log back from the others.
     </li>
-    <li>Zab, the protocol of ZooKeeper. A new leader first copies its log to a majority, and only then serves.</li>
+    <li>
+      Zab, the protocol of ZooKeeper. A new leader first copies its log to a majority, and only then
+      serves.
+    </li>
     <li>
       PBFT, for rooms in which somebody may lie. It has three phases, view changes, checkpoints and
       state transfer. With n = 3f + 1 seats, f of them may fail or lie, so it needs at least four.
@@ -65,7 +68,10 @@
       A simulated cluster for you alone. You can slow it down, go back, deliver single messages and
       carry on differently. Every such run is a link.
     </li>
-    <li>Protocols <a href="#/compare">side by side</a>: the same commands and faults under each, with measured figures.</li>
+    <li>
+      Protocols <a href="#/compare">side by side</a>: the same commands and faults under each, with
+      measured figures.
+    </li>
     <li>Lessons for a room or for you alone: you predict what will happen, and then try it.</li>
   </ul>
   <h2>What is still missing</h2>

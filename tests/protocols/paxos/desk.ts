@@ -42,8 +42,11 @@ export class Desk {
     const context = { voters: roster(n), timing: profiles.fast, switches };
     this.all = [...context.voters.keys()];
     this.disks = this.all.map(() => new Map());
-    this.#checker = harness.createChecker((id) => this.disks[context.voters.indexOf(id)] ?? new Map());
-    this.#create = (i) => harness.create({ ...context, self: r(i), service: new Service() }, { every, kept: 0 });
+    this.#checker = harness.createChecker(
+      (id) => this.disks[context.voters.indexOf(id)] ?? new Map(),
+    );
+    this.#create = (i) =>
+      harness.create({ ...context, self: r(i), service: new Service() }, { every, kept: 0 });
     for (const i of this.all) this.restart(i);
   }
 
@@ -57,7 +60,9 @@ export class Desk {
     const votes = [...decided.values()].filter(({ slot }) => slot <= decidedUpTo);
     const texts = votes
       .sort((a, b) => a.slot - b.slot)
-      .map(({ value }) => value.requests.map(({ command }) => ('value' in command ? command.value : '')));
+      .map(({ value }) =>
+        value.requests.map(({ command }) => ('value' in command ? command.value : '')),
+      );
     return texts.map((text) => text.join('+') || '-').join(' ');
   }
 
@@ -87,7 +92,9 @@ export class Desk {
 
   /** Takes the oldest such message out of the network. */
   take(name: string, from: number, to: number): Flight {
-    const at = this.flights.findIndex((one) => one.name === name && one.from === from && one.to === to);
+    const at = this.flights.findIndex(
+      (one) => one.name === name && one.from === from && one.to === to,
+    );
     if (at < 0) throw new Error(`no ${name} from ${from} to ${to}`);
     return this.flights.splice(at, 1)[0] as Flight;
   }
@@ -153,10 +160,12 @@ export class Desk {
     for (const effect of effects) {
       if (effect.type === 'note') this.notes.push(effect.note);
       if (effect.type === 'reply') this.replies.push(effect.reply);
-      if (effect.type === 'setTimer' && effect.timer === timers.retry) this.wait = [effect.ticksMin, effect.ticksMax];
+      if (effect.type === 'setTimer' && effect.timer === timers.retry)
+        this.wait = [effect.ticksMin, effect.ticksMax];
       for (const write of effect.type === 'persist' ? effect.writes : []) {
         if (write.type === 'put') disk.set(write.key, write.value);
-        else for (const key of disk.keys()) if (key >= write.from && key < write.to) disk.delete(key);
+        else
+          for (const key of disk.keys()) if (key >= write.from && key < write.to) disk.delete(key);
       }
       if (effect.type !== 'send') continue;
       check(this.#checker.checkSent(r(i), effect));

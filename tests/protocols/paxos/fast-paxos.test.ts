@@ -5,7 +5,8 @@ import { classicQuorum, fastQuorum } from '#protocols/paxos/rules.ts';
 import { timers } from '#protocols/paxos/state.ts';
 import { Desk } from './desk.ts';
 
-const open = (n = 5, switches: string[] = []): Desk => new Desk(fastPaxos, n, { switches }).elect(0);
+const open = (n = 5, switches: string[] = []): Desk =>
+  new Desk(fastPaxos, n, { switches }).elect(0);
 const known = (desk: Desk): number => desk.all.filter((i) => desk.state(i).decidedUpTo > 0).length;
 
 /** The first replica of each list takes the value, and all of the list vote for it. Other proposals are lost. */
@@ -84,7 +85,10 @@ test('[FPS5] [FP8] with one of three down nothing is decided fast, and classic s
   desk.flow();
   desk.write(1, 'y');
   desk.flow();
-  expect([desk.noted('fastPathClosed'), desk.log(1)]).toMatchObject([[{ reason: 'too-few' }], 'x y']);
+  expect([desk.noted('fastPathClosed'), desk.log(1)]).toMatchObject([
+    [{ reason: 'too-few' }],
+    'x y',
+  ]);
 });
 
 test('[FPS6] [FP8] two takers at once, 100 times: each request executes once, and most slots are classic', () => {
@@ -115,7 +119,13 @@ test('[FPS7] [FP6] uncoordinated recovery decides at the third delay, without th
 
 test('[FPS7] [FP7] if the second step collides too, the coordinator takes its votes, not those of the first', () => {
   const desk = vote(open(5, ['uncoordinated']), { x: [1], y: [2, 0], z: [4, 3] });
-  for (const [to, ...from] of [[0, 1, 3], [1, 0, 3], [2, 3, 4, 0], [3, 2, 4, 0], [4, 2, 3, 0]]) {
+  for (const [to, ...from] of [
+    [0, 1, 3],
+    [1, 0, 3],
+    [2, 3, 4, 0],
+    [3, 2, 4, 0],
+    [4, 2, 3, 0],
+  ]) {
     for (const one of from) desk.pass('Vote', one, to as number);
   }
   expect(new Set(desk.all.map((i) => desk.state(i).accepted.get(1)?.value.taker)).size).toBe(2);

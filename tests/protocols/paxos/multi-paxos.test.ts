@@ -10,7 +10,10 @@ import { Desk } from './desk.ts';
 const led = (n = 3, every = 0): Desk => new Desk(multiPaxos, n, { every }).elect(0);
 const leaders = (desk: Desk) => desk.all.filter((i) => desk.state(i).role.name === 'leader');
 const read = (desk: Desk, i: number, query: number, mode: ReadMode) =>
-  desk.step(i, { type: 'request', requests: [{ client: c(1), query, key: 'k', read: mode, minIndex: 0 }] });
+  desk.step(i, {
+    type: 'request',
+    requests: [{ client: c(1), query, key: 'k', read: mode, minIndex: 0 }],
+  });
 
 test('[MPS1] [MP4] a new leader keeps a reported value in its slot, and fills the gaps with no-ops', () => {
   const desk = led();
@@ -19,7 +22,8 @@ test('[MPS1] [MP4] a new leader keeps a reported value in its slot, and fills th
   desk.crash(0);
   desk.drop();
   desk.elect(1);
-  for (const request of [a, b]) desk.step(1, { type: 'request', requests: request ? [request] : [] });
+  for (const request of [a, b])
+    desk.step(1, { type: 'request', requests: request ? [request] : [] });
   desk.flow();
   expect(desk.log(1)).toBe('- - c a b');
 });

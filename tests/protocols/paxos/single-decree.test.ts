@@ -45,7 +45,9 @@ test('[SPS2] [SP4] [SP9] a chosen value that nobody knows is proposed again', ()
   desk.drop();
   desk.write(2, 'y');
   desk.flow();
-  expect(desk.noted('inherited')).toMatchObject([{ wanted: 'put k=y', value: 'put k=x', acceptedIn: 1 }]);
+  expect(desk.noted('inherited')).toMatchObject([
+    { wanted: 'put k=y', value: 'put k=x', acceptedIn: 1 },
+  ]);
   expect(desk.log(0)).toBe('x y');
 });
 
@@ -70,7 +72,9 @@ test('[SPS5] [SP7] two proposers that never wait decide nothing in 100 ballots; 
     desk.ring(1 + (turn % 2), timers.retry);
   }
   expect(desk.all.map((i) => desk.log(i)).join('')).toBe('');
-  expect(waits.slice(0, 5)).toEqual([300, 600, 1_200, 2_400, 2_400].map((least) => [least, 2 * least]));
+  expect(waits.slice(0, 5)).toEqual(
+    [300, 600, 1_200, 2_400, 2_400].map((least) => [least, 2 * least]),
+  );
   desk.flow();
   expect(desk.log(0).split(' ').sort()).toEqual(['x', 'y']);
 });
@@ -95,7 +99,10 @@ test('[SP2] an acceptor accepts a ballot whose Prepare it has not seen, and prom
 test('[SPS8] [SP3] [SP6] a repeated promise or acceptance counts once', () => {
   const desk = new Desk(paxos, 5);
   desk.write(1, 'x');
-  for (const [question, answer] of [['Prepare', 'Promise'], ['Accept', 'Accepted']] as const) {
+  for (const [question, answer] of [
+    ['Prepare', 'Promise'],
+    ['Accept', 'Accepted'],
+  ] as const) {
     desk.pass(question, 1, 0, 2);
     const [one, other] = [desk.take(answer, 0, 1), desk.take(answer, 2, 1)];
     const before = desk.sent.length;

@@ -138,8 +138,11 @@ test.each(harness.bugs)('the bug $name is found', (bug) => {
 });
 
 describe('one liar is enough', () => {
-  const turn = (machine: number, what: string): schedules.Move =>
-    ({ type: 'turn', machine, behaviour: { what, to: null, with: [], when: null } });
+  const turn = (machine: number, what: string): schedules.Move => ({
+    type: 'turn',
+    machine,
+    behaviour: { what, to: null, with: [], when: null },
+  });
 
   test.each([
     [

@@ -30,16 +30,22 @@ test.each([
   ['multipaxos', 8, 12],
   ['vr', 8, 12],
   ['zab', 12, 12],
-] as const)('%s sends %i messages for a command in a stream, and %i for a single one', async (name, streamed, alone) => {
-  expect(compared).toContain(name);
-  const run = await measured(name, 'leader-crashes/5');
-  expect(cellOf(run, 'Messages for a command in a stream')?.text).toBe(`${streamed}`);
-  expect(cellOf(run, 'Messages for a single command')?.text).toBe(`${alone}`);
-  expect(cellOf(run, 'Delays for that command')).toMatchObject({ text: '2 delays', parts: ['All replicas: 3 delays'] });
-  expect(cellOf(run, 'Leader')?.text).toMatch(/^\w+, then \w+$/);
-  expect(run.stop.ticks).toBeGreaterThan(1_500);
-  expect(run.stop.ticks).toBeLessThan(4_000);
-});
+] as const)(
+  '%s sends %i messages for a command in a stream, and %i for a single one',
+  async (name, streamed, alone) => {
+    expect(compared).toContain(name);
+    const run = await measured(name, 'leader-crashes/5');
+    expect(cellOf(run, 'Messages for a command in a stream')?.text).toBe(`${streamed}`);
+    expect(cellOf(run, 'Messages for a single command')?.text).toBe(`${alone}`);
+    expect(cellOf(run, 'Delays for that command')).toMatchObject({
+      text: '2 delays',
+      parts: ['All replicas: 3 delays'],
+    });
+    expect(cellOf(run, 'Leader')?.text).toMatch(/^\w+, then \w+$/);
+    expect(run.stop.ticks).toBeGreaterThan(1_500);
+    expect(run.stop.ticks).toBeLessThan(4_000);
+  },
+);
 
 describe('the scripts, under Raft', () => {
   test.each([

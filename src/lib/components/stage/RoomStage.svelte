@@ -43,7 +43,12 @@
   </div>
   <div class="log" data-panel="log">
     <Panel title={words.logs} summary="{words.done} to {words.entry} {committed}" fill>
-      {#if CloseUp}<CloseUp seats={shown.seats} switches={shown.header.switches} time={lookBack()} {Explained} />{/if}
+      {#if CloseUp}<CloseUp
+          seats={shown.seats}
+          switches={shown.header.switches}
+          time={lookBack()}
+          {Explained}
+        />{/if}
       <LogTable seats={shown.seats} removed={past?.removed} />
       <LogNotes seats={shown.seats} />
     </Panel>

@@ -35,7 +35,11 @@
           {#each row.cells as { card, promise, isClosed }, i (i)}
             <td class:closed={isClosed}>
               {#if card}
-                <span class="card" class:chosen={card === row.chosen} style:background={card.colour}>
+                <span
+                  class="card"
+                  class:chosen={card === row.chosen}
+                  style:background={card.colour}
+                >
                   {card.text.replace(/^put [^=]*=/, '')}
                 </span>
               {/if}

@@ -24,7 +24,9 @@
 {#if table}
   <section aria-label="Ballots of slot {table.slot}">
     <header>
-      <button aria-label="Earlier slot" disabled={!neighbour(-1)} onclick={() => step(-1)}>‹</button>
+      <button aria-label="Earlier slot" disabled={!neighbour(-1)} onclick={() => step(-1)}>
+        ‹
+      </button>
       <strong>Slot {table.slot}</strong>
       <button aria-label="Later slot" disabled={!neighbour(1)} onclick={() => step(1)}>›</button>
       <span class="soft small">Seen from above: no replica sees this.</span>

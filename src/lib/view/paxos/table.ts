@@ -75,7 +75,8 @@ export function currentSlot(seats: readonly Seat[]): number | undefined {
   const keysIn = (slot = 0) =>
     new Set(seats.flatMap((seat) => deedsIn(seat, slot).flatMap(({ key }) => key || [])));
   const [newest, before] = [keysIn(slots.at(-1)), keysIn(slots.at(-2))];
-  const isSequel = newest.size === 1 && before.size > 1 && [...newest].some((key) => before.has(key));
+  const isSequel =
+    newest.size === 1 && before.size > 1 && [...newest].some((key) => before.has(key));
   return isSequel ? slots.at(-2) : (slots.find((slot) => slot > known) ?? slots.at(-1));
 }
 
@@ -83,7 +84,9 @@ export function tableOf(seats: readonly Seat[], slot: number): Table {
   const rows = rowsOf(seats, slot);
   const chosen = rows.findLast((row) => row.chosen)?.chosen ?? null;
   const knowers = seats
-    .filter((seat) => (seat.summary?.commitIndex ?? 0) >= slot || detailIn(seat)?.known.includes(slot))
+    .filter(
+      (seat) => (seat.summary?.commitIndex ?? 0) >= slot || detailIn(seat)?.known.includes(slot),
+    )
     .map(({ name }) => name);
   const table = { slot, rows, chosen, knowers };
   return { ...table, text: [...storyOf(seats, table), verdictOf(seats, table)].join(' ') };
@@ -98,7 +101,11 @@ function rowsOf(seats: readonly Seat[], slot: number): Row[] {
     if (did !== 'accept' || cards.has(key)) continue;
     const taken = [...cards.values()].map(({ colour }) => colour);
     const colours = [0, 1, 2, 3, 4, 5].map((shift) => eraColour(ballot + shift, 1));
-    cards.set(key, { key, text, colour: colours.find((one) => !taken.includes(one)) ?? 'var(--term-none)' });
+    cards.set(key, {
+      key,
+      text,
+      colour: colours.find((one) => !taken.includes(one)) ?? 'var(--term-none)',
+    });
   }
   const promises = columns.map((deeds) => Math.max(0, ...deeds.map(({ ballot }) => ballot)));
   const owners = [...new Set(all.map(({ ballot }) => ballot % seats.length))].sort((a, b) => a - b);
@@ -134,24 +141,33 @@ function storyOf(seats: readonly Seat[], { rows, chosen, knowers }: Omit<Table, 
   const cardsIn = ({ cells }: Row) => new Set(cells.flatMap(({ card }) => card ?? []));
   const story: string[] = [];
   const owners = [...new Set(rows.map(({ owner }) => owner))];
-  if (rows.length >= duelBallots && owners.length > 1 && rows.some(({ note }) => note.startsWith('wanted'))) {
+  if (
+    rows.length >= duelBallots &&
+    owners.length > 1 &&
+    rows.some(({ note }) => note.startsWith('wanted'))
+  ) {
     story.push(`${list(owners)} duel: ${rows.length} ballots${chosen ? '' : ' without a choice'}.`);
   }
   const waiting = seats.filter((seat) => detailIn(seat)?.backsOff).map(({ name }) => name);
   if (waiting.length > 0 && knowers.length === 0) story.push(`Back-off holds ${list(waiting)}.`);
-  if (rows.some((row) => cardsIn(row).size > 1)) story.push('Different values got votes in one fast step.');
+  if (rows.some((row) => cardsIn(row).size > 1))
+    story.push('Different values got votes in one fast step.');
   const heir = rows.find(({ isOverruled }) => isOverruled);
   const [card] = heir ? cardsIn(heir) : [];
-  const source = heir && rows.find((row) => row.ballot < heir.ballot && cardsIn(row).has(card as Card));
+  const source =
+    heir && rows.find((row) => row.ballot < heir.ballot && cardsIn(row).has(card as Card));
   if (heir && source) {
-    story.push(`${heir.owner} ${heir.note}, but must propose ${card?.text}: it was accepted in ballot ${source.ballot}.`);
+    story.push(
+      `${heir.owner} ${heir.note}, but must propose ${card?.text}: it was accepted in ballot ${source.ballot}.`,
+    );
   }
   return story;
 }
 
 function verdictOf(seats: readonly Seat[], { rows, chosen, knowers }: Omit<Table, 'text'>): string {
   const values = new Set(rows.flatMap((row) => row.chosen ?? []));
-  if (values.size > 1) return `${list([...values].map(({ text }) => `“${text}”`))} are both chosen: a rule was broken.`;
+  if (values.size > 1)
+    return `${list([...values].map(({ text }) => `“${text}”`))} are both chosen: a rule was broken.`;
   const subject = chosen ? `“${chosen.text}” is chosen` : 'The slot is decided';
   if (knowers.length === seats.length) return `${subject}, and all know it.`;
   if (knowers.length > 0) return `${subject}. It is known to ${list(knowers)}.`;

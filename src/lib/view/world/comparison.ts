@@ -14,8 +14,10 @@ import { playbackOf, type Playback } from '../../simulator/playback.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
 import { aloneNames } from './scenarios.ts';
 
-/** Every message takes this long, and the stream has one command in this time. */
+/** Every message takes this long, and during the fault the client writes once in this time. */
 export const delayTicks = 100;
+/** A command that follows another by this time arrives just after a round trip, so it can carry the news of a commit. */
+const roundTicks = 2 * delayTicks + 1;
 /** A run waits this long for something that should happen, and then goes on without it. */
 const patienceTicks = 60_000;
 /** After this long, no message of an earlier command is on its way. */
@@ -90,7 +92,7 @@ export interface Measures {
   readonly script: Script;
   /** One command, sent to the leader of a quiet cluster: how long until one replica, and until all, executed it. */
   readonly alone: Messages & { readonly firstTicks: Ticks; readonly allTicks: Ticks };
-  /** For each command of the stream, before the fault. */
+  /** For each command of a stream that is sent to the leader, before the fault. */
   readonly streamed: Messages;
   /** The longest time in which no replica executed a new command, from the fault on. */
   readonly stop: { readonly at: Ticks; readonly ticks: Ticks };
@@ -126,9 +128,10 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
   const alone = { ...count(askedAt, queue.now, decides), firstTicks, allTicks };
 
   const streamAt = queue.now;
-  yield* run.stream(run.fromLeader().at(-1) as number, 36 * delayTicks);
+  yield* run.stream(run.fromLeader()[0] as number, 30 * roundTicks, roundTicks);
   // Some protocols decide 2, 3 or 4 commands at once.
-  const streamed = count(queue.now - 24 * delayTicks, queue.now, decides, 24);
+  const streamed = count(queue.now - 24 * roundTicks, queue.now, decides, 24);
+  yield* run.stream(run.fromLeader().at(-1) as number, quietTicks);
   const usual = count(streamAt, queue.now, () => true).byName;
 
   const faultAt = queue.now;
@@ -138,8 +141,8 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
 
   const firstTimes = executed.filter(({ isFirst }) => isFirst).map(({ at }) => at);
   const stop = longestGap(isAnswered() ? firstTimes : [...firstTimes, queue.now], faultAt);
-  const end = stop.at + stop.ticks;
-  const leaderAt = (at: Ticks) => run.leaders.findLast((one) => one.at <= at)?.machine ?? -1;
+  const end = stop.at + stop.ticks + 1;
+  const leaderAt = (at: Ticks) => run.leaders.find((one) => one.at >= at)?.machine ?? -1;
   return {
     ...{ script: run.script, alone, streamed, stop },
     extra: count(faultAt, end, ({ name }) => !(name in usual)),
@@ -215,10 +218,10 @@ class Run {
     this.#act([{ type: 'request', client, command }]);
   }
 
-  *stream(client: number, ticks: Ticks): Generator<void> {
-    for (let passed = 0; passed < ticks; passed += delayTicks) {
+  *stream(client: number, ticks: Ticks, every = delayTicks): Generator<void> {
+    for (let passed = 0; passed < ticks; passed += every) {
       this.write(client);
-      yield* this.wait(delayTicks);
+      yield* this.wait(every);
     }
   }
 
@@ -263,9 +266,9 @@ class Run {
     sorter?.begin(cause.type === 'receive' ? cause : null);
     for (const effect of effects) {
       if (effect.type === 'apply' && effect.command) {
-this.executed.push({ at, isFirst: effect.index > this.#reached });
-this.#reached = Math.max(this.#reached, effect.index);
-}
+        this.executed.push({ at, isFirst: effect.index > this.#reached });
+        this.#reached = Math.max(this.#reached, effect.index);
+      }
       if (effect.type !== 'send') continue;
       const { name } = this.#protocol.summarizeMessage(effect.message);
       for (const to of effect.to.filter((id) => id !== replica)) {

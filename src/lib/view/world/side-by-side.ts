@@ -113,12 +113,12 @@ const rows: readonly Row[] = [
   },
   {
     title: 'Messages for a command in a stream',
-    about: 'before the fault; without heartbeats and forwarded requests',
+    about: 'before the fault: one reaches the leader after each round trip; without heartbeats',
     cell: (run) => messages(run, run.streamed),
   },
   {
     title: 'Messages for a single command',
-    about: 'no other command follows it',
+    about: 'before the fault: no other command follows it',
     cell: (run) => messages(run, run.alone),
   },
   {

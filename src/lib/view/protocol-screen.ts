@@ -7,8 +7,8 @@ import type { Run } from './time/run.ts';
 import type { SeatView } from './types.ts';
 
 export interface Picture {
-  /** A picture of what its replicas work on, above the table of their logs. */
-  readonly closeUp: Component<CloseUpProps>;
+  /** Loads a picture of what its replicas work on, above the table of their logs. */
+  readonly closeUp: () => Promise<{ readonly default: Component<CloseUpProps> }>;
   /** The progress of the replica's current work: `P 2 of 3`; `null` if there is none. */
   readonly progress: (summary: ReplicaSummary) => Progress | null;
 }

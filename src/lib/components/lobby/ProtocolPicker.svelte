@@ -39,7 +39,7 @@
 <fieldset class="cards">
   <legend>Protocol</legend>
   {#if !fixed}<FamilyChoice {families} chosen={forms[0].name} {onChoose} />{/if}
-  <p class="small"><strong>{title}</strong> {promise}</p>
+  <p class="small"><strong>{title}:</strong> {promise}</p>
 </fieldset>
 {#if form || (fixed ? on : offered).length > 0}
   <Fold title="Details" chosen="{form ? `${form.title}, ` : ''}{details}.">

@@ -3,8 +3,7 @@
   import type { Picture } from '../../view/time/run.ts';
   import Caught from '../panels/Caught.svelte';
   import { roomProtocol, setRoomProtocol } from '../protocol.ts';
-  import { getLookBack } from '../time/context.ts';
-  import Explained from '../parts/Explained.svelte';
+  import CloseUp from './CloseUp.svelte';
   import LogNotes from './LogNotes.svelte';
   import LogTable from './LogTable.svelte';
   import Ring from './Ring.svelte';
@@ -19,9 +18,8 @@
   const { header, seats, flights, convictions } = $derived(picture);
   setRoomProtocol(() => header.protocol);
   const room = roomProtocol();
-  const lookBack = getLookBack();
   const isEmpty = $derived(seats.every(({ summary }) => !summary?.lastIndex));
-  const CloseUp = $derived(look === 'logs' || isEmpty ? null : room.screen.closeUp);
+  const closeUp = $derived(look === 'logs' || isEmpty ? null : room.screen.closeUp);
   let width = $state(0);
   const zoom = $derived(Math.max(1, width / (large ? Math.max(1_000, 150 * seats.length) : 1_250)));
 </script>
@@ -34,8 +32,8 @@
   <section class="decides" aria-label="What decides" tabindex="0" style:zoom>
     {#if look === 'evidence' && convictions.length > 0}
       <Caught {convictions} />
-    {:else if CloseUp}
-      <CloseUp {seats} switches={header.switches} time={lookBack()} {Explained} />
+    {:else if closeUp}
+      <CloseUp load={closeUp} of={picture} />
     {:else}
       <LogTable {seats} rowsMax={8} />
       <LogNotes {seats} />

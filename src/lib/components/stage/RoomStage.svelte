@@ -5,13 +5,12 @@
   import LogTable from './LogTable.svelte';
   import Panel from '../parts/Panel.svelte';
   import { roomProtocol, setRoomProtocol } from '../protocol.ts';
-  import { getLookBack } from '../time/context.ts';
+  import CloseUp from './CloseUp.svelte';
   import Ring from './Ring.svelte';
   import type { RoomView } from '../../view/types.ts';
   import type { PastPicture, Picture } from '../../view/time/run.ts';
   import StorePanel from '../panels/StorePanel.svelte';
   import { storeSentence } from '../words.ts';
-  import Explained from '../parts/Explained.svelte';
 
   /** The pictures of the room: the ring with the events below it, and the logs with the state below them. */
   interface Props {
@@ -26,15 +25,14 @@
   setRoomProtocol(() => (past ?? view).header.protocol);
   const shown = $derived(past ?? view);
   const room = roomProtocol();
-  const lookBack = getLookBack();
   const words = $derived(room.screen.terms);
-  const CloseUp = $derived(room.screen.closeUp);
+  const closeUp = $derived(room.screen.closeUp);
   const committed = $derived(
     Math.max(0, ...shown.seats.map((seat) => seat.summary?.commitIndex ?? 0)),
   );
 </script>
 
-<div class="stage" class:close={CloseUp !== null}>
+<div class="stage" class:close={closeUp !== null}>
   <section class="ring" aria-label="Cluster">
     <Ring seats={shown.seats} flights={shown.flights} quorum={shown.header.quorum} {onOpen} />
   </section>
@@ -43,12 +41,7 @@
   </div>
   <div class="log" data-panel="log">
     <Panel title={words.logs} summary="{words.done} to {words.entry} {committed}" fill>
-      {#if CloseUp}<CloseUp
-          seats={shown.seats}
-          switches={shown.header.switches}
-          time={lookBack()}
-          {Explained}
-        />{/if}
+      {#if closeUp}<CloseUp load={closeUp} of={shown} />{/if}
       <LogTable seats={shown.seats} removed={past?.removed} />
       <LogNotes seats={shown.seats} />
     </Panel>

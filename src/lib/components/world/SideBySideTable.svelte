@@ -32,12 +32,10 @@
                     class="bar"
                     style:width="{(100 * cell.amount) / most}%"
                   ></div>{/if}
-                <ul class="small soft" class:runs={cell.all}>
-                  {#each cell.parts ?? [] as part (part)}<li>{part}</li>{/each}
-                  {#each cell.all ?? [] as { href, text }, i (i)}<li>
-                      <a {href}>{text}</a>
-                    </li>{/each}
-                </ul>
+                {#if cell.all}<p class="runs small soft">
+                    {#each cell.all as { href, text }, i (i)}<a {href}>{text}</a>{/each}
+                  </p>{/if}
+                {#each cell.parts ?? [] as part (part)}<p class="small soft">{part}</p>{/each}
               </div>
             {:else}<span class="soft">…</span>{/if}
           </td>

@@ -130,7 +130,8 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
   const streamAt = queue.now;
   yield* run.stream(run.fromLeader()[0] as number, 30 * roundTicks, roundTicks);
   // Some protocols decide 2, 3 or 4 commands at once.
-  const streamed = count(queue.now - 24 * roundTicks, queue.now, decides, 24);
+  const lastArrival = queue.now - roundTicks + delayTicks;
+  const streamed = count(lastArrival - 24 * roundTicks, lastArrival, decides, 24);
   yield* run.stream(run.fromLeader().at(-1) as number, quietTicks);
   const usual = count(streamAt, queue.now, () => true).byName;
 

@@ -58,7 +58,10 @@ const figure = ({ script }: Measures, text: string, at: Ticks): Figure => ({
   text,
   href: linkTo({ ...script, until: at }),
 });
-const stopOf = (run: Measures): Figure => figure(run, seconds(run.stop.ticks), run.stop.at);
+const stopOf = (run: Measures): Cell => ({
+  ...figure(run, seconds(run.stop.ticks), run.stop.at),
+  amount: run.stop.ticks,
+});
 const rounded = (value: number): number => Number(value.toFixed(1));
 const delays = (ticks: Ticks): string =>
   Number.isFinite(ticks) ? `${rounded(ticks / delayTicks)} delays` : 'never';
@@ -68,6 +71,11 @@ function messages(run: Measures, { at, byName }: Messages): Cell {
   const sum = all.reduce((total, [, count]) => total + count, 0);
   const parts = all.map(([name, count]) => `${rounded(count)} ${name}`);
   return { ...figure(run, `${rounded(sum)}`, at), amount: sum, parts };
+}
+
+function medianOf(cells: readonly Cell[]): Cell {
+  const all = cells.toSorted((a, b) => (a.amount ?? 0) - (b.amount ?? 0));
+  return { ...(all[all.length >> 1] as Cell), all };
 }
 
 const failures: readonly (readonly [keyof Measures['held'], string])[] = [
@@ -91,12 +99,8 @@ const rows: readonly Row[] = [
   },
   {
     title: 'Longest stop',
-    about: 'the longest time without a commit: the median run, then each run',
-    cell: (median, runs) => ({
-      ...stopOf(median),
-      amount: median.stop.ticks,
-      all: runs.map(stopOf),
-    }),
+    about: 'the longest time without a commit: the median, then each run',
+    cell: (_, runs) => medianOf(runs.map(stopOf)),
   },
   {
     title: 'Leader',
@@ -108,8 +112,9 @@ const rows: readonly Row[] = [
   },
   {
     title: 'Messages to recover',
-    about: 'until that stop ends; only kinds that were not sent before the fault',
-    cell: (run) => messages(run, run.extra),
+    about:
+      'until that stop ends; only kinds that were not sent before the fault: the median, then each run',
+    cell: (_, runs) => medianOf(runs.map((run) => messages(run, run.extra))),
   },
   {
     title: 'Messages for a command in a stream',

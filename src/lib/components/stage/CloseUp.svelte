@@ -1,0 +1,20 @@
+<script lang="ts">
+  import type { Picture as Own } from '../../view/protocol-screen.ts';
+  import type { Picture } from '../../view/time/run.ts';
+  import Explained from '../parts/Explained.svelte';
+  import { getLookBack } from '../time/context.ts';
+
+  /** The protocol's own picture. A room loads only the one that it shows. */
+  interface Props {
+    readonly load: Own['closeUp'];
+    readonly of: Pick<Picture, 'header' | 'seats'>;
+  }
+  const { load, of }: Props = $props();
+  const lookBack = getLookBack();
+</script>
+
+{#await load() then { default: Shown }}
+  <Shown seats={of.seats} switches={of.header.switches} time={lookBack()} {Explained} />
+{:catch}
+  <p class="small soft">This protocol’s picture could not be loaded.</p>
+{/await}

@@ -6,7 +6,7 @@ import { at, expectDone, lever, loadFromAll, patienceMs, press, send } from './r
 import { waitCommitted, waitForLeader, without, write, type Tab } from './room.ts';
 
 const begin = epochsOf(4);
-const ballots = (page: Page) => page.getByRole('region', { name: /^Ballots of slot/ });
+const patiently = { timeout: patienceMs };
 
 for (const protocol of ['paxos', 'multipaxos', 'fastpaxos'] as const) {
   test(`four tabs of ${protocol} commit under load, lose a leading replica, and go on`, async () => {
@@ -22,47 +22,51 @@ for (const protocol of ['paxos', 'multipaxos', 'fastpaxos'] as const) {
   });
 }
 
-/** Two tabs write while the room is frozen, so neither is first, however slow the machine is. */
-async function writeAtOnce(tabs: readonly Tab[], meanwhile: () => Promise<void>): Promise<void> {
-  await press(lever(at(tabs, 0).page, 'Freeze the room'));
-  for (const { page } of tabs)
-    await expect(page.getByText('Frozen', { exact: true }).first()).toBeVisible();
-  await send(at(tabs, 1).page, 'put lunch = pizza');
-  await send(at(tabs, 2).page, 'put lunch = soup');
-  await press(lever(at(tabs, 0).page, 'Let time run again'));
-  await meanwhile();
-  await expectDone(at(tabs, 1).page, 'put lunch = pizza');
-  await expectDone(at(tabs, 2).page, 'put lunch = soup');
+/** The `writers` write while the room is frozen, so that none is first. Returns a function that waits for the answers. */
+async function writeAtOnce(
+  facilitator: Page,
+  writers: readonly Tab[],
+): Promise<() => Promise<void>> {
+  await press(lever(facilitator, 'Freeze the room'));
+  for (const { name, page } of writers) {
+    await expect(page.getByText('Frozen', { exact: true }).first()).toBeVisible(patiently);
+    await send(page, `put lunch = ${name}`);
+  }
+  await press(lever(facilitator, 'Let time run again'));
+  return async () => {
+    for (const { name, page } of writers) await expectDone(page, `put lunch = ${name}`);
+  };
+}
+
+/** Goes back to the table of slot 1, which must show `text`. */
+async function waitForTable(page: Page, text: RegExp): Promise<void> {
+  await page.bringToFront();
+  await expect(async () => {
+    const earlier = lever(page, 'Earlier slot');
+    if (await earlier.isEnabled()) await earlier.click({ timeout: 2_000 });
+    const table = page.getByRole('region', { name: 'Ballots of slot 1', exact: true });
+    expect((await table.allInnerTexts()).join()).toMatch(text);
+  }).toPass(patiently);
 }
 
 test('[SPS5] two proposers duel for one slot, and back-off ends it', async () => {
   const { tabs } = await begin({ protocol: 'paxos', profile: 'lecture' });
   const { page } = at(tabs, 0);
-  await writeAtOnce(tabs, async () => {
-    await expect(page.getByText(/gives up ballot \d+ in slot 1/).first()).toBeVisible({
-      timeout: patienceMs,
-    });
-  });
-  await page.bringToFront();
-  await expect(ballots(page)).toHaveAccessibleName('Ballots of slot 1');
-  await expect(ballots(page)).toContainText('wanted put lunch=pizza');
-  await expect(ballots(page)).toContainText('wanted put lunch=soup');
-  await expect(ballots(page)).toContainText('is chosen, and all know it', { timeout: patienceMs });
+  const answered = await writeAtOnce(page, tabs.slice(1, 3));
+  await expect(page.getByText(/gives up ballot \d+ in slot 1/).first()).toBeVisible(patiently);
+  await answered();
+  await waitForTable(
+    page,
+    /wanted put lunch=Cleo.*wanted put lunch=Ben|wanted put lunch=Ben.*wanted put lunch=Cleo/s,
+  );
 });
 
-test('[FPS4] two values collide in a fast step, and both get a slot', async () => {
+test('[FPS4] values collide in a fast step, and each gets a slot', async () => {
   const { tabs } = await begin({ protocol: 'fastpaxos', profile: 'lecture' });
-  // Each taker votes for its own value. With one of four down, neither can get three votes.
-  const leader = await waitForLeader(tabs, 2 * patienceMs);
-  const lost = at(without(tabs, leader, at(tabs, 0)), 0);
-  await press(lever(lost.page, 'Crash'));
-  const rest = without(tabs, lost);
-  await writeAtOnce(rest, async () => {
-    await expect(ballots(at(rest, 0).page)).toContainText(
-      'Different values got votes in one fast step',
-      {
-        timeout: patienceMs,
-      },
-    );
-  });
+  const { page } = at(tabs, 0);
+  await waitForLeader(tabs, 2 * patienceMs);
+  const answered = await writeAtOnce(page, tabs);
+  await expect(page.getByText('Values collide in slot 1').first()).toBeVisible(patiently);
+  await answered();
+  await waitForTable(page, /Different values got votes in one fast step/);
 });

@@ -38,7 +38,9 @@ export async function nodes(page: Page): Promise<Node[]> {
 
 /** The leader on the screen; of two, the one with the newer term. */
 export async function leader(page: Page): Promise<Node | null> {
-  const leading = (await nodes(page)).filter(({ standing }) => standing.startsWith('leader'));
+  const leading = (await nodes(page)).filter(({ standing }) =>
+    /^(leader|coordinator)/.test(standing),
+  );
   return leading.sort((a, b) => b.term - a.term)[0] ?? null;
 }
 

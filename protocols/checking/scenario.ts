@@ -37,6 +37,8 @@ export interface Scenario {
   /** The caption before anything has happened. */
   readonly intro?: string;
   readonly script: Script;
+  /** It opens with the ring and the protocol's picture, even if time stands still in its script. */
+  readonly showsPicture?: true;
   /** For a scenario that people play themselves: what to do, in order. */
   readonly tasks?: readonly Task[];
   readonly versions: readonly Version[];

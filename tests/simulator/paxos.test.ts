@@ -39,7 +39,6 @@ const found: Readonly<Record<string, readonly [number, number]>> = {
   'commands-into-gaps': [3, 4],
   'any-vote-is-decided': [4, 5],
   'decided-slots-are-free': [5, 7],
-  'any-value-of-the-step': [3, 4],
 };
 
 describe.each(['paxos', 'multipaxos', 'fastpaxos'] as const)('the bugs of %s', (name) => {

@@ -8,7 +8,14 @@ import { ring, scriptOf, stands, write } from './schedules.ts';
 const stop = (at: number, title: string, text: string): Stop => ({ at, title, text });
 
 function scenarioOf(name: string, script: Script, intro: string, stops: readonly Stop[]): Scenario {
-  return { name, title: script.title, intro, script, versions: [{ title: '', bug: null, stops }] };
+  return {
+    name,
+    title: script.title,
+    intro,
+    script,
+    showsPicture: true,
+    versions: [{ title: '', bug: null, stops }],
+  };
 }
 
 const chosen = stop(

@@ -126,11 +126,23 @@ const twoCandidates = scriptOf(
   slowLinks,
 );
 
+/** FPS2. */
+const chosenFast = scriptOf(
+  ['fastpaxos', 5, 'A new coordinator finds two values'],
+  byHand(
+    ...[stands(0, 5), deliverAll, write(4, 'pizza'), write(1, 'soup'), deliver(4, 0, 2, 3)],
+    ...[die(0), stands(1, 5), deliverAll],
+  ),
+);
+
 export const bugScripts: Readonly<Record<string, readonly Script[]>> = {
   'old-promises-count': [latePromise],
   'old-acceptances-count': [lateAcceptance],
   'leader-fights-back': [twoCandidates],
   'no-back-off': [twoProposers],
+  'any-value-of-the-step': [chosenFast],
+  'collision-frees-the-slot': [chosenFast],
+  'threshold-too-high': [chosenFast],
   'own-value': [chosenUnknown],
   'value-of-most-promises': [chosenUnknown],
 };

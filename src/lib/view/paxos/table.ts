@@ -174,13 +174,19 @@ function verdictOf(seats: readonly Seat[], { rows, chosen, knowers }: Omit<Table
   return chosen ? `${subject}, and nobody knows it yet.` : 'Nothing is chosen yet.';
 }
 
+/** The clock looks at the same pictures again with each new one. */
+const tables = new WeakMap<Moment['picture'], Table>();
+
 /** When the pictures up to `now` first showed a chosen value in `slot`, and first a replica that knows it. */
 export function timesOf(moments: readonly Moment[], slot: number, now: number) {
   let [chosenAt, knownAt]: (number | null)[] = [null, null];
   for (let i = moments.length - 1; i >= 0; i--) {
     const { at, picture } = moments[i] as Moment;
     if (at > now) continue;
-    const { chosen, knowers } = tableOf(picture.seats, slot);
+    const known = tables.get(picture);
+    const table = known?.slot === slot ? known : tableOf(picture.seats, slot);
+    tables.set(picture, table);
+    const { chosen, knowers } = table;
     if (!chosen) break;
     chosenAt = at;
     if (knowers.length > 0) knownAt = at;

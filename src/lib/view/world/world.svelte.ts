@@ -96,7 +96,7 @@ export class World {
       const end = isJudgedLater ? (timeline.story.violation?.at ?? script.until) : script.until;
       this.lookBack.show(at === 'start' ? 0 : end);
       this.lookBack.rate = script.world.pace ? 1 : 0.1;
-      this.isByHand = this.frame.isFrozen;
+      this.isByHand = this.frame.isFrozen && !scenario.showsPicture;
       this.problem = warning;
       if (at === 'running') this.lookBack.toggle();
     });

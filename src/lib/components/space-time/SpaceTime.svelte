@@ -93,12 +93,7 @@
   >
     <div class="names" style:width="{columns.width}px" style:--column="{columns.step}px">
       {#each seats as seat (seat.id)}
-        <span
-          class="small"
-          title={seat.name}
-          class:mine={seat.mine}
-          style:left="{columns.x.get(seat.id)}px"
-        >
+        <span class="small" class:mine={seat.mine} style:left="{columns.x.get(seat.id)}px">
           {seat.name}
         </span>
       {/each}

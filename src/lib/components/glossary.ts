@@ -123,7 +123,7 @@ export const glossary: readonly Word[] = [
   word(
     'label',
     'whose-log',
-    'The label of a log is the last view in which its replica took it over from a primary.',
+    'The label of a log is the last view or epoch in which its replica took it over from a leader.',
   ),
   word(
     'recovering',

@@ -14,7 +14,6 @@ export function look(zab: Zab, reason: ReasonOf<ZabNote, 'looking'>): void {
   const isWary = state.phase !== 'broadcast' && reason !== 'started';
   const looking: Looking = { name: 'looking', votes: new Map(), isWary };
   become(zab, looking);
-  if (!isWary) arm(zab, 'election');
   note(zab, { note: 'looking', reason });
   vote(zab, looking, ownVote(state, Math.min(limits.integerMax, state.vote.round + 1)));
 }
@@ -30,6 +29,7 @@ function vote(zab: Zab, looking: Looking, { round, candidate, history }: ZabStat
   state.vote = { round, candidate, history };
   looking.votes.set(state.self, candidate);
   repeatVote(zab);
+  if (candidate !== state.self) arm(zab, 'election');
   if (hasMajority(zab, looking)) arm(zab, 'quiet');
 }
 
@@ -51,7 +51,10 @@ export function onVote(zab: Zab, from: ReplicaId, theirs: Of<'Vote'>): void {
   const looking = state.role;
   if (looking.name !== 'looking' || round < state.vote.round) return answer();
   const isNewRound = round > state.vote.round;
-  if (isNewRound) looking.votes.clear();
+  if (isNewRound) {
+    looking.votes.clear();
+    looking.isWary ||= state.vote.candidate !== state.self;
+  }
   const mine = isNewRound ? ownVote(state, round) : state.vote;
   const bySeat = context.voters.indexOf(candidate) - context.voters.indexOf(mine.candidate);
   const lead = rules.compareHistories(theirs.history, mine.history) || bySeat;

@@ -79,7 +79,7 @@ function onTimeout(zab: Zab, timer: string): void {
   const { role, vote, self } = zab.state;
   if (role.name === 'looking') {
     if (timer === 'retry') repeatVote(zab);
-    if (timer === 'election') look(zab, 'no-result');
+    if (timer === 'election' && vote.candidate !== self) look(zab, 'no-result');
     if (timer !== 'quiet' || !hasMajority(zab, role)) return;
     if (vote.candidate === self) leading.becomeProspect(zab);
     else follow(zab, vote.candidate);

@@ -16,7 +16,7 @@ export interface Looking {
   /** The candidate of each replica in this round. */
   readonly votes: Map<ReplicaId, ReplicaId>;
   /** ZB10: its last attempt failed, so it votes only for a candidate that answers it. */
-  readonly isWary: boolean;
+  isWary: boolean;
 }
 
 export interface Follower {

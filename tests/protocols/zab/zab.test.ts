@@ -81,6 +81,17 @@ describe('scenarios', () => {
     expect(told.match(/S3 looks for a leader: no majority follows it/g)).toHaveLength(1);
   });
 
+  test('[ZB10] a replica takes back its vote for a candidate that answered and then crashed', () => {
+    const all = [0, 1, 2, 3, 4];
+    const script = byHand('a test', 5, [
+      [dropAll, ...all.map((machine) => ({ type: 'pause' as const, machine }))],
+      all.map((machine) => ({ type: 'wake' as const, machine })),
+      ...[deliver(4, 0), deliver(0, 4), deliver(4, 0), [crash(3), crash(4), dropAll]],
+      [{ type: 'unfreeze' }, { type: 'heal', core: [0, 1, 2] }],
+    ]);
+    expect(runScript({ harness }, script)).toMatchObject({ violation: null, leaders: 1 });
+  });
+
   test('[ZB10] the best candidate is heard by all and hears only one: the others elect another', () => {
     const steps = stepsAt(
       0,

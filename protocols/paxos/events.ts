@@ -12,6 +12,8 @@ const shared = logEvents('leader');
 
 const kinds = {
   ...shared,
+  // Paxos never cuts a log short.
+  truncated: { ...shared.truncated, sentence: null },
   prepared: event(
     'election',
     { ...ballot, wanted: text },

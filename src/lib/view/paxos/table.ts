@@ -5,7 +5,7 @@ import { eraColour } from '../colours.ts';
 import type { Moment } from '../time/run.ts';
 import type { SeatView } from '../types.ts';
 
-type Seat = Pick<SeatView, 'name' | 'summary'>;
+type Seat = Pick<SeatView, 'name' | 'summary' | 'stale'>;
 type Deed = BallotSummary['deeds'][number];
 
 export interface Card {
@@ -171,7 +171,10 @@ function verdictOf(seats: readonly Seat[], { rows, chosen, knowers }: Omit<Table
   const subject = chosen ? `“${chosen.text}” is chosen` : 'The slot is decided';
   if (knowers.length === seats.length) return `${subject}, and all know it.`;
   if (knowers.length > 0) return `${subject}. It is known to ${list(knowers)}.`;
-  return chosen ? `${subject}, and nobody knows it yet.` : 'Nothing is chosen yet.';
+  if (chosen) return `${subject}, and nobody knows it yet.`;
+  const unheard = seats.filter(({ stale }) => stale).map(({ name }) => name);
+  if (unheard.length === 0) return 'Nothing is chosen yet.';
+  return `This screen does not hear ${list(unheard)}, so it cannot tell whether a value is chosen.`;
 }
 
 /** The clock looks at the same pictures again with each new one. */

@@ -48,11 +48,11 @@ export function logKey(index: number): string {
 }
 
 /** `prefix` with as many zeros as a number of 0, 1, 2 … digits needs to fill 16 places. */
-function padded(prefix: string): readonly string[] {
+export function padded(prefix: string): readonly string[] {
   return Array.from({ length: 17 }, (_, digits) => prefix + '0'.repeat(16 - digits));
 }
 
-function numbered(prefixes: readonly string[], index: number): string {
+export function numbered(prefixes: readonly string[], index: number): string {
   const text = String(index);
   return (prefixes[text.length] as string) + text;
 }

@@ -6,7 +6,7 @@ import { sliceOf } from '../kit/slices.ts';
 import { latestConfiguration } from '../log/log.ts';
 import { restore as restoreService } from '../log/snapshots.ts';
 import { persistSnapshot } from './durable.ts';
-import { forgetUpTo, learn } from './execution.ts';
+import { endProposals, forget, learn } from './execution.ts';
 import { stepDown } from './leader.ts';
 import { valueBytes, type Message, type Vote } from './messages.ts';
 import { arm, disarm, officeOf, send, tell, timers, type Paxos, type Snapshot } from './state.ts';
@@ -91,7 +91,8 @@ export function restore(paxos: Paxos, slot: number, index: number, data: string)
   if (officeOf(state)) stepDown(paxos, 'outbid');
   state.decidedUpTo = slot;
   const slots = [state.accepted, state.promises, state.tallies].flatMap((map) => [...map.keys()]);
-  forgetUpTo(paxos, slot, slots);
+  for (const old of slots) if (old <= slot) forget(state, old);
+  endProposals(paxos, slot);
   for (const old of state.decided.keys()) if (old <= slot) state.decided.delete(old);
   return true;
 }
@@ -101,7 +102,9 @@ export function compact(paxos: Paxos): void {
   const { state, context, rules } = paxos;
   const { decidedUpTo: slot, lastApplied: index, decided } = state;
   state.snapshot = snapshotOf(paxos, slot, index, JSON.stringify(context.service.checkpoint()));
-  for (const old of decided.keys()) if (old <= slot - rules.slotsKept) decided.delete(old);
+  const kept = [...decided.values()].filter((vote) => vote.slot > slot - rules.slotsKept);
+  decided.clear();
+  for (const vote of kept) decided.set(vote.slot, vote);
   persistSnapshot(paxos);
   tell(paxos, { note: 'compacted', lastIncludedIndex: slot, baseIndex: slot });
 }

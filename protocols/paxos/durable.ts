@@ -7,14 +7,20 @@ import { integerSchema } from '../contract/client.ts';
 import type { DurableState, Json, Write } from '../contract/replica.ts';
 import { damage, readAs, readAt, readBack } from '../kit/damage.ts';
 import { slicesOf } from '../kit/slices.ts';
+import { numbered, padded } from '../log/durable.ts';
 import { restore } from './catching-up.ts';
 import { execute } from './execution.ts';
 import { countSchema, noop, voteSchema, type Vote } from './messages.ts';
 import { promisedIn, record, tell, type Paxos } from './state.ts';
 
-/** 16 digits are enough for every number, and the keys sort like the numbers. */
-export const keyOf = (kind: 'promise' | 'slot' | 'snapshot', n: number): string =>
-  `${kind}/${String(n).padStart(16, '0')}`;
+const prefixes = {
+  promise: padded('promise/'),
+  slot: padded('slot/'),
+  snapshot: padded('snapshot/'),
+};
+
+export const keyOf = (kind: keyof typeof prefixes, n: number): string =>
+  numbered(prefixes[kind], n);
 
 /** Writes should stay small. */
 const recordCharactersMax = 8_192;

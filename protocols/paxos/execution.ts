@@ -4,7 +4,7 @@ import { isRepeat } from '../contract/service.ts';
 import { isSame } from '../kit/same.ts';
 import { stepDown } from './leader.ts';
 import type { Vote } from './messages.ts';
-import { disarm, officeOf, tell, timers, type Paxos } from './state.ts';
+import { disarm, officeOf, tell, timers, type Paxos, type PaxosState } from './state.ts';
 import { textOf } from './summary.ts';
 
 /** These votes are chosen. */
@@ -48,18 +48,20 @@ function settle(paxos: Paxos, { slot, value }: Vote): void {
     if (!state.setting.isLed) state.slotsLost++;
     tell(paxos, { note: 'slotLost', slot, wanted: textOf(wanted), value: textOf(value) });
   }
-  forgetUpTo(paxos, slot, [slot]);
+  forget(state, slot);
+  endProposals(paxos, slot);
 }
 
-/** The `slots` up to `upTo` are decided, so their votes and ballots have ended. */
-export function forgetUpTo(paxos: Paxos, upTo: number, slots: Iterable<number>): void {
+/** `slot` is decided, so its votes have ended. */
+export function forget({ accepted, tallies, promises, setting }: PaxosState, slot: number): void {
+  accepted.delete(slot);
+  if (setting.fastSteps > 0) tallies.delete(slot);
+  if (!setting.isLed) promises.delete(slot);
+}
+
+/** All slots up to `upTo` are decided, so its proposals for them have ended. */
+export function endProposals(paxos: Paxos, upTo: number): void {
   const { state } = paxos;
-  for (const slot of slots) {
-    if (slot > upTo) continue;
-    state.accepted.delete(slot);
-    state.tallies.delete(slot);
-    if (!state.setting.isLed) state.promises.delete(slot);
-  }
   if ((state.offeredIn ?? Infinity) <= upTo) state.offeredIn = null;
   if (state.offeredIn === null) disarm(paxos, timers.retry);
   if (state.setting.isLed) return;

@@ -107,7 +107,7 @@ export function onCommit(paxos: Paxos, from: ReplicaId, news: Message<'Commit' |
     if (!state.decided.has(slot) && !rules.isLeadersValue(vote, news.ballot, state.setting)) break;
     chosen.push(vote);
   }
-  learn(paxos, chosen);
+  if (chosen.length > 0) learn(paxos, chosen);
   fetchUpTo(paxos, from, news.decidedUpTo);
 }
 

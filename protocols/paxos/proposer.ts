@@ -24,9 +24,22 @@ export function newProposer(paxos: Paxos, phase: Proposer['phase'], classicSlots
   const ballot = rules.nextBallot(above, voters.indexOf(self), voters.length);
   if (ballot > limits.integerMax) return null;
   const proposer: Proposer = {
-    ...{ phase, ballot, slot, classicSlots, heard: new Set([self]), reports: new Map() },
-    ...{ open: new Map(), last: 0, recoveredUpTo: 0, overdueUpTo: 0, beats: 0, leaseRound: 0 },
-    ...{ ...initialLeading(), rounds: new Map(), toldUpTo: 0, collidedAt: null },
+    phase,
+    ballot,
+    slot,
+    classicSlots,
+    heard: new Set([self]),
+    reports: new Map(),
+    open: new Map(),
+    last: 0,
+    recoveredUpTo: 0,
+    overdueUpTo: 0,
+    beats: 0,
+    leaseRound: 0,
+    rounds: new Map(),
+    toldUpTo: 0,
+    collidedAt: null,
+    ...initialLeading(),
   };
   return proposer;
 }

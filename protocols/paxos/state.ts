@@ -118,12 +118,32 @@ export interface Paxos extends Core {
 
 export function initialState(context: ReplicaContext, setting: Setting): PaxosState {
   return {
-    ...{ ...initialLogState(context), role: { name: 'follower' }, voters: context.voters },
-    ...{ setting, stopped: null, promises: new Map(), accepted: new Map() },
-    ...{ decided: new Map(), decidedUpTo: 0, storedUpTo: 0, unstored: [] },
-    ...{ snapshot: null, lent: null, incoming: null, proposer: null, seen: 0, waiting: [] },
-    ...{ running: new Set(), failures: 0, slotsLost: 0, polls: 0, idleSince: 0 },
-    ...{ anyFrom: null, offeredIn: null, tallies: new Map(), deeds: [] },
+    role: { name: 'follower' },
+    voters: context.voters,
+    setting,
+    stopped: null,
+    promises: new Map(),
+    accepted: new Map(),
+    decided: new Map(),
+    decidedUpTo: 0,
+    storedUpTo: 0,
+    unstored: [],
+    lent: null,
+    incoming: null,
+    proposer: null,
+    seen: 0,
+    waiting: [],
+    running: new Set(),
+    failures: 0,
+    slotsLost: 0,
+    polls: 0,
+    idleSince: 0,
+    anyFrom: null,
+    offeredIn: null,
+    tallies: new Map(),
+    deeds: [],
+    ...initialLogState(context),
+    snapshot: null,
   };
 }
 

@@ -90,8 +90,8 @@ export class Timeline {
       this.#reports(replicas, this.frames[i - 1], told),
     );
     simulation.start();
-    // A replica that the script crashes at once still shows its state.
-    if (this.frames.length === 0) this.#capture();
+    // A replica that the script crashes at once still shows its state, and its start is told before the first step.
+    this.#capture();
     this.advance(0);
   }
 

@@ -62,6 +62,7 @@ export const scenarios: readonly Scenario[] = [
     title,
     intro: 'A leader crashes with two open transactions. Which of them survives?',
     script: byHand(title, 5, movesOf(acts)),
+    showsPicture: true,
     versions: [
       {
         title: '',

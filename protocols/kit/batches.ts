@@ -56,6 +56,7 @@ export function cutIntoBatches<T>(
   bytesOf: (item: T) => number,
   countMax: number,
 ): (readonly T[])[] {
+  if (items.length === 1) return [items];
   const batches: (readonly T[])[] = [];
   let start = 0;
   let bytes = 0;

@@ -46,7 +46,7 @@ export function proposeWaiting(paxos: Paxos): void {
     if (end <= office.last) return;
     propose(paxos, office, office.last + 1, waiting.splice(0, end - office.last));
   }
-  const [first] = waiting;
+  const first = waiting[0];
   if (!first || (office && office.last + 1 < anyFrom)) return;
   const slot = Math.max(freeSlot(paxos), office ? anyFrom : 0);
   if (slot < anyFrom) {

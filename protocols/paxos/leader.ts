@@ -150,7 +150,7 @@ export function onHeartbeatTimeout(paxos: Paxos, office: Proposer): void {
     const proposal = office.open.get(slot);
     if (state.decided.has(slot)) continue;
     if (proposal) {
-      const silent = state.voters.filter((id) => !proposal.acceptors.has(id));
+      const silent = state.voters.filter((id) => !proposal.acceptors.includes(id));
       send(paxos, silent, acceptOf(paxos, office, slot, [proposal.vote.value]));
     } else if (slot >= (state.anyFrom ?? Infinity)) repair(paxos, office, slot);
   }

@@ -122,7 +122,7 @@ export function propose(paxos: Paxos, proposer: Proposer, first: number, values:
   for (const batch of cutIntoBatches(values, valueBytes, limits.slotsUndecidedMax)) {
     send(paxos, state.voters, acceptOf(paxos, proposer, slot, batch));
     for (const value of batch) {
-      proposer.open.set(slot, { vote: { slot, ballot, step, value }, acceptors: new Set() });
+      proposer.open.set(slot, { vote: { slot, ballot, step, value }, acceptors: [] });
       proposer.last = Math.max(proposer.last, slot++);
     }
     proposer.toldUpTo = state.decidedUpTo;
@@ -153,8 +153,8 @@ export function onAccepted(paxos: Paxos, from: ReplicaId, message: Message<'Acce
   const chosen: Vote[] = [];
   for (let i = 0; i < Math.min(count, limits.slotsUndecidedMax); i++) {
     const proposal = proposer.open.get(slot + i);
-    if (!proposal || state.decided.has(slot + i)) continue;
-    const { size } = proposal.acceptors.add(from);
+    if (!proposal || proposal.acceptors.includes(from) || state.decided.has(slot + i)) continue;
+    const size = proposal.acceptors.push(from);
     if (size >= rules.classicQuorum(state.voters.length)) chosen.push(proposal.vote);
   }
   const first = chosen[0];

@@ -46,7 +46,7 @@ export function createReplica(
       state.role = officeOf(state) ?? following;
       state.currentTerm = state.promises.get(0) ?? 0;
       state.commitIndex = state.lastApplied;
-      updateReads(paxos);
+      if (state.role !== following || state.queries.size > 0) updateReads(paxos);
       return paxos.effects;
     },
   };

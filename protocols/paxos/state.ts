@@ -27,7 +27,7 @@ export interface Proposer extends Leading {
   readonly heard: Set<ReplicaId>;
   readonly reports: Map<ReplicaId, Report>;
   /** Its proposals in slots that it has not executed. */
-  readonly open: Map<number, { readonly vote: Vote; readonly acceptors: Set<ReplicaId> }>;
+  readonly open: Map<number, { readonly vote: Vote; readonly acceptors: ReplicaId[] }>;
   /** The highest slot that is in use, as far as it knows. */
   last: number;
   /** `last` when it began to lead, and when it last looked for slots that take too long. */

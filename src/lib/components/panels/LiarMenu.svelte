@@ -59,7 +59,7 @@
     </button>
     <p class="small soft">
       {liar.disabledBecause ??
-        'It keeps working, but sends false messages to some of the others, signed with your key.'}
+        'It keeps working, but sends false messages to some of the others, in your name.'}
     </p>
     {#if problem}<p class="small" role="status">{problem}</p>{/if}
   {:else}

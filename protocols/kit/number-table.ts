@@ -27,6 +27,10 @@ export class NumberTable<T> {
     return this.#displaced.size === 0 ? undefined : this.#displaced.get(number);
   }
 
+  has(number: number): boolean {
+    return this.get(number) !== undefined;
+  }
+
   /** `number` must be an integer of at least 0. */
   set(number: number, value: T): void {
     const holder = this.#numbers[this.#placeOf(number)];

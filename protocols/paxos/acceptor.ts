@@ -21,7 +21,8 @@ export function onPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'Prepa
   if (!rules.mayPromise(promised, ballot)) return refuse(paxos, from, prepare);
   if (ballot > promised && from !== state.leaderId && !rules.mayElect(hearsLeader(state))) return;
   promise(paxos, slot, ballot);
-  const votes = [...state.accepted.values()]
+  const votes = state.accepted
+    .values()
     .filter((vote) => (isLed ? vote.slot >= slot : vote.slot === slot))
     .map((vote) => rules.reported(vote, promised));
   const pieces = cutIntoBatches(votes, ({ value }) => valueBytes(value), limits.slotsUndecidedMax);

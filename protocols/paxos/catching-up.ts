@@ -102,9 +102,7 @@ export function compact(paxos: Paxos): void {
   const { state, context, rules } = paxos;
   const { decidedUpTo: slot, lastApplied: index, decided } = state;
   state.snapshot = snapshotOf(paxos, slot, index, JSON.stringify(context.service.checkpoint()));
-  const kept = [...decided.values()].filter((vote) => vote.slot > slot - rules.slotsKept);
-  decided.clear();
-  for (const vote of kept) decided.set(vote.slot, vote);
+  for (const old of decided.keys()) if (old <= slot - rules.slotsKept) decided.delete(old);
   persistSnapshot(paxos);
   tell(paxos, { note: 'compacted', lastIncludedIndex: slot, baseIndex: slot });
 }

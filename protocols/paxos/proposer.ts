@@ -2,6 +2,7 @@
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import { cutIntoBatches } from '../kit/batches.ts';
+import { NumberTable } from '../kit/number-table.ts';
 import { isSame } from '../kit/same.ts';
 import { initialLeading } from '../log/state.ts';
 import { promise } from './acceptor.ts';
@@ -30,7 +31,7 @@ export function newProposer(paxos: Paxos, phase: Proposer['phase'], classicSlots
     classicSlots,
     heard: new Set([self]),
     reports: new Map(),
-    open: new Map(),
+    open: new NumberTable(),
     last: 0,
     recoveredUpTo: 0,
     overdueUpTo: 0,

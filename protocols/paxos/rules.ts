@@ -5,6 +5,7 @@
 import { limits } from '../contract/limits.ts';
 import { majority } from '../contract/quorum.ts';
 import type { Ticks } from '../contract/replica.ts';
+import type { NumberTable } from '../kit/number-table.ts';
 import { isSame } from '../kit/same.ts';
 import type { Value, Vote } from './messages.ts';
 export * from '../log/rules.ts';
@@ -157,7 +158,7 @@ export function isLeadersValue(vote: Vote, ballot: number, { fastSteps }: Settin
 }
 
 /** MP7: slots execute in order. A decided slot above a gap waits. */
-export function nextToExecute(decided: ReadonlyMap<number, Vote>, upTo: number): Vote | undefined {
+export function nextToExecute(decided: NumberTable<Vote>, upTo: number): Vote | undefined {
   return decided.get(upTo + 1);
 }
 

@@ -2,6 +2,7 @@
 import type { ReplicaId } from '../contract/ids.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect, Ticks } from '../contract/replica.ts';
+import { NumberTable } from '../kit/number-table.ts';
 import { arm as setTimer, initialLogState } from '../log/state.ts';
 import type { Core, Leading, LogState, Snapshot as LogSnapshot } from '../log/state.ts';
 import type { PaxosNote } from './events.ts';
@@ -27,7 +28,7 @@ export interface Proposer extends Leading {
   readonly heard: Set<ReplicaId>;
   readonly reports: Map<ReplicaId, Report>;
   /** Its proposals in slots that it has not executed. */
-  readonly open: Map<number, { readonly vote: Vote; readonly acceptors: ReplicaId[] }>;
+  readonly open: NumberTable<{ readonly vote: Vote; readonly acceptors: ReplicaId[] }>;
   /** The highest slot that is in use, as far as it knows. */
   last: number;
   /** `last` when it began to lead, and when it last looked for slots that take too long. */
@@ -71,10 +72,10 @@ export interface PaxosState extends LogState {
   /** On the disk, by `promiseKey`. A promise never falls. */
   readonly promises: Map<number, number>;
   /** On the disk: its last vote in each slot above `decidedUpTo`. No vote is above the promise. */
-  readonly accepted: Map<number, Vote>;
+  readonly accepted: NumberTable<Vote>;
 
   /** The vote that was chosen, by slot. It has gaps above `decidedUpTo`, and lacks slots far behind the snapshot. */
-  readonly decided: Map<number, Vote>;
+  readonly decided: NumberTable<Vote>;
   /** All slots up to here are decided and executed. */
   decidedUpTo: number;
   /** `decidedUpTo` on the disk. It follows with the next write; `unstored` are the decisions that the disk lacks. */
@@ -123,8 +124,8 @@ export function initialState(context: ReplicaContext, setting: Setting): PaxosSt
     setting,
     stopped: null,
     promises: new Map(),
-    accepted: new Map(),
-    decided: new Map(),
+    accepted: new NumberTable(),
+    decided: new NumberTable(),
     decidedUpTo: 0,
     storedUpTo: 0,
     unstored: [],

@@ -82,7 +82,7 @@ export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
   const { self, voters, proposer, leaderId: leader, decided, decidedUpTo, stopped } = state;
   const term = state.promises.get(rules.promiseKey(state.setting, decidedUpTo + 1)) ?? 0;
   // If a leader has not proposed an older vote again, its own values will replace it.
-  const open = [...state.accepted.values()].filter(({ ballot }) => !leader || ballot === term);
+  const open = state.accepted.values().filter(({ ballot }) => !leader || ballot === term);
   const lastIndex = Math.max(decidedUpTo, ...open.map(({ slot }) => slot));
   const log: EntrySummary[] = [];
   for (let index = Math.max(1, lastIndex - logTailMax + 1); index <= lastIndex; index++) {

@@ -57,7 +57,7 @@ export class Desk {
   /** The values of the slots that `i` has executed; `-` is a no-op. */
   log(i: number): string {
     const { decided, decidedUpTo } = this.state(i);
-    const votes = [...decided.values()].filter(({ slot }) => slot <= decidedUpTo);
+    const votes = decided.entries().flatMap(([slot, vote]) => (slot <= decidedUpTo ? vote : []));
     const texts = votes
       .sort((a, b) => a.slot - b.slot)
       .map(({ value }) =>

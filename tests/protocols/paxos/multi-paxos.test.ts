@@ -62,7 +62,10 @@ test('[MP8] a leader that learns another value for its slot announces nothing mo
   desk.elect(2, [2, 3, 4]);
   desk.write(2, 'new');
   desk.flow([2, 3, 4]);
-  const votes = [...desk.state(2).decided.values()];
+  const votes = desk
+    .state(2)
+    .decided.entries()
+    .map(([, vote]) => vote);
   desk.land({ from: 2, to: 0, name: '', message: { type: 'Decided', votes, decidedUpTo: 1 } });
   desk.beat(0, 1, [0, 1]);
   expect([desk.log(0), desk.log(1), leaders(desk)]).toEqual(['new', '', [2]]);

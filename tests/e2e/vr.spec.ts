@@ -29,12 +29,17 @@ test('[VRS2] four tabs commit under load, lose their primary, and go on', async 
 
 test('[VR14] a backup that lost the StartView keeps its label until it has fetched the log', async () => {
   const { tabs } = await begin({ protocol: 'vr', profile: 'lecture' });
-  const [ana, ben, dan] = [at(tabs, 0), at(tabs, 1), at(tabs, 3)];
+  const [ana, ben, cleo, dan] = [at(tabs, 0), at(tabs, 1), at(tabs, 2), at(tabs, 3)];
   await write(ana.page, 'before', 'view 1');
   await cutOff(dan.page, [ben]);
   await press(lever(ana.page, 'Crash'));
   await press(lever(ana.page, 'Restart from its disk'));
   await expect(events(ana.page)).toContainText('Ben starts view 1', soon);
+  // News of Ben's step is faster than its StartView, which must be lost before Dan heals the link.
+  for (const { name, page } of [ana, cleo]) {
+    const label = async () => (await seat(page, name)).summary?.detail;
+    await expect.poll(label, soon).toMatchObject({ lastNormal: 1 });
+  }
   const own = async () => (await seat(dan.page, 'Dan')).summary;
   await expect.poll(own, soon).toMatchObject({ term: 1, lastIndex: 1, detail: { lastNormal: 0 } });
   await press(lever(dan.page, 'Heal all my links'));

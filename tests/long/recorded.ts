@@ -121,7 +121,9 @@ export async function recorded(options: LongOptions, report: Report): Promise<vo
       const protocol = protocolNames[run % protocolNames.length] as ProtocolName;
       const { behaviours } = harnessOf(protocol);
       const [kind] = protocols[protocol].signed ? random.some(behaviours, 1) : [];
-      const faults = { crash: run % 2 === 0, lie: kind?.id ?? null };
+      // Each protocol gets a crash in every second one of its runs.
+      const turn = Math.floor(run / protocolNames.length) + protocolNames.indexOf(protocol);
+      const faults = { crash: turn % 2 === 0, lie: kind?.id ?? null };
       const name = `run ${run}, ${protocol}, ${JSON.stringify(faults)}`;
       const words = await play(room, protocol, faults);
       steps += words.steps;

@@ -1,20 +1,17 @@
 /** What a PBFT replica tells the screens: what it did, and why it refused something. */
 import {
   count,
-  epochEnded,
   event,
   eventTable,
   flag,
   number,
   oneOf,
-  operation,
-  optional,
-  repeated,
   replica,
   text,
   type NoteOf,
   type ReasonOf,
 } from '../contract/events.ts';
+import { slotEvents } from '../slots/events.ts';
 import { reasons } from './reasons.ts';
 
 const stranger = 'it has no vote';
@@ -79,11 +76,6 @@ const events = {
     },
     '{who} does not count the {kind} of {from} for slot {n}: {reason}',
     { rule: { 'of-primary': 'P6', 'second-digest': 'P7' } },
-  ),
-  proofRefused: event(
-    'warning',
-    { from: replica },
-    '{who} refuses a proof that {from} sent: it is not valid',
   ),
   /** `primary`: of the view that the replica asks for; `late`: of the view that it leaves. */
   viewChangeStarted: event(
@@ -151,48 +143,6 @@ const events = {
     { n: number, count: count('a command', '# commands') },
     '{who} undoes {count} of slot {n}: the view changed before the commit',
   ),
-  checkpointStable: event(
-    'plain',
-    { n: number },
-    '{who} deletes the votes up to slot {n}: a quorum has the same state there',
-    { rule: 'P11' },
-  ),
-  stateFetched: event(
-    'plain',
-    { n: number, from: replica },
-    '{who} is far behind and fetches the state after slot {n} from {from}',
-    { rule: 'P12' },
-  ),
-  stateRefused: event(
-    'warning',
-    { n: number, from: replica },
-    '{who} refuses a piece of the state that {from} sent: its digest is wrong',
-    { rule: 'P12' },
-  ),
-  /** `from` is `null` if the state was on the replica's own disk. */
-  stateInstalled: event(
-    'plain',
-    { n: number, from: optional(replica, null) },
-    '{who} goes on from the state after slot {n}, sent by {from}',
-    { rule: 'P12' },
-  ),
-  requestsRefused: event(
-    'plain',
-    {
-      reason: oneOf({
-        overloaded: 'too many wait already',
-        'stopped-voting': 'it stopped signing',
-      }),
-      count: count('a command', '# commands'),
-    },
-    '{who} cannot take {count}: {reason}',
-  ),
-  operationRefused: event(
-    'plain',
-    { operation },
-    '{who} cannot {operation}: PBFT has no such operation',
-  ),
-  assumptionBroken: event('warning', { text }, '{who} stops signing: {text}'),
   recovered: event(
     'plain',
     {
@@ -203,8 +153,7 @@ const events = {
     '{who} is back in view {view}, with {stable} and {slots} on its disk',
     { rule: 'P22' },
   ),
-  repeated,
-  epochEnded,
+  ...slotEvents({ title: 'PBFT', slot: 'slot', checkpoints: 'P11', transfer: 'P12' }),
 };
 
 export const pbftEvents = eventTable(events, reasons);

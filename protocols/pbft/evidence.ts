@@ -13,7 +13,6 @@ import {
 import { byzantineQuorum, faultsTolerated } from '../contract/quorum.ts';
 import { sayTheSame, type Signed, signedSchema } from '../kit/signed.ts';
 import {
-  checkpointSchema,
   type Commit,
   commitSchema,
   type NewView,
@@ -24,8 +23,10 @@ import {
   type ViewChange,
   viewChangeSchema,
 } from './messages.ts';
+import { checkpointSchema } from '../slots/messages.ts';
 import { reasonToRefuseNewView, reasonToRefuseViewChange } from './rules.ts';
 import { primaryOf, settingOf } from './setting.ts';
+import { doubleCheckpoint } from '../slots/evidence.ts';
 import { detailOf } from './summary.ts';
 import { shortDigest as short } from '../kit/digest.ts';
 
@@ -187,17 +188,6 @@ export const doubleVote: Kind = {
         ? `${a.kind} for ${digestsOf(a, b)}`
         : `${a.kind} for ${short(a.digest)} and ${b.kind} for ${short(b.digest)}`;
     return `signed ${what} in slot ${n} of view ${view}`;
-  },
-};
-
-/** PI4: the committed commands determine the state after slot n. */
-const doubleCheckpoint: Kind = {
-  id: 'E3',
-  title: 'two checkpoints of one slot',
-  convicts(parts) {
-    const [first, second] = twoOf(parts, ['CHECKPOINT']) ?? [];
-    if (!first || !second || first.n !== second.n || first.digest === second.digest) return null;
-    return `claims the states ${digestsOf(first, second)} after slot ${first.n}`;
   },
 };
 

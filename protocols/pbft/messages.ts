@@ -1,13 +1,19 @@
 /** The messages of PBFT and their schemas. */
 import * as v from 'valibot';
 import { integerSchema } from '../contract/client.ts';
-import { digester, digestSchema } from '../kit/digest.ts';
+import { digestSchema } from '../kit/digest.ts';
 import { limits } from '../contract/limits.ts';
-import { type Batch, batchSchema, writeBatch } from '../kit/signed-batch.ts';
+import { type Batch, batchSchema } from '../kit/signed-batch.ts';
 import { type Signed, signedSchema } from '../kit/signed.ts';
-
-/** D(m) of a pre-prepare, m a batch. */
-export const digestOf: (batch: Batch) => string = digester('synod/pbft/batch/5', writeBatch);
+import {
+  type Checkpoint,
+  checkpointSchema,
+  digestOf,
+  sequenceSchema,
+  type SlotMessage,
+  slotSchemas,
+  voters,
+} from '../slots/messages.ts';
 
 /** d_null: the digest of the null request, which executes as a no-op (§4.4). */
 export const nullDigest = digestOf([]);
@@ -37,13 +43,6 @@ export interface Prepare {
 export interface Commit {
   readonly kind: 'COMMIT';
   readonly view: number;
-  readonly n: number;
-  readonly digest: string;
-}
-
-/** ⟨CHECKPOINT, n, d, i⟩: the state after slot `n`, client table included (§4.3). */
-export interface Checkpoint {
-  readonly kind: 'CHECKPOINT';
   readonly n: number;
   readonly digest: string;
 }
@@ -80,6 +79,13 @@ export interface NewView {
 /** Everything a replica of PBFT signs. */
 export type PbftStatement = PrePrepare | Prepare | Commit | Checkpoint | ViewChange | NewView;
 
+/** A decision with its proof: a quorum of commits of one view. Valid in any view; helps replicas that fell behind. */
+export interface Decided {
+  readonly type: 'DECIDED';
+  readonly batch: Batch;
+  readonly commits: readonly Signed<Commit>[];
+}
+
 export type PbftMessage =
   | {
       readonly type: 'PRE-PREPARE';
@@ -88,23 +94,13 @@ export type PbftMessage =
     }
   | { readonly type: 'PREPARE'; readonly statement: Signed<Prepare> }
   | { readonly type: 'COMMIT'; readonly statement: Signed<Commit> }
-  | { readonly type: 'CHECKPOINT'; readonly statement: Signed<Checkpoint> }
   | { readonly type: 'VIEW-CHANGE'; readonly statement: Signed<ViewChange> }
   | { readonly type: 'NEW-VIEW'; readonly statement: Signed<NewView> }
-  /** A backup forwards requests of clients (P3). */
-  | { readonly type: 'REQUEST'; readonly requests: Batch }
-  /** A decision with its proof: a quorum of commits of one view. Valid in any view; helps replicas that fell behind. */
-  | { readonly type: 'DECIDED'; readonly batch: Batch; readonly commits: readonly Signed<Commit>[] }
-  /** A stable checkpoint with its proof. */
-  | { readonly type: 'STABLE'; readonly checkpoints: readonly Signed<Checkpoint>[] }
-  /** Offers a state if the decisions are deleted: a stable checkpoint, and the digests of all pieces of its state. */
-  | {
-      readonly type: 'STATE';
-      readonly checkpoints: readonly Signed<Checkpoint>[];
-      readonly pieces: readonly string[];
-    }
+  | Decided
   | { readonly type: 'BATCH'; readonly n: number; readonly batch: Batch }
-  | TransferMessage;
+  | Status
+  | FetchBatch
+  | SlotMessage;
 
 // Messages that find out what another replica lacks, and deliver it. They are not signed: their content proves itself.
 
@@ -130,71 +126,12 @@ export interface FetchBatch {
   readonly digest: string;
 }
 
-/** Asks for the decisions after `executed`, up to one window above `stable`; or for a state if they are deleted. */
-export interface FetchDecided {
-  readonly type: 'FETCH-DECIDED';
-  readonly stable: number;
-  readonly executed: number;
-}
-
-/** Asks for pieces of the state at checkpoint `n`, by their index. */
-export interface Fetch {
-  readonly type: 'FETCH';
-  readonly n: number;
-  readonly pieces: readonly number[];
-}
-
-/** One piece of the state at checkpoint `n`. */
-export interface StateData {
-  readonly type: 'DATA';
-  readonly n: number;
-  readonly piece: number;
-  readonly data: string;
-}
-
-export type TransferMessage = Status | FetchBatch | FetchDecided | Fetch | StateData;
-
-/** A sequence number: from 1. */
-const sequenceSchema = v.pipe(integerSchema, v.minValue(1));
 const slotsSchema = v.pipe(v.array(sequenceSchema), v.maxLength(limits.slotsInWindowMax));
-
-const transferSchemas = [
-  v.strictObject({
-    type: v.literal('STATUS'),
-    view: integerSchema,
-    active: v.boolean(),
-    stable: integerSchema,
-    executed: integerSchema,
-    prePrepared: slotsSchema,
-    prepared: slotsSchema,
-    reply: v.boolean(),
-  }),
-  v.strictObject({ type: v.literal('FETCH-BATCH'), n: sequenceSchema, digest: digestSchema }),
-  v.strictObject({
-    type: v.literal('FETCH-DECIDED'),
-    stable: integerSchema,
-    executed: integerSchema,
-  }),
-  v.strictObject({
-    type: v.literal('FETCH'),
-    n: sequenceSchema,
-    pieces: v.pipe(v.array(integerSchema), v.maxLength(limits.chunksInFlightMax)),
-  }),
-] as const;
-
-const voters = <T>(item: v.GenericSchema<unknown, T>) =>
-  v.pipe(v.array(item), v.maxLength(limits.votersMax));
 
 const slotEntries = { view: integerSchema, n: sequenceSchema, digest: digestSchema };
 export const prePrepareSchema = v.strictObject({ kind: v.literal('PRE-PREPARE'), ...slotEntries });
 export const prepareSchema = v.strictObject({ kind: v.literal('PREPARE'), ...slotEntries });
 export const commitSchema = v.strictObject({ kind: v.literal('COMMIT'), ...slotEntries });
-
-export const checkpointSchema = v.strictObject({
-  kind: v.literal('CHECKPOINT'),
-  n: sequenceSchema,
-  digest: digestSchema,
-});
 
 export const preparedCertificateSchema: v.GenericSchema<unknown, PreparedCertificate> =
   v.strictObject({
@@ -220,6 +157,9 @@ export const newViewSchema: v.GenericSchema<unknown, NewView> = v.strictObject({
   ),
 });
 
+// The simulator picks message types by their place in this list, so another order would change the run of a seed.
+const [checkpoint, request, stable, ...transfer] = slotSchemas;
+
 export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('type', [
   v.strictObject({
     type: v.literal('PRE-PREPARE'),
@@ -228,30 +168,27 @@ export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('t
   }),
   v.strictObject({ type: v.literal('PREPARE'), statement: signedSchema(prepareSchema) }),
   v.strictObject({ type: v.literal('COMMIT'), statement: signedSchema(commitSchema) }),
-  v.strictObject({ type: v.literal('CHECKPOINT'), statement: signedSchema(checkpointSchema) }),
+  checkpoint,
   v.strictObject({ type: v.literal('VIEW-CHANGE'), statement: signedSchema(viewChangeSchema) }),
   v.strictObject({ type: v.literal('NEW-VIEW'), statement: signedSchema(newViewSchema) }),
-  v.strictObject({ type: v.literal('REQUEST'), requests: batchSchema }),
+  request,
   v.strictObject({
     type: v.literal('DECIDED'),
     batch: batchSchema,
     commits: voters(signedSchema(commitSchema)),
   }),
-  v.strictObject({
-    type: v.literal('STABLE'),
-    checkpoints: voters(signedSchema(checkpointSchema)),
-  }),
+  stable,
   v.strictObject({ type: v.literal('BATCH'), n: sequenceSchema, batch: batchSchema }),
-  ...transferSchemas,
   v.strictObject({
-    type: v.literal('STATE'),
-    checkpoints: voters(signedSchema(checkpointSchema)),
-    pieces: v.pipe(v.array(digestSchema), v.maxLength(limits.statePiecesMax)),
+    type: v.literal('STATUS'),
+    view: integerSchema,
+    active: v.boolean(),
+    stable: integerSchema,
+    executed: integerSchema,
+    prePrepared: slotsSchema,
+    prepared: slotsSchema,
+    reply: v.boolean(),
   }),
-  v.strictObject({
-    type: v.literal('DATA'),
-    n: sequenceSchema,
-    piece: integerSchema,
-    data: v.pipe(v.string(), v.maxLength(limits.chunkCharactersMax)),
-  }),
+  v.strictObject({ type: v.literal('FETCH-BATCH'), n: sequenceSchema, digest: digestSchema }),
+  ...transfer,
 ]);

@@ -4,21 +4,15 @@ import type { Relevance } from '../contract/protocol.ts';
 import { say, type Signed } from '../kit/signed.ts';
 import { executeReady, executeTentatively, onDecided } from './execution.ts';
 import { waitForBatch } from './clients.ts';
-import { batchWrite, noBatchWrite, preparedWrite, prePrepareWrite } from './durable.ts';
+import { preparedWrite, prePrepareWrite } from './durable.ts';
+import { batchWrite, noBatchWrite } from '../slots/durable.ts';
 import type { PrePrepareRefusal } from './events.ts';
-import {
-  type Checkpoint,
-  type Commit,
-  digestOf,
-  type PbftMessage,
-  type Prepare,
-  type PrePrepare,
-} from './messages.ts';
+import type { Commit, PbftMessage, Prepare, PrePrepare } from './messages.ts';
+import { type Checkpoint, digestOf } from '../slots/messages.ts';
 import { type Batch, describeBatch, firstBatch, requestKey } from '../kit/signed-batch.ts';
 import { isNear, isOverheard } from './rules.ts';
 import {
   batchOf,
-  committedOutcome,
   type Early,
   leads,
   type Pbft,
@@ -26,7 +20,10 @@ import {
   type Slot,
   slotAt,
 } from './state.ts';
-import { primaryOf, quorumOf } from './setting.ts';
+import { committedOutcome } from '../slots/state.ts';
+import { relevanceOfCheckpoint } from '../slots/checkpoints.ts';
+import { primaryOf } from './setting.ts';
+import { quorumOf } from '../slots/setting.ts';
 
 /** Batches in progress at once. Meanwhile requests gather and form larger batches (P4). */
 const batchesInFlightMax = 8;
@@ -259,10 +256,13 @@ function learnDecision(pbft: Pbft, { view, digest }: PrePrepare | Commit, slot: 
 }
 
 /** Reports a PREPARE by the primary and votes of strangers, but not late votes. */
-function noteIgnored({ state, effects }: Pbft, { body, signer }: Signed<Prepare | Commit>): void {
-  const { kind, view, n } = body;
+export function noteIgnored(
+  { state, effects }: Pbft,
+  { body, signer }: Signed<Prepare | Commit | Checkpoint>,
+): void {
+  const { kind, n } = body;
   const isVoter = state.setting.voters.includes(signer);
-  const isPrimary = kind === 'PREPARE' && signer === primaryOf(view, state.setting);
+  const isPrimary = kind === 'PREPARE' && signer === primaryOf(body.view, state.setting);
   if (isVoter && !isPrimary) return;
   const reason = isVoter ? 'of-primary' : 'stranger';
   effects.push({ type: 'note', note: { note: 'voteIgnored', from: signer, kind, n, reason } });
@@ -341,20 +341,6 @@ function relevanceOfCommit(state: PbftState, { body, signer }: Signed<Commit>): 
   if (slot?.decision) return slot.decision.digest === body.digest ? 'settled' : 'needed';
   const held = slot ? equalVotes(slot.commits, body, state.self) : 0;
   return { countsFor: countsFor(body), wanted: quorumOf(state.setting) - 1 - held };
-}
-
-/** P11: needs a quorum, its own included once it has executed slot `n`. P12 handles checkpoints further ahead. */
-function relevanceOfCheckpoint(state: PbftState, { body, signer }: Signed<Checkpoint>): Relevance {
-  const { setting, stable, executed, checkpoints, self } = state;
-  const { n, digest } = body;
-  if (!setting.voters.includes(signer)) return 'needed';
-  if (n <= stable.n) return 'settled';
-  if (!isNear(n, state)) return 'needed';
-  let held = executed >= n ? 1 : 0;
-  for (const [id, own] of checkpoints) {
-    if (id !== self && own.get(n)?.body.digest === digest) held++;
-  }
-  return { countsFor: `CHECKPOINT ${n} ${digest}`, wanted: quorumOf(setting) - held };
 }
 
 /** The rules for both kinds of vote; `null` if the vote may count. P13: votes of earlier views do not count. */

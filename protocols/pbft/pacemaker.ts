@@ -1,8 +1,9 @@
 /** Every timer of a replica, and how long it runs. */
 import { answersTimer } from '../kit/answers.ts';
-import { stoppedWrite } from './durable.ts';
-import { primaryOf, weakQuorumOf } from './setting.ts';
-import { type Pbft, committedOutcome, type PbftState, slotsInOrder } from './state.ts';
+import { awaitsCheckpoint } from '../slots/checkpoints.ts';
+import { primaryOf } from './setting.ts';
+import { type Pbft, type PbftState, slotsInOrder } from './state.ts';
+import { committedOutcome } from '../slots/state.ts';
 
 export const timers = {
   /** A backup waits for one request to be executed (P14). */
@@ -99,8 +100,7 @@ function isOutstanding(state: PbftState): boolean {
 
 /** Whether this replica waits for something from the others. */
 export function needsHelp(state: PbftState): boolean {
-  if (!state.active || state.requests.size > 0 || state.proven) return true;
-  if (state.snapshots.size > 0 || hasFallenBehind(state)) return true;
+  if (!state.active || state.requests.size > 0 || awaitsCheckpoint(state)) return true;
   for (const slot of state.slots.values()) if (slot.n > state.executed) return true;
   return isLeftBehind(state);
 }
@@ -112,15 +112,6 @@ function isLeftBehind({ slots, view }: PbftState): boolean {
     for (const { body } of commits.values()) if (body.view > view) return true;
   }
   return false;
-}
-
-/** P12: f + 1 others, so at least one honest one, have executed slots beyond this replica's window. */
-function hasFallenBehind({ checkpoints, stable, setting, executed }: PbftState): boolean {
-  let beyond = 0;
-  for (const held of checkpoints.values()) {
-    if ([...held.keys()].some((n) => n > executed && n > stable.n + setting.window)) beyond++;
-  }
-  return beyond >= weakQuorumOf(setting);
 }
 
 /** The replicas that may be behind this one, judging by their messages. */
@@ -140,14 +131,4 @@ function progressOf(state: PbftState): string {
   const phase = next?.prepared?.prePrepare.body.view === view ? 2 : next?.prePrepare ? 1 : 0;
   const missing = transfer?.incoming?.missing ?? 0;
   return `${view} ${active} ${executed} ${phase} ${stable.n} ${missing}`;
-}
-
-/** The fault model is broken: from now on this replica signs and executes nothing, even after a restart. */
-export function stopSigning(pbft: Pbft, reason: string): void {
-  const { state, effects } = pbft;
-  state.stopped = reason;
-  disarmRequest(pbft);
-  disarmNewView(pbft);
-  effects.push({ type: 'persist', writes: [stoppedWrite(reason)] });
-  effects.push({ type: 'note', note: { note: 'assumptionBroken', text: reason } });
 }

@@ -6,7 +6,7 @@ import { byzantineTerms, type LetterMeaning, type Terms, viewTerms } from '../co
 import { seconds } from '../contract/words.ts';
 import type { Protocol } from '../contract/protocol.ts';
 import { byzantineQuorum } from '../contract/quorum.ts';
-import { executedAbove } from './execution.ts';
+import { executedAbove } from '../slots/execution.ts';
 import { pbftEvents, type PbftNote } from './events.ts';
 import { pbftAccountability } from './evidence.ts';
 import { messageSchema, type PbftMessage } from './messages.ts';

@@ -4,43 +4,32 @@ import { damage } from '../kit/damage.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { DurableState, Event, Replica } from '../contract/replica.ts';
 import { notYetSigned, say } from '../kit/signed.ts';
-import {
-  catchUp,
-  emptyHistory,
-  noteReached,
-  onCheckpoint,
-  onDecided,
-  onStable,
-  onState,
-  onStateData,
-  ownCheckpointsAbove,
-  restoreState,
-  sayCheckpoint,
-  snapshotFrom,
-  snapshotOf,
-  updateTransfer,
-} from './execution.ts';
+import { checkpointsAbove, noteReached } from '../slots/checkpoints.ts';
+import { emptyHistory, snapshotOf } from '../slots/execution.ts';
+import { loadStable, onSlotMessage, refuseUnless, resumeSigning } from '../slots/replica.ts';
+import { statementBytesMax } from '../slots/setting.ts';
+import { type Ordering, othersThan, stopSigning } from '../slots/state.ts';
+import { catchUp, updateTransfer } from '../slots/transfer.ts';
+import { executeReady, onDecided } from './execution.ts';
 import {
   batchOf,
   decidedIn,
   initialState,
-  onFetch,
+  leads,
   onFetchBatch,
-  onFetchDecided,
-  othersThan,
   type Pbft,
   type PbftEffect,
   type PbftState,
   type Slot,
   slotAt,
   slotsInOrder,
-  stretchFrom,
 } from './state.ts';
-import { onForwarded, onRequest } from './clients.ts';
-import { recover, type Recovered } from './durable.ts';
+import { onRequest } from './clients.ts';
+import { recover, type Recovered, slotPrefixes } from './durable.ts';
 import type { PbftNote } from './events.ts';
-import type { PbftMessage, Status, TransferMessage } from './messages.ts';
+import type { Decided, PbftMessage, Status } from './messages.ts';
 import {
+  noteIgnored,
   onBatch,
   onCommit,
   onPrepare,
@@ -57,7 +46,8 @@ import {
   laggards,
   needsHelp,
   noteStillness,
-  stopSigning,
+  disarmNewView,
+  disarmRequest,
   updateRequestTimer,
   updateStatusTimer,
   timers,
@@ -92,7 +82,13 @@ export function createReplica(
   const base = setting.tentative ? snapshotOf(0, beginning, context.service, rules) : null;
   const state = initialState(context, setting, base);
   // Copied for speed: in a bundle, each access to a module namespace calls a getter.
-  const pbft: Pbft = { state, context, rules: { ...rules }, effects: [] };
+  const pbft: Pbft = {
+    state,
+    context,
+    rules: { ...rules },
+    ordering: orderingOf(state, () => pbft),
+    effects: [],
+  };
   let started = false;
   return {
     state,
@@ -109,6 +105,37 @@ export function createReplica(
       updateStatusTimer(pbft);
       return effects;
     },
+  };
+}
+
+/** What the slot layer needs from PBFT. */
+function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
+  const { slots, queue, requests } = state;
+  return {
+    slotPrefixes,
+    leader: () => primaryOf(state.view, state.setting),
+    decided(n) {
+      const slot = slots.get(n);
+      return slot ? decidedIn(slot, pbft()) : null;
+    },
+    bytesOf: ({ batch, commits }) => bytesOfBatch(batch) + commits.length * statementBytesMax,
+    forget(n) {
+      for (const key of slots.keys()) if (key <= n) slots.delete(key);
+    },
+    onRestored() {
+      state.tentative = null;
+      state.lastProposed = Math.max(state.lastProposed, state.executed);
+      for (const key of queue.keys()) if (!requests.has(key)) queue.delete(key);
+    },
+    executeReady: () => executeReady(pbft()),
+    onWaiting(key, request) {
+      if (leads(state)) queue.set(key, request);
+    },
+    onStopped() {
+      disarmRequest(pbft());
+      disarmNewView(pbft());
+    },
+    tentativeIn: (outcome) => (pbft().rules.isTentative(outcome, state) ? state.view : null),
   };
 }
 
@@ -162,7 +189,10 @@ function onReceive(pbft: Pbft, { from, message }: Received): void {
         : onCommit(pbft, message.statement);
     }
     case 'CHECKPOINT':
-      return onCheckpoint(pbft, message.statement);
+      if (!pbft.state.setting.voters.includes(message.statement.signer)) {
+        noteIgnored(pbft, message.statement);
+      }
+      return onSlotMessage(pbft, from, message);
     case 'VIEW-CHANGE': {
       const { body, signer } = message.statement;
       notePosition(pbft, signer, body.view, body.stable);
@@ -170,18 +200,17 @@ function onReceive(pbft: Pbft, { from, message }: Received): void {
     }
     case 'NEW-VIEW':
       return onNewView(pbft, message.statement);
-    case 'REQUEST':
-      return onForwarded(pbft, message.requests);
     case 'DECIDED':
       return refuseUnless(pbft, from, onDecided(pbft, message.commits, message.batch));
-    case 'STABLE':
-      return refuseUnless(pbft, from, onStable(pbft, message.checkpoints));
-    case 'STATE':
-      return onState(pbft, from, message);
     case 'BATCH':
       return onBatch(pbft, message.n, message.batch);
+    case 'STATUS':
+      notePosition(pbft, from, message.view, message.executed);
+      return onStatus(pbft, from, message);
+    case 'FETCH-BATCH':
+      return onFetchBatch(pbft, from, message);
     default:
-      return onTransfer(pbft, from, message);
+      return onSlotMessage(pbft, from, message);
   }
 }
 
@@ -199,26 +228,6 @@ function onUnverified(pbft: Pbft, { from, message }: Unverified): void {
   late[held < 0 ? late.length : held] = statement;
 }
 
-function onTransfer(pbft: Pbft, from: Received['from'], message: TransferMessage): void {
-  switch (message.type) {
-    case 'STATUS':
-      notePosition(pbft, from, message.view, message.executed);
-      return onStatus(pbft, from, message);
-    case 'FETCH-BATCH':
-      return onFetchBatch(pbft, from, message);
-    case 'FETCH-DECIDED':
-      return onFetchDecided(pbft, from, message);
-    case 'FETCH':
-      return onFetch(pbft, from, message);
-    case 'DATA':
-      return onStateData(pbft, from, message);
-  }
-}
-
-function refuseUnless({ effects }: Pbft, from: Received['from'], isProof: boolean): void {
-  if (!isProof) effects.push({ type: 'note', note: { note: 'proofRefused', from } });
-}
-
 // Start, or restart after a crash: every statement that still matters is sent again, unchanged (P22).
 
 function onStart(pbft: Pbft, durable: DurableState): void {
@@ -234,12 +243,7 @@ function onStart(pbft: Pbft, durable: DurableState): void {
     slots: state.slots.size,
   } as const;
   effects.push({ type: 'note', note });
-  if (recovered.stopped !== null) {
-    state.stopped = recovered.stopped;
-    effects.push({ type: 'note', note: { note: 'assumptionBroken', text: recovered.stopped } });
-    return;
-  }
-  for (const checkpoint of recovered.checkpoints) sayCheckpoint(pbft, checkpoint);
+  if (!resumeSigning(pbft, recovered)) return;
   if (state.active) sayAgain(pbft, recovered);
   else sayViewChangeAgain(pbft, recovered);
   askAround(pbft);
@@ -247,16 +251,9 @@ function onStart(pbft: Pbft, durable: DurableState): void {
 
 /** Restores the state from disk. `false` if the disk is damaged. */
 function takeOver(pbft: Pbft, recovered: Recovered): boolean {
-  const { state, rules, effects } = pbft;
-  const { view, newView, viewChange, newViewSaid, stable, pieces, slots } = recovered;
-  if (stable) {
-    const snapshot = snapshotFrom(stable.n, pieces, rules);
-    if (snapshot.digest !== stable.digest || !restoreState(pbft, snapshot)) return false;
-    state.stable = stable;
-    state.stableSnapshot = snapshot;
-    state.past = [stretchFrom(stable, snapshot)];
-    effects.push({ type: 'note', note: { note: 'stateInstalled', n: stable.n, from: null } });
-  }
+  const { state, rules } = pbft;
+  const { view, newView, viewChange, newViewSaid, slots } = recovered;
+  if (!loadStable(pbft, recovered)) return false;
   state.executedBefore = recovered.executed;
   state.view = view;
   state.newView = newView;
@@ -371,12 +368,7 @@ export function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   };
   if (!status.reply) send(statusOf(state, 'reply'));
   sendView(pbft, status, send);
-  if (status.stable < state.stable.n) {
-    send({ type: 'STABLE', checkpoints: state.stable.checkpoints });
-  }
-  for (const statement of ownCheckpointsAbove(state, state.self, status.stable)) {
-    send({ type: 'CHECKPOINT', statement });
-  }
+  for (const message of checkpointsAbove(state, status.stable)) send(message);
   let bytes = 0;
   for (const slot of slotsInOrder(state)) {
     if (slot.n <= status.executed) continue;

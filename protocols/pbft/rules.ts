@@ -5,18 +5,12 @@
  * A replica calls them through an object of type {@link Rules}, so that tests can replace a rule and show why it is
  * needed.
  */
-import type { ClientRequest } from '../contract/client.ts';
-import { sha256Hex } from '../kit/digest.ts';
 import type { ReplicaId } from '../contract/ids.ts';
-import { limits } from '../contract/limits.ts';
-import type { Service, ServiceCheckpoint } from '../contract/service.ts';
 import type { Outcome } from '../contract/sessions.ts';
 import type { Signed } from '../kit/signed.ts';
 import type { NewViewRefusal, PrePrepareRefusal, ViewChangeRefusal } from './events.ts';
 import {
-  type Checkpoint,
   type Commit,
-  digestOf,
   type NewView,
   nullDigest,
   type Prepare,
@@ -26,34 +20,24 @@ import {
 } from './messages.ts';
 import type { Batch } from '../kit/signed-batch.ts';
 import {
-  type CheckpointProof,
   type PbftState,
   type Slot,
   slotsInOrder,
   type Tentative,
   type WaitingRead,
 } from './state.ts';
-import { primaryOf, quorumOf, type Setting, weakQuorumOf } from './setting.ts';
+import { primaryOf, type Setting } from './setting.ts';
+import { digestOf } from '../slots/messages.ts';
+import { isInWindow, isNear, stableProof } from '../slots/rules.ts';
+import { quorumOf, weakQuorumOf } from '../slots/setting.ts';
+import type { CheckpointProof } from '../slots/state.ts';
+
+// The rules of the window, of execution and of checkpoints (§4.3).
+export * from '../slots/rules.ts';
 
 export type Rules = typeof import('./rules.ts');
 
 // ── Normal case (§4.2) ──────────────────────────────────────────────────────────────────────────────────────────────
-
-/** P4, §4.3: slots above the stable checkpoint h, up to H = h + L. */
-export function isInWindow(
-  n: number,
-  { stable, setting }: Pick<PbftState, 'stable' | 'setting'>,
-): boolean {
-  return n > stable.n && n <= stable.n + setting.window;
-}
-
-/**
- * P9, K11: for others a checkpoint may become stable a moment earlier, so they send votes for slots beyond H. These are
- * kept, up to a limit, until this replica's window reaches them.
- */
-export function isNear(n: number, { stable, setting }: Pick<PbftState, 'stable' | 'setting'>) {
-  return n > stable.n && n <= stable.n + setting.window + limits.slotsInWindowMax;
-}
 
 /** Whether P5 may accept a refused pre-prepare later: its primary is ahead by a NEW-VIEW or a stable checkpoint. */
 export function isEarly({ view, n }: PrePrepare, state: PbftState): boolean {
@@ -174,11 +158,6 @@ export function provenDecision(
 /** P10: a slot executes once all slots below it have. */
 export function mayExecute(slot: Slot, { executed }: PbftState): boolean {
   return slot.decision !== null && slot.n === executed + 1;
-}
-
-/** P2, P18: an executed request is not executed again, but answered with its first outcome. */
-export function execute(service: Service, request: ClientRequest, index: number): Outcome {
-  return service.execute(request, index);
 }
 
 function matchingVotes<V extends Signed<Prepare | Commit>>(
@@ -375,43 +354,6 @@ export function reasonToRefuseNewView(
     return body.view === view && body.n === n && body.digest === digest;
   };
   return slots.length === prePrepares.length && slots.every(same) ? null : 'wrong-pre-prepares';
-}
-
-// The rules of checkpoints (§4.3).
-
-/** P11: a checkpoint is taken of every K-th slot. */
-export function isCheckpointDue(n: number, { checkpointEvery }: Setting): boolean {
-  return n % checkpointEvery === 0;
-}
-
-/** P2, P11: the state that later execution depends on, client table included. */
-export function checkpointed(service: Service): ServiceCheckpoint {
-  return service.checkpoint();
-}
-
-/** P11, P12: covers the digests of all pieces of the state, so that each piece can be checked as it arrives. */
-export function checkpointDigest(pieceDigests: readonly string[]): string {
-  return sha256Hex(`synod/pbft/checkpoint/1 ${pieceDigests.join(' ')}`);
-}
-
-/**
- * P11, §4.3: the checkpoint that these statements prove, or `null`. A proof needs 2f + 1 statements of different
- * replicas with the same number and digest. Checkpoint 0, the genesis, needs no proof.
- */
-export function stableProof(
-  checkpoints: readonly Signed<Checkpoint>[],
-  setting: Pick<Setting, 'voters'>,
-): CheckpointProof | null {
-  const first = checkpoints[0];
-  if (!first) return null;
-  const { n, digest } = first.body;
-  const signers = new Set(checkpoints.map(({ signer }) => signer));
-  if (signers.size !== checkpoints.length || signers.size < quorumOf(setting)) return null;
-  for (const { body, signer } of checkpoints) {
-    if (body.n !== n || body.digest !== digest) return null;
-    if (!setting.voters.includes(signer)) return null;
-  }
-  return { n, digest, checkpoints };
 }
 
 // The rules of timers (§4.5.2): what a replica waits for, and for how long.

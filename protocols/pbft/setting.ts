@@ -3,8 +3,8 @@ import type { ReadMode } from '../contract/client.ts';
 import { limits } from '../contract/limits.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { byzantineQuorum, faultsTolerated } from '../contract/quorum.ts';
-import type { World } from '../checking/schedule.ts';
 import type { Switch } from '../contract/switches.ts';
+import { type SlotSetting, statementBytesMax } from '../slots/setting.ts';
 
 // Optimisations that an epoch may turn on (Castro and Liskov, TOCS 2002, §5.1). They change what a client waits for.
 const tentative: Switch = {
@@ -43,13 +43,7 @@ export function reads(on: readonly string[]): readonly ReadMode[] {
   return switchedOn(on).readOnly ? ['quorum'] : [];
 }
 
-export interface Setting {
-  /** In the order of the roster. */
-  readonly voters: readonly ReplicaId[];
-  /** K: sequence numbers between two checkpoints (P11). */
-  readonly checkpointEvery: number;
-  /** L: sequence numbers between the last stable checkpoint h and the high water mark H (P11); a multiple of K. */
-  readonly window: number;
+export interface Setting extends SlotSetting {
   /** Whether slots are executed before they are committed (`rules.ts`). */
   readonly tentative: boolean;
   /** Whether reads are answered without being ordered (`rules.ts`). */
@@ -62,9 +56,6 @@ export interface PbftOptions {
   readonly tentative: boolean;
   readonly readOnly: boolean;
 }
-
-/** Upper bound for one signed statement about a slot as JSON text, in bytes. */
-export const statementBytesMax = 400;
 
 /** OSDI '99 has K = 100 and L = 200. Here they are smaller: a NEW-VIEW with a full window must fit one message. */
 export function settingOf(voters: readonly ReplicaId[], options: Partial<PbftOptions>): Setting {
@@ -79,19 +70,4 @@ export function settingOf(voters: readonly ReplicaId[], options: Partial<PbftOpt
 /** v mod n (§4): the primary of a view. */
 export function primaryOf(view: number, { voters }: Pick<Setting, 'voters'>): ReplicaId {
   return voters[view % voters.length] as ReplicaId;
-}
-
-/** 2f + 1 of 3f + 1: any two quorums share an honest replica. */
-export function quorumOf({ voters }: Pick<Setting, 'voters'>): number {
-  return byzantineQuorum(voters.length);
-}
-
-/** f + 1: at least one of them is honest. */
-export function weakQuorumOf({ voters }: Pick<Setting, 'voters'>): number {
-  return faultsTolerated(voters.length) + 1;
-}
-
-/** A checkpoint every `every` slots, so that short runs have many. 0: the default. */
-export function checkpointing({ every }: World['snapshots']): Partial<PbftOptions> {
-  return every === 0 ? {} : { checkpointEvery: every };
 }

@@ -1,20 +1,19 @@
 /** The state of one PBFT replica, as plain data. Handlers change it; checkers and screens read it. */
-import { mayAnswer, type Answered } from '../kit/answers.ts';
-import type { ClientQuery, ClientRequest, SignedRequest } from '../contract/client.ts';
+import type { ClientQuery, SignedRequest } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
-import { NumberTable } from '../kit/number-table.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect } from '../contract/replica.ts';
 import type { Outcome } from '../contract/sessions.ts';
+import { mayAnswer } from '../kit/answers.ts';
+import { NumberTable } from '../kit/number-table.ts';
+import type { Batch } from '../kit/signed-batch.ts';
 import type { Signed } from '../kit/signed.ts';
-import type { Transfer } from './execution.ts';
+import { type Core, initialSlotState, type SlotState, type Snapshot } from '../slots/state.ts';
 import type { PbftNote } from './events.ts';
 import {
-  type Checkpoint,
   type Commit,
-  type FetchDecided,
+  type Decided,
   type FetchBatch,
-  type Fetch,
   type NewView,
   nullDigest,
   type PbftMessage,
@@ -23,10 +22,8 @@ import {
   type PrePrepare,
   type ViewChange,
 } from './messages.ts';
-import { bytesOfBatch, type Batch } from '../kit/signed-batch.ts';
 import type { Rules } from './rules.ts';
-import { type Setting, primaryOf, statementBytesMax } from './setting.ts';
-import { listBytesMax, bytesOfText } from '../kit/batches.ts';
+import { type Setting, primaryOf } from './setting.ts';
 
 /** A batch that is committed, with the commits that prove it. */
 interface Decision {
@@ -52,35 +49,10 @@ export interface Slot {
   readonly late: Signed<Prepare | Commit>[];
 }
 
-/** The whole state after a slot, as text in pieces. */
-export interface Snapshot {
-  readonly n: number;
-  /** The digest of the checkpoint. It covers the digests of all pieces. */
-  readonly digest: string;
-  readonly pieces: readonly string[];
-  readonly pieceDigests: readonly string[];
-}
-
-/** A quorum of equal checkpoints. */
-export interface CheckpointProof {
-  readonly n: number;
-  readonly digest: string;
-  readonly checkpoints: readonly Signed<Checkpoint>[];
-}
-
 /** A pre-prepare that came before this replica could judge it. */
 export interface Early {
   readonly statement: Signed<PrePrepare>;
   readonly batch: Batch;
-}
-
-/** An executed slot. */
-export interface LedgerSlot {
-  readonly n: number;
-  /** Of the executed batch; `null` if the state after the slot was fetched. */
-  readonly digest: string | null;
-  /** h(n) at every multiple of K, `null` elsewhere. */
-  history: string | null;
 }
 
 /** A slot that is executed but not committed: the service includes it, `executed` and `index` do not. */
@@ -104,11 +76,8 @@ interface Position {
   readonly n: number;
 }
 
-export interface PbftState {
-  readonly self: ReplicaId;
+export interface PbftState extends SlotState<Decided> {
   readonly setting: Setting;
-  /** Why this replica stopped signing: its fault model was broken. `null` as long as it signs. */
-  stopped: string | null;
 
   /** Durable. The view this replica is in, or moves to; never decreases. */
   view: number;
@@ -131,12 +100,6 @@ export interface PbftState {
   readonly early: Map<string, Early>;
   /** The highest sequence number that this replica assigned as primary of `view`. */
   lastProposed: number;
-  /** Every slot up to here is committed and executed; `stable.n <= executed`. */
-  executed: number;
-  /** Commands executed so far. */
-  index: number;
-  /** The newest executed slots, back to the last two checkpoints at least. */
-  readonly ledger: NumberTable<LedgerSlot>;
   /** The slot after `executed`, if it was executed tentatively. */
   tentative: Tentative | null;
   /** The state at the start of the epoch, if a rollback may need it. */
@@ -146,24 +109,6 @@ export interface PbftState {
   /** Reads that wait, by client and number. */
   readonly reads: Map<string, WaitingRead>;
 
-  /** Durable. The last stable checkpoint: h is its `n`, 0 before the first. */
-  stable: CheckpointProof;
-  /** The state there; `null` before the first. */
-  stableSnapshot: Snapshot | null;
-  /** Old states and the decisions after them, for replicas that are behind. Oldest first, never empty. */
-  past: readonly Stretch[];
-  /** For each other replica the last checkpoint that it claims to have. */
-  readonly reached: Map<ReplicaId, number>;
-  /** Own checkpoints above `stable`. */
-  readonly snapshots: Map<number, Snapshot>;
-  /** By signer and sequence number: near ones, and the highest one beyond (K11). */
-  readonly checkpoints: Map<ReplicaId, Map<number, Signed<Checkpoint>>>;
-  /** A proven checkpoint above `executed`: this replica is behind (P12). */
-  proven: CheckpointProof | null;
-  transfer: Transfer | null;
-
-  /** Known requests that have not executed, oldest first (P3). */
-  readonly requests: Map<string, SignedRequest>;
   /** On the primary: requests that are in no pre-prepare of `view` yet. */
   readonly queue: Map<string, SignedRequest>;
   /** The request for which the timer runs (P14), `null` if none does. */
@@ -172,9 +117,6 @@ export interface PbftState {
   awaitsNewView: boolean;
   /** View changes since the last progress: each doubles the timers (P19). */
   fruitlessViewChanges: number;
-
-  /** What this replica sent to others recently (K11). */
-  readonly answered: Answered;
 
   readonly positions: Map<ReplicaId, Position>;
   /** The progress when the status timer was set; `null` if the timer does not run. */
@@ -186,16 +128,11 @@ export interface PbftState {
 export type PbftEffect = Effect<PbftMessage, PbftNote>;
 
 /** What the handlers of one replica share. */
-export interface Pbft {
+export interface Pbft extends Core<Decided> {
   readonly state: PbftState;
-  readonly context: ReplicaContext;
   readonly rules: Rules;
-  /** Effects of the event that is being handled, in order. */
   effects: PbftEffect[];
 }
-
-/** Checkpoint 0 needs no proof: every replica has its state. */
-const genesis: CheckpointProof = { n: 0, digest: '', checkpoints: [] };
 
 /** @param base the state that the epoch begins with, if it is kept */
 export function initialState(
@@ -203,10 +140,8 @@ export function initialState(
   setting: Setting,
   base: Snapshot | null,
 ): PbftState {
-  return {
-    self,
-    setting,
-    stopped: null,
+  // A spread would give the state another shape in each replica, which is slower.
+  return Object.assign(initialSlotState<Decided, Setting>(self, setting), {
     view: 0,
     active: true,
     newView: null,
@@ -217,40 +152,23 @@ export function initialState(
     slots: new NumberTable(),
     early: new Map(),
     lastProposed: 0,
-    executed: 0,
-    index: 0,
-    ledger: new NumberTable(),
     tentative: null,
     base,
     executedBefore: 0,
     reads: new Map(),
-    stable: genesis,
-    stableSnapshot: null,
-    past: [stretchFrom(genesis, null)],
-    reached: new Map(),
-    snapshots: new Map(),
-    checkpoints: new Map(),
-    proven: null,
-    transfer: null,
-    requests: new Map(),
     queue: new Map(),
     awaited: null,
     awaitsNewView: false,
     fruitlessViewChanges: 0,
-    answered: new Map(),
     positions: new Map(),
     watched: null,
     idleRounds: 0,
-  };
+  } satisfies Omit<PbftState, keyof SlotState>);
 }
 
 /** Whether this replica is the primary of an active view. */
 export function leads({ self, view, active, setting }: Readonly<PbftState>): boolean {
   return active && primaryOf(view, setting) === self;
-}
-
-export function othersThan({ self, setting }: Readonly<PbftState>): ReplicaId[] {
-  return setting.voters.filter((id) => id !== self);
 }
 
 /** Returns slot `n`, and creates it if it is missing. `n` must be near. */
@@ -272,12 +190,6 @@ export function slotAt({ slots }: PbftState, n: number): Slot {
   return slot;
 }
 
-/** The outcome of `request` if it is committed, otherwise `null`. */
-export function committedOutcome({ state, context }: Pbft, request: ClientRequest): Outcome | null {
-  const outcome = context.service.outcomeOf(request);
-  return outcome && outcome.index <= state.index ? outcome : null;
-}
-
 /** The batch with this digest in the slot, `null` if it is missing. */
 export function batchOf(slot: Slot, digest: string): Batch | null {
   return digest === nullDigest ? [] : (slot.batches.get(digest) ?? null);
@@ -288,56 +200,6 @@ export function slotsInOrder({ slots }: Readonly<PbftState>): Slot[] {
   return slots.values().sort((a, b) => a.n - b.n);
 }
 
-// A replica keeps old states and the decisions after them for others that are behind (P12). Catching up takes time, and
-// the others go on meanwhile. So a state and the decisions after it are kept until twice the size of a state has been
-// decided since. A replica that fetches faster than people write can then catch up.
-type Decided = Extract<PbftMessage, { type: 'DECIDED' }>;
-
-/** One old state and the decisions after it. */
-export interface Stretch {
-  readonly start: CheckpointProof;
-  /** The state there; `null` for 0. */
-  readonly snapshot: Snapshot | null;
-  /** By sequence number. */
-  readonly decided: Map<number, Decided>;
-  /** `start` and later stable checkpoints, by sequence number. Each moves the window of a replica that is behind. */
-  readonly stable: Map<number, CheckpointProof>;
-  /** Upper bound for the size of its decisions. */
-  bytes: number;
-}
-
-/** How many stretches are kept. The state of the last one stays available until the next stretch is full too. */
-const stretchesMax = 2;
-
-export function stretchFrom(start: CheckpointProof, snapshot: Snapshot | null): Stretch {
-  return { start, snapshot, decided: new Map(), stable: new Map([[start.n, start]]), bytes: 0 };
-}
-
-/** Keeps the decisions up to `proof`, just before it becomes the stable checkpoint and its slots are deleted. */
-export function keepPast(pbft: Pbft, proof: CheckpointProof, snapshot: Snapshot): void {
-  const { state } = pbft;
-  const last = state.past.at(-1);
-  if (!last) return;
-  for (let n = state.stable.n + 1; n <= proof.n; n++) {
-    const slot = state.slots.get(n);
-    const decided = slot && decidedIn(slot, pbft);
-    if (!decided) continue;
-    last.decided.set(n, decided);
-    last.bytes += bytesOfBatch(decided.batch) + decided.commits.length * statementBytesMax;
-  }
-  last.stable.set(proof.n, proof);
-  if (last.bytes < Math.max(listBytesMax, bytesOfText(snapshot.pieces))) return;
-  state.past = [...state.past, stretchFrom(proof, snapshot)].slice(-stretchesMax);
-}
-
-/** Deletes old states and decisions once every other replica has reached the stable checkpoint. */
-export function forgetPast(state: PbftState): void {
-  const { self, setting, past, reached, stable, stableSnapshot } = state;
-  if (past[0]?.start === stable) return;
-  const isBehind = (id: ReplicaId): boolean => id !== self && (reached.get(id) ?? 0) < stable.n;
-  if (!setting.voters.some(isBehind)) state.past = [stretchFrom(stable, stableSnapshot)];
-}
-
 /** The decision of a slot with its proof; `null` if it is not decided, or may not be passed on. */
 export function decidedIn(slot: Slot, { state, rules }: Pbft): Decided | null {
   const { decision } = slot;
@@ -345,52 +207,6 @@ export function decidedIn(slot: Slot, { state, rules }: Pbft): Decided | null {
   if (!batch || !decision.commits.every(({ signer }) => rules.mayPassOn(signer, state)))
     return null;
   return { type: 'DECIDED', batch, commits: decision.commits };
-}
-
-/** Sends the decisions after `executed` within the window of `from`, or offers a state if they are deleted. */
-export function onFetchDecided(
-  pbft: Pbft,
-  from: ReplicaId,
-  { stable, executed }: FetchDecided,
-): void {
-  const { state, effects } = pbft;
-  const { past, slots, setting } = state;
-  const [first] = past;
-  if (!first || executed < first.start.n) return offerState(pbft, from);
-  const send = (what: string, message: PbftMessage): void => {
-    if (mayAnswer(pbft, from, what)) effects.push({ type: 'send', to: [from], message });
-  };
-  let proof: CheckpointProof | null = null;
-  for (let n = stable + 1; n <= stable + setting.window; n++) {
-    const slot = slots.get(n);
-    const decided = slot
-      ? decidedIn(slot, pbft)
-      : past.find((stretch) => stretch.decided.has(n))?.decided.get(n);
-    if (n > executed && decided) send(`decided ${n}`, decided);
-    proof = past.find((stretch) => stretch.stable.has(n))?.stable.get(n) ?? proof;
-  }
-  if (proof) send(`stable ${proof.n}`, { type: 'STABLE', checkpoints: proof.checkpoints });
-}
-
-function offerState(pbft: Pbft, to: ReplicaId): void {
-  const { state, effects } = pbft;
-  const last = state.past.at(-1);
-  if (!last?.snapshot || !mayAnswer(pbft, to, `state ${last.start.n}`)) return;
-  const { checkpoints } = last.start;
-  const message = { type: 'STATE', checkpoints, pieces: last.snapshot.pieceDigests } as const;
-  effects.push({ type: 'send', to: [to], message });
-}
-
-/** Sends pieces of a state, or offers another state if that one is deleted. */
-export function onFetch(pbft: Pbft, from: ReplicaId, { n, pieces }: Fetch): void {
-  const { state, effects } = pbft;
-  const snapshot = state.past.find(({ start }) => start.n === n)?.snapshot;
-  if (!snapshot) return offerState(pbft, from);
-  for (const piece of pieces) {
-    const data = snapshot.pieces[piece];
-    if (data === undefined || !mayAnswer(pbft, from, `piece ${n} ${piece}`)) continue;
-    effects.push({ type: 'send', to: [from], message: { type: 'DATA', n, piece, data } });
-  }
 }
 
 export function onFetchBatch(pbft: Pbft, from: ReplicaId, { n, digest }: FetchBatch): void {

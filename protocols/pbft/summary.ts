@@ -17,12 +17,14 @@ import {
   type ReplicaSummary,
   shortDigestSchema,
 } from '../contract/summary.ts';
-import { historyOf } from './execution.ts';
+import { summarizeSlotMessage } from '../slots/summary.ts';
+import { historyOf } from '../slots/execution.ts';
 import type { Commit, PbftMessage, Prepare } from './messages.ts';
 import { describeBatch } from '../kit/signed-batch.ts';
 import { matchingCommits, matchingPrepares } from './rules.ts';
 import { batchOf, type PbftState, type Slot, slotsInOrder } from './state.ts';
-import { primaryOf, quorumOf } from './setting.ts';
+import { primaryOf } from './setting.ts';
+import { quorumOf } from '../slots/setting.ts';
 
 const votesSchema = v.strictObject({
   /** Match the proposal and count towards the quorum. */
@@ -182,21 +184,15 @@ export function summarizeMessage(message: PbftMessage): MessageSummary {
     case 'PREPARE':
     case 'COMMIT':
       return { name, term: message.statement.body.view, shape: 'granted', heavy: true };
-    case 'CHECKPOINT':
-      return { ...plain, shape: 'granted', heavy: false };
     case 'STATUS':
       return { ...plain, term: message.view, heavy: false };
-    case 'FETCH':
     case 'FETCH-BATCH':
-    case 'FETCH-DECIDED':
       return { ...plain, heavy: false };
-    case 'REQUEST':
     case 'DECIDED':
-    case 'STABLE':
     case 'BATCH':
-    case 'STATE':
-    case 'DATA':
       return plain;
+    default:
+      return summarizeSlotMessage(message);
   }
 }
 

@@ -2,7 +2,8 @@
 import { mayAnswer } from '../kit/answers.ts';
 import { limits } from '../contract/limits.ts';
 import { say, type Signed } from '../kit/signed.ts';
-import { contradicts, learnProof, rollBack } from './execution.ts';
+import { contradicts, rollBack } from './execution.ts';
+import { learnProof } from '../slots/checkpoints.ts';
 import { forward, waitForBatch } from './clients.ts';
 import {
   newViewSaidWrite,
@@ -15,7 +16,8 @@ import type { ViewChangeReason } from './events.ts';
 import type { NewView, PrePrepare, ViewChange } from './messages.ts';
 import { requestKey } from '../kit/signed-batch.ts';
 import { advance, missingBatches, noteProposed, sayPrepare, sendToAll } from './ordering.ts';
-import { batchOf, othersThan, type Pbft, type Slot, slotAt, slotsInOrder } from './state.ts';
+import { batchOf, type Pbft, type Slot, slotAt, slotsInOrder } from './state.ts';
+import { othersThan } from '../slots/state.ts';
 import { armNewView, disarmNewView, disarmRequest, oldestWaiting } from './pacemaker.ts';
 import { primaryOf } from './setting.ts';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ExecutedSlot } from '#protocols/contract/protocol.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { sha256Hex } from '#protocols/kit/digest.ts';
-import { emptyHistory } from '#protocols/pbft/execution.ts';
+import { emptyHistory } from '#protocols/slots/execution.ts';
 import {
   DivergenceDetector,
   ownSlotsMax,

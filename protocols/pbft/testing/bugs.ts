@@ -18,7 +18,8 @@ import {
 } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import { batchOf, leads, type PbftEffect, type PbftState, type Slot } from '../state.ts';
-import { checkpointing, primaryOf, quorumOf, weakQuorumOf } from '../setting.ts';
+import { primaryOf } from '../setting.ts';
+import { checkpointing, quorumOf, weakQuorumOf } from '../../slots/setting.ts';
 import {
   checkpointTwice,
   falseCheckpoint,

@@ -2,6 +2,7 @@
 import { genericCards } from '../../byzantine/menu.ts';
 import { harnessOf, type Milestone } from '../../checking/harness.ts';
 import { faultsTolerated } from '../../contract/quorum.ts';
+import { slotMilestoneOf } from '../../slots/testing.ts';
 import { bugs } from './bugs.ts';
 import { pbftBehaviours, pbftPlots } from './byzantine.ts';
 import type { PbftNote } from '../events.ts';
@@ -10,7 +11,7 @@ import { scenarios } from './scenarios.ts';
 import { pbft } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
-import { checkpointing } from '../setting.ts';
+import { checkpointing } from '../../slots/setting.ts';
 
 export const pbftHarness = harnessOf(pbft, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
@@ -27,14 +28,6 @@ export const pbftHarness = harnessOf(pbft, {
 });
 
 function milestoneOf(note: PbftNote): Milestone | null {
-  switch (note.note) {
-    case 'viewEntered':
-      return note.leads ? { type: 'leader' } : null;
-    case 'checkpointStable':
-      return { type: 'snapshotTaken' };
-    case 'stateInstalled':
-      return note.from === null ? null : { type: 'snapshotInstalled' };
-    default:
-      return null;
-  }
+  if (note.note !== 'viewEntered') return slotMilestoneOf(note);
+  return note.leads ? { type: 'leader' } : null;
 }

@@ -6,12 +6,11 @@ import type { ReplicaId } from '../../contract/ids.ts';
 import { limits } from '../../contract/limits.ts';
 import { Findings, Incarnations } from '../../kit/incarnations.ts';
 import type { Event, Json } from '../../contract/replica.ts';
-import { ServiceInvariants } from '../../checking/service-invariants.ts';
+import { SlotInvariants } from '../../slots/testing.ts';
 import { notYetSigned, type Signed } from '../../kit/signed.ts';
-import { digits } from '../durable.ts';
+import { digits } from '../../slots/durable.ts';
 import type { PbftNote } from '../events.ts';
 import type {
-  Checkpoint,
   NewView,
   PbftMessage,
   PbftStatement,
@@ -19,10 +18,12 @@ import type {
   PrePrepare,
   ViewChange,
 } from '../messages.ts';
+import type { Checkpoint } from '../../slots/messages.ts';
 import { requestKey } from '../../kit/signed-batch.ts';
 import { isNear, reasonToRefuseViewChange, stableProof } from '../rules.ts';
 import type { PbftEffect, PbftState, Slot } from '../state.ts';
-import { primaryOf, quorumOf, type Setting } from '../setting.ts';
+import { primaryOf, type Setting } from '../setting.ts';
+import { quorumOf } from '../../slots/setting.ts';
 
 // Invariants of a whole cluster over its history. The checker sees every replica. Feed it the state of each honest
 // replica after each step, and the effects of the step.
@@ -33,8 +34,6 @@ interface Life {
   /** The last values seen, so that nothing is checked twice. */
   view: number;
   newView: NewView | null;
-  stable: number;
-  executed: number;
   readonly decided: Set<number>;
   readonly prepared: Map<number, number>;
 }
@@ -61,11 +60,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
   readonly #newViews = new Map<number, Taken[]>();
   /** The highest view that an honest replica was in, or asked for. */
   #highest = 0;
-  /** Digests of checkpoints, by sequence number. */
-  readonly #checkpoints = new Map<number, string>();
-  /** Commands executed up to a slot. */
-  readonly #indices = new Map<number, number>();
-  readonly #service = new ServiceInvariants('PI4');
+  readonly #slots = new SlotInvariants({ execution: 'PI4', bounds: 'PI6', checkpoints: 'PI8' });
   readonly #signed: SignedInvariants;
   readonly #found = new Findings();
 
@@ -82,15 +77,12 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     this.#checkView(life);
     for (const slot of state.slots.values()) this.#checkSlot(life, slot);
     this.#checkNewView(life);
-    this.#checkExecuted(life);
-    this.#checkCheckpoints(life);
     checkTentative(state, effects, this.#found.list);
-    this.#service.check(state.self, effects, this.#found.list);
+    this.#slots.check(state, effects, this.#found.list);
     this.#signed.said(state.self, effects, this.#found.list);
     life.local.check(state, effects, this.#found.list);
     life.local.checkHeard(state, event, this.#found.list);
     checkSizes(state, effects, this.#found.list);
-    if (state.stopped !== null) this.#found.fail('A1', `${state.self} saw that ${state.stopped}`);
     return this.#found.take();
   }
 
@@ -175,32 +167,6 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     if (proposed !== digest)
       this.#found.fail('PI3', `view ${view} lost what was committed at ${n}`);
   }
-
-  /** PI4: all replicas execute the same number of commands up to each slot. `#service` compares the commands. */
-  #checkExecuted(life: Life): void {
-    const { self, executed, index } = life.state;
-    if (executed === life.executed) return;
-    life.executed = executed;
-    const known = this.#indices.get(executed) ?? index;
-    this.#indices.set(executed, known);
-    if (known !== index)
-      this.#found.fail('PI4', `${self} executed ${index} commands up to ${executed}`);
-  }
-
-  /** PI8: one digest for each checkpoint, own or proven. */
-  #checkCheckpoints(life: Life): void {
-    const { self, stable, snapshots } = life.state;
-    for (const { n, digest } of snapshots.values()) this.#checkDigest(self, n, digest);
-    if (stable.n === life.stable) return;
-    life.stable = stable.n;
-    this.#checkDigest(self, stable.n, stable.digest);
-  }
-
-  #checkDigest(self: ReplicaId, n: number, digest: string): void {
-    const known = this.#checkpoints.get(n) ?? digest;
-    this.#checkpoints.set(n, known);
-    if (known !== digest) this.#found.fail('PI8', `${self} has another state after slot ${n}`);
-  }
 }
 
 function provenStable({ viewChanges }: NewView, setting: Setting): number {
@@ -214,8 +180,6 @@ function newLife(state: Readonly<PbftState>): Life {
     local: new LocalInvariants(),
     view: state.view,
     newView: null,
-    stable: 0,
-    executed: 0,
     decided: new Set(),
     prepared: new Map(),
   };
@@ -226,9 +190,6 @@ function newLife(state: Readonly<PbftState>): Life {
 class LocalInvariants {
   #view = 0;
   #active = true;
-  #stable = 0;
-  #executed = 0;
-  #index = 0;
   readonly #viewChanges = new Map<ReplicaId, Signed<ViewChange>>();
   /** Requests that it answered finally. */
   readonly #executedRequests = new Set<string>();
@@ -285,45 +246,29 @@ class LocalInvariants {
     }
   }
 
-  /** PI6, PI7: the view, h and the executed slot never decrease; a replica never enters an earlier view again. */
+  /** PI7: the view never decreases; a replica never enters an earlier view again. */
   #checkMonotone(state: Readonly<PbftState>, found: Violation[]): void {
-    const { view, active, stable, executed, index } = state;
+    const { view, active } = state;
     const fail = (id: string, text: string) => found.push({ id, text: `${state.self}: ${text}` });
     if (view < this.#view) fail('PI7', `view ${view} after view ${this.#view}`);
     if (view === this.#view && active && !this.#active && state.newView?.body.view !== view) {
       fail('PI7', `view ${view} is active again without a NEW-VIEW`);
     }
-    if (stable.n < this.#stable) fail('PI6', 'h went down');
-    if (executed < this.#executed || index < this.#index) fail('PI4', 'executed less than before');
-    if (stable.n > executed) fail('PI4', 'a stable checkpoint of what is not executed');
     this.#view = view;
     this.#active = active;
-    this.#stable = stable.n;
-    this.#executed = executed;
-    this.#index = index;
   }
 
   /** PI6, K11: memory is bounded, whatever others send. */
   #checkBounds(state: Readonly<PbftState>, found: Violation[]): void {
-    const { self, setting, slots, early, past, viewChanges, checkpoints, requests, snapshots } =
-      state;
+    const { self, setting, slots, early, viewChanges } = state;
     const near = setting.window + limits.slotsInWindowMax;
     const kept: readonly (readonly [number, number, string])[] = [
       [slots.size, near, 'slots'],
       [early.size, setting.voters.length * near, 'early pre-prepares'],
-      [past.length, 2, 'stretches of the past'],
       [viewChanges.size, setting.voters.length, 'view changes'],
-      [checkpoints.size, setting.voters.length, 'signers of checkpoints'],
-      [requests.size, limits.requestsWaitingMax, 'requests'],
-      [snapshots.size, setting.window / setting.checkpointEvery, 'snapshots'],
     ];
     for (const [count, max, what] of kept) {
       if (count > max) found.push({ id: 'PI6', text: `${self} keeps ${count} ${what}` });
-    }
-    for (const held of checkpoints.values()) {
-      const max = near / setting.checkpointEvery + 1;
-      if (held.size > max)
-        found.push({ id: 'PI6', text: `${self} keeps ${held.size} checkpoints` });
     }
   }
 }

@@ -2,7 +2,8 @@
 import type { ReplicaContext } from '#protocols/contract/protocol.ts';
 import type { Event, Replica } from '#protocols/contract/replica.ts';
 import { say } from '#protocols/kit/signed.ts';
-import { digestOf, type PbftMessage } from '#protocols/pbft/messages.ts';
+import type { PbftMessage } from '#protocols/pbft/messages.ts';
+import { digestOf } from '#protocols/slots/messages.ts';
 import type { PbftNote } from '#protocols/pbft/events.ts';
 import { createReplica } from '#protocols/pbft/replica.ts';
 import type { PbftEffect, PbftState } from '#protocols/pbft/state.ts';

@@ -3,17 +3,16 @@ import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { notYetSigned, type Signed, type Statement } from '#protocols/kit/signed.ts';
 import type { SignedRequest } from '#protocols/contract/client.ts';
 import { byzantineQuorum } from '#protocols/contract/quorum.ts';
-import {
-  type Checkpoint,
-  type Commit,
-  digestOf,
-  type NewView,
-  type PbftMessage,
-  type Prepare,
-  type PreparedCertificate,
-  type PrePrepare,
-  type ViewChange,
+import type {
+  Commit,
+  NewView,
+  PbftMessage,
+  Prepare,
+  PreparedCertificate,
+  PrePrepare,
+  ViewChange,
 } from '#protocols/pbft/messages.ts';
+import { type Checkpoint, digestOf } from '#protocols/slots/messages.ts';
 import type { Batch } from '#protocols/kit/signed-batch.ts';
 import { newViewPrePrepares } from '#protocols/pbft/rules.ts';
 import { c, put, r, request } from '../fixtures/ids.ts';

@@ -1,7 +1,8 @@
 /** What screens show of a PBFT replica. Tests replica 1 of four alone, a backup in view 0. */
 import { expect, test } from 'vitest';
 import { r } from '../fixtures/ids.ts';
-import { digestOf, type PbftMessage } from '#protocols/pbft/messages.ts';
+import type { PbftMessage } from '#protocols/pbft/messages.ts';
+import { digestOf } from '#protocols/slots/messages.ts';
 import { detailOf } from '#protocols/pbft/summary.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
 import { Bench } from './bench.ts';

@@ -10,7 +10,6 @@ import {
   type Statement,
 } from '#protocols/kit/signed.ts';
 import type {
-  Checkpoint,
   Commit,
   NewView,
   PreparedCertificate,
@@ -18,6 +17,7 @@ import type {
   Prepare,
   ViewChange,
 } from '#protocols/pbft/messages.ts';
+import type { Checkpoint } from '#protocols/slots/messages.ts';
 import { roster } from '../fixtures/ids.ts';
 
 export const domain: SigningDomain = {

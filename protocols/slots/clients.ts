@@ -1,0 +1,92 @@
+/** Signed requests of clients: a replica keeps them until they execute, and answers them (P1 to P3). */
+import { type ClientMessage, isQuery, type SignedRequest } from '../contract/client.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import { limits } from '../contract/limits.ts';
+import type { Outcome } from '../contract/sessions.ts';
+import { firstBatch, requestKey } from '../kit/signed-batch.ts';
+import type { Core } from './state.ts';
+
+/** Handles the requests among the messages of this replica's own clients. Returns those that wait. */
+export function takeRequests(core: Core, messages: readonly ClientMessage[]): SignedRequest[] {
+  const requests = messages.filter(isSigned);
+  if (core.state.stopped === null) return enqueue(core, requests);
+  refuse(core, requests, 'stopped-voting');
+  return [];
+}
+
+export function forwardTo(
+  { effects }: Core,
+  to: readonly ReplicaId[],
+  requests: readonly SignedRequest[],
+): void {
+  let rest = requests;
+  while (rest.length > 0) {
+    const batch = firstBatch(rest);
+    effects.push({ type: 'send', to, message: { type: 'REQUEST', requests: batch } });
+    rest = rest.slice(batch.length);
+  }
+}
+
+/** Requests that another replica forwarded: this replica waits for them, but does not forward them again. */
+export function onForwarded(core: Core, requests: readonly SignedRequest[]): void {
+  if (core.state.stopped === null) enqueue(core, requests);
+}
+
+function isSigned(message: ClientMessage): message is SignedRequest {
+  return !isQuery(message) && 'proof' in message;
+}
+
+/** P2, P3: answers executed requests again and keeps the rest waiting. Returns those that wait. */
+function enqueue(core: Core, requests: readonly SignedRequest[]): SignedRequest[] {
+  const { context, ordering } = core;
+  const fresh: SignedRequest[] = [];
+  const tooMany: SignedRequest[] = [];
+  for (const request of requests) {
+    const outcome = context.service.outcomeOf(request);
+    if (outcome !== null) answer(core, request, outcome);
+    if (outcome !== null && (ordering.tentativeIn?.(outcome) ?? null) === null) continue;
+    if (!waitFor(core, request)) tooMany.push(request);
+    else fresh.push(request);
+  }
+  if (tooMany.length > 0) refuse(core, tooMany, 'overloaded');
+  return fresh;
+}
+
+/** Keeps a request until it executes. `false` if too many wait already. */
+function waitFor(core: Core, request: SignedRequest): boolean {
+  const { requests } = core.state;
+  const key = requestKey(request);
+  if (requests.has(key)) return true;
+  if (requests.size >= limits.requestsWaitingMax) return false;
+  requests.set(key, request);
+  core.ordering.onWaiting?.(key, request);
+  return true;
+}
+
+/** §4.2: every replica answers the client directly. */
+export function answer(
+  { ordering, effects }: Core,
+  { client, seq }: SignedRequest,
+  outcome: Outcome,
+): void {
+  const { index, result } = outcome;
+  const leader = ordering.leader();
+  const view = ordering.tentativeIn?.(outcome) ?? null;
+  const tentative = view === null ? {} : { tentative: view };
+  const reply = { type: 'done', seq, index, result, leader, ...tentative } as const;
+  effects.push({ type: 'reply', to: client, reply });
+}
+
+function refuse(
+  core: Core,
+  requests: readonly SignedRequest[],
+  reason: 'overloaded' | 'stopped-voting',
+): void {
+  const { ordering, effects } = core;
+  const count = requests.length;
+  effects.push({ type: 'note', note: { note: 'requestsRefused', reason, count } });
+  const leader = ordering.leader();
+  for (const { client, seq } of requests) {
+    effects.push({ type: 'reply', to: client, reply: { type: 'refused', seq, reason, leader } });
+  }
+}

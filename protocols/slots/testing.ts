@@ -1,0 +1,105 @@
+/** The layer's share of a protocol's harness: its invariants and its milestones. */
+import type { Violation } from '../checking/checker.ts';
+import type { Milestone } from '../checking/harness.ts';
+import { ServiceInvariants } from '../checking/service-invariants.ts';
+import { limits } from '../contract/limits.ts';
+import type { Effect } from '../contract/replica.ts';
+import { Incarnations } from '../kit/incarnations.ts';
+import type { SlotNote } from './events.ts';
+import type { SlotState } from './state.ts';
+
+/** The numbers that the protocol's README gives these invariants. */
+interface Ids {
+  /** All replicas execute the same commands in the same order, and never less than before. */
+  readonly execution: string;
+  /** h never decreases, and memory is bounded whatever others send (K11). */
+  readonly bounds: string;
+  /** All checkpoints of one slot have the same digest. */
+  readonly checkpoints: string;
+}
+
+/** Follows one cluster. Feed it each honest replica after each step. */
+export class SlotInvariants {
+  readonly #ids: Ids;
+  readonly #service: ServiceInvariants;
+  readonly #lives = new Incarnations((state: Readonly<SlotState>) => ({
+    state,
+    stable: 0,
+    executed: 0,
+    index: 0,
+  }));
+  /** Digests of checkpoints, by slot. */
+  readonly #checkpoints = new Map<number, string>();
+  /** Commands executed up to a slot. */
+  readonly #indices = new Map<number, number>();
+
+  constructor(ids: Ids) {
+    this.#ids = ids;
+    this.#service = new ServiceInvariants(ids.execution);
+  }
+
+  /** Adds violations to `found`. */
+  check(
+    state: Readonly<SlotState>,
+    effects: readonly Effect<unknown, unknown>[],
+    found: Violation[],
+  ): void {
+    const { self, executed, index, stable, snapshots, stopped } = state;
+    const { execution, bounds, checkpoints } = this.#ids;
+    const fail = (id: string, text: string) => found.push({ id, text: `${self} ${text}` });
+    const life = this.#lives.of(state);
+    if (executed !== life.executed && differs(this.#indices, executed, index)) {
+      fail(execution, `executed ${index} commands up to ${executed}`);
+    }
+    const taken = stable.n === life.stable ? snapshots.values() : [...snapshots.values(), stable];
+    for (const { n, digest } of taken) {
+      if (differs(this.#checkpoints, n, digest))
+        fail(checkpoints, `has another state after slot ${n}`);
+    }
+    this.#service.check(self, effects, found);
+    if (stable.n < life.stable) fail(bounds, 'lowered h');
+    if (executed < life.executed || index < life.index)
+      fail(execution, 'executed less than before');
+    if (stable.n > executed) fail(execution, 'has a stable checkpoint of what is not executed');
+    life.stable = stable.n;
+    life.executed = executed;
+    life.index = index;
+    const excess = excessOf(state);
+    if (excess !== null) fail(bounds, `keeps ${excess}`);
+    if (stopped !== null) fail('A1', `saw that ${stopped}`);
+  }
+}
+
+/** Notes the first value for `key`, and returns whether `value` is another one. */
+export function differs<K, V>(known: Map<K, V>, key: K, value: V): boolean {
+  if (!known.has(key)) known.set(key, value);
+  return known.get(key) !== value;
+}
+
+function excessOf({
+  setting,
+  past,
+  checkpoints,
+  requests,
+  snapshots,
+}: Readonly<SlotState>): string | null {
+  const { voters, window, checkpointEvery } = setting;
+  if (past.length > 2) return `${past.length} stretches of the past`;
+  if (checkpoints.size > voters.length) return `${checkpoints.size} signers of checkpoints`;
+  if (requests.size > limits.requestsWaitingMax) return `${requests.size} requests`;
+  if (snapshots.size > window / checkpointEvery) return `${snapshots.size} snapshots`;
+  for (const { size } of checkpoints.values()) {
+    if (size > (window + limits.slotsInWindowMax) / checkpointEvery + 1)
+      return `${size} checkpoints`;
+  }
+  return null;
+}
+
+/** The milestone that one of the layer's notes reports; `null` for all other notes. */
+export function slotMilestoneOf(told: { readonly note: string }): Milestone | null {
+  const note = told as SlotNote;
+  if (note.note === 'checkpointStable') return { type: 'snapshotTaken' };
+  return note.note === 'stateInstalled' && note.from !== null
+    ? { type: 'snapshotInstalled' }
+    : null;
+}

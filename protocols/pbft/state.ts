@@ -140,8 +140,7 @@ export function initialState(
   setting: Setting,
   base: Snapshot | null,
 ): PbftState {
-  // A spread would give the state another shape in each replica, which is slower.
-  return Object.assign(initialSlotState<Decided, Setting>(self, setting), {
+  return {
     view: 0,
     active: true,
     newView: null,
@@ -163,7 +162,9 @@ export function initialState(
     positions: new Map(),
     watched: null,
     idleRounds: 0,
-  } satisfies Omit<PbftState, keyof SlotState>);
+    ...initialSlotState<Decided>(self, setting),
+    setting,
+  };
 }
 
 /** Whether this replica is the primary of an active view. */

@@ -145,10 +145,7 @@ export interface Core<D = unknown> {
 /** Checkpoint 0 needs no proof: every replica has its state. */
 const genesis: CheckpointProof = { n: 0, digest: '', checkpoints: [] };
 
-export function initialSlotState<D, S extends SlotSetting>(
-  self: ReplicaId,
-  setting: S,
-): SlotState<D> & { readonly setting: S } {
+export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): SlotState<D> {
   return {
     self,
     setting,

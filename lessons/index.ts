@@ -11,6 +11,7 @@ import { freshReads } from './fresh-reads.ts';
 import { iAmHealthy } from './i-am-healthy.ts';
 import { isItFinal } from './is-it-final.ts';
 import { keepThemFromDeciding } from './keep-them-from-deciding.ts';
+import { lockedIn } from './locked-in.ts';
 import { noAnswerYet } from './no-answer-yet.ts';
 import { oneLiar } from './one-liar.ts';
 import { oneList } from './one-list.ts';
@@ -55,6 +56,7 @@ export const lessons: readonly Lesson[] = [
   freshReads,
   patchNight,
   fourCompanies,
+  lockedIn,
   iAmHealthy,
   threeCustomers,
   findItInThePaper,

@@ -5,6 +5,7 @@ import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
 import { fastPaxos, multiPaxos, paxos } from './paxos/protocol.ts';
 import { pbft } from './pbft/protocol.ts';
 import { raft } from './raft/protocol.ts';
+import { tendermint } from './tendermint/protocol.ts';
 import { vr } from './vr/protocol.ts';
 import { zab } from './zab/protocol.ts';
 
@@ -16,6 +17,7 @@ export const protocols = {
   vr,
   zab,
   pbft,
+  tendermint,
   hotstuff: hotStuff,
   jolteon,
   basichotstuff: basicHotStuff,
@@ -31,6 +33,9 @@ export const protocolNames = Object.keys(protocols) as ProtocolName[];
 
 /** The protocols that are shown side by side until somebody chooses others. */
 export const compared: readonly ProtocolName[] = ['raft', 'multipaxos', 'vr', 'zab'];
+
+/** The same for protocols that tolerate liars. */
+export const comparedWithLiars: readonly ProtocolName[] = ['pbft', 'tendermint', 'hotstuff'];
 
 /** What runs until somebody chooses another protocol. */
 export const defaultProtocol: ProtocolName = 'raft';

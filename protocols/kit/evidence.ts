@@ -69,6 +69,8 @@ export type Verdict<S extends Statement = Statement> =
       readonly verdict: 'cannot tell';
       readonly evidence: readonly Evidence<S>[];
       readonly because: string;
+      /** What may let another replica reach a verdict, together with its own statements. */
+      readonly grounds?: readonly Signed<S>[];
     };
 
 /** A slot as a replica executed it. */
@@ -135,7 +137,7 @@ export function evidenceSchema<S extends Statement>(
   statement: v.GenericSchema<unknown, Signed<S>>,
 ): v.GenericSchema<unknown, Evidence<S>> {
   return v.strictObject({
-    kind: v.pipe(v.string(), v.regex(/^E\d{1,2}$/)),
+    kind: v.pipe(v.string(), v.regex(/^[ET]\d{1,2}$/)),
     cluster: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
     epoch: integerSchema,
     accused: replicaIdSchema,

@@ -1,4 +1,4 @@
-/** The layer's share of a protocol's harness: its invariants and its milestones. */
+/** The layer's share of a protocol's harness: its invariants, its milestones and its corrupted messages. */
 import type { Violation } from '../checking/checker.ts';
 import type { Milestone } from '../checking/harness.ts';
 import { ServiceInvariants } from '../checking/service-invariants.ts';
@@ -6,6 +6,7 @@ import { limits } from '../contract/limits.ts';
 import type { Effect } from '../contract/replica.ts';
 import { Incarnations } from '../kit/incarnations.ts';
 import type { SlotNote } from './events.ts';
+import type { SlotMessage } from './messages.ts';
 import type { SlotState } from './state.ts';
 
 /** The numbers that the protocol's README gives these invariants. */
@@ -102,4 +103,11 @@ export function slotMilestoneOf(told: { readonly note: string }): Milestone | nu
   return note.note === 'stateInstalled' && note.from !== null
     ? { type: 'snapshotInstalled' }
     : null;
+}
+
+/** The layer's share of a `Mutator`: the message with a corrupted piece of state; `null` if it carries none. */
+export function corruptState<M extends { readonly type: string }>(sent: M): M | null {
+  const message = sent as unknown as SlotMessage;
+  if (message.type === 'DATA') return { ...sent, data: message.data.replaceAll('1', '2') };
+  return message.type === 'STATE' ? { ...sent, pieces: message.pieces.toReversed() } : null;
 }

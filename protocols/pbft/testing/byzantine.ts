@@ -18,6 +18,7 @@ import type { ReplicaId } from '../../contract/ids.ts';
 import { limits } from '../../contract/limits.ts';
 import { faultsTolerated } from '../../contract/quorum.ts';
 import { say } from '../../kit/signed.ts';
+import { corruptState } from '../../slots/testing.ts';
 import type { PbftNote } from '../events.ts';
 import { nullDigest } from '../messages.ts';
 import { digestOf } from '../../slots/messages.ts';
@@ -47,16 +48,7 @@ const mutator: Mutator<PbftMessage> = {
     return resaid(message, { ...body, view: limits.integerMax });
   },
   forge,
-  corrupt(message) {
-    switch (message.type) {
-      case 'DATA':
-        return { ...message, data: message.data.replaceAll('1', '2') };
-      case 'STATE':
-        return { ...message, pieces: [...message.pieces].reverse() };
-      default:
-        return null;
-    }
-  },
+  corrupt: corruptState,
   withoutClient,
 };
 

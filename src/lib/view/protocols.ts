@@ -2,6 +2,7 @@
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { votesCollected as progress } from './hotstuff/progress.ts';
 import { progressOf } from './pbft/slots.ts';
+import { votesCounted } from './tendermint/progress.ts';
 import type { Picture, ProtocolScreen } from './protocol-screen.ts';
 
 /** By the protocol's name. The others have only the table of their logs. */
@@ -12,6 +13,7 @@ const pictures: Readonly<Record<string, Partial<Picture>>> = {
   vr: { closeUp: () => import('./vr/LogChoice.svelte') },
   zab: { closeUp: () => import('./zab/Phases.svelte') },
   pbft: { closeUp: () => import('./pbft/SlotMatrix.svelte'), progress: progressOf },
+  tendermint: { closeUp: () => import('./tendermint/Rounds.svelte'), progress: votesCounted },
   hotstuff: { closeUp: () => import('./hotstuff/ChainedTree.svelte'), progress },
   jolteon: { closeUp: () => import('./hotstuff/JolteonTree.svelte'), progress },
   basichotstuff: { closeUp: () => import('./hotstuff/BasicTree.svelte'), progress },

@@ -3,7 +3,7 @@
   import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
   import { pauses } from '../../room/recording/text.ts';
   import { faults, measure, type Measures } from '../../view/world/comparison.ts';
-  import { columnOf, seeds, sizesFor } from '../../view/world/side-by-side.ts';
+  import { columnOf, presets, seeds, sizesFor } from '../../view/world/side-by-side.ts';
   import type { Cell, Comparison } from '../../view/world/side-by-side.ts';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
@@ -54,6 +54,12 @@
 
 <TextPage title="Side by side" isWide>
   <div class="choices">
+    <Choice
+      label="Protocols that tolerate"
+      options={presets.map(({ title }) => title)}
+      chosen={presets.findIndex((one) => `${one.protocols}` === `${protocols}`)}
+      onChoose={(i) => change(presets[i] ?? {})}
+    />
     <Choice
       label="Script"
       options={faults.map(({ title }) => title)}

@@ -29,8 +29,8 @@ const slotsMax = 64;
 export const sidesPerReplicaMax = 16;
 
 /** The most statements that a report of a fork may have, and that are kept. Each may be as large as a message. */
-const groundsMax = 4;
-const groundsKeptMax = 16;
+const groundsMax = limits.votersMax;
+const groundsKeptMax = 2 * groundsMax;
 
 type Shown = Pick<Extract<RoomMessage, { type: 'certificate' }>, 'slot' | 'votes'>;
 
@@ -233,7 +233,7 @@ export class EvidenceArchive {
       );
       this.#fork = { what, sides, verdict };
       for (const evidence of verdict.evidence) this.found(evidence);
-      if (groundsOf(verdict).length > 0) tellAll(this.#forkMessage(this.#fork));
+      if (verdict.grounds?.length) tellAll(this.#forkMessage(this.#fork));
     }
     this.#sits = false;
     forked(this.#fork);
@@ -285,10 +285,6 @@ export class EvidenceArchive {
 
   #forkMessage({ sides, verdict }: Fork): RoomMessage {
     const { cluster } = this.#options;
-    return { type: 'fork', cluster, sides: [...sides], grounds: groundsOf(verdict) };
+    return { type: 'fork', cluster, sides: [...sides], grounds: verdict.grounds ?? [] };
   }
-}
-
-function groundsOf(verdict: Verdict): readonly Signed[] {
-  return verdict.verdict === 'liars' ? (verdict.grounds ?? []) : [];
 }

@@ -178,25 +178,28 @@ export class Forensics {
     this.#decisions.set(key, decision);
   }
 
-  /** The verdict from the statements of one honest replica: of all replicas, the one with the most evidence (V2). */
+  /**
+   * The verdict of the honest replica with the most evidence (V2). As in a room, each has its own statements, and the
+   * grounds that the others show.
+   */
   #judge(earlier: Decision, later: Decision): Verdict {
-    const verdicts = [...this.#transcripts.values()].map(({ archive }) => {
-      for (const held of archive.takeUnverified()) {
-        if (this.#verification.isSigned(held)) archive.hear(held);
-      }
-      return this.#rules.whoLied(
-        [earlier.votes, later.votes],
-        archive.statements(),
-        this.#verification,
-      );
-    });
+    const verdictsWith = (shown: readonly Signed[]): Verdict[] =>
+      [...this.#transcripts.values()].map(({ archive }) => {
+        for (const held of archive.takeUnverified()) {
+          if (this.#verification.isSigned(held)) archive.hear(held);
+        }
+        const atHand = [...archive.statements(), ...shown];
+        return this.#rules.whoLied([earlier.votes, later.votes], atHand, this.#verification);
+      });
+    const verdicts = verdictsWith(verdictsWith([]).flatMap(({ grounds = [] }) => grounds));
     return verdicts.reduce((most, other) =>
       other.evidence.length > most.evidence.length ? other : most,
     );
   }
 }
 
-/** The view of a certificate's votes. Every protocol with forensics numbers its views. */
+/** The view or round of a certificate's votes. */
 function viewOf([vote]: Certificate): unknown {
-  return vote && (vote.body as { readonly view?: unknown }).view;
+  const body = vote?.body as { readonly view?: unknown; readonly round?: unknown } | undefined;
+  return body?.view ?? body?.round;
 }

@@ -96,7 +96,9 @@ export interface Measures {
   readonly streamed: Messages;
   /** The longest time in which no replica executed a new command, from the fault on. */
   readonly stop: { readonly at: Ticks; readonly ticks: Ticks };
-  /** From the fault to the end of that stop: the messages of all names that the stream did not need before. */
+  /** All such times of more than a second. Where leaders take turns, a dead one stops the cluster again and again. */
+  readonly stops: readonly Measures['stop'][];
+  /** From the fault to the end of the longest stop: the messages of all kinds that the stream did not need before. */
   readonly extra: Messages;
   /** The machines that led at the fault and at the end of the stop; -1: none. */
   readonly leaders: readonly [number, number];
@@ -133,7 +135,7 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
   const lastArrival = queue.now - roundTicks + delayTicks;
   const streamed = count(lastArrival - 24 * roundTicks, lastArrival, decides, 24);
   yield* run.stream(run.fromLeader().at(-1) as number, quietTicks);
-  const usual = count(streamAt, queue.now, () => true).byName;
+  const usual = new Set(sent.filter(({ at }) => at >= streamAt).map(({ kind }) => kind));
 
   const faultAt = queue.now;
   yield* run.streamThrough(plan.fault);
@@ -141,12 +143,14 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
   yield* run.waitFor(() => isAnswered() && isEqual());
 
   const firstTimes = executed.filter(({ isFirst }) => isFirst).map(({ at }) => at);
-  const stop = longestGap(isAnswered() ? firstTimes : [...firstTimes, queue.now], faultAt);
+  const gaps = gapsIn(isAnswered() ? firstTimes : [...firstTimes, queue.now], faultAt);
+  const stop = gaps.reduce((a, b) => (b.ticks > a.ticks ? b : a), { at: faultAt, ticks: 0 });
+  const stops = gaps.filter(({ ticks }) => ticks > 1_000);
   const end = stop.at + stop.ticks + 1;
   const leaderAt = (at: Ticks) => run.leaders.find((one) => one.at >= at)?.machine ?? -1;
   return {
-    ...{ script: run.script, alone, streamed, stop },
-    extra: count(faultAt, end, ({ name }) => !(name in usual)),
+    ...{ script: run.script, alone, streamed, stop, stops },
+    extra: count(faultAt, end, ({ kind }) => !usual.has(kind)),
     leaders: [leaderAt(faultAt), leaderAt(end)],
     held: {
       invariants: watch.violation === null,
@@ -157,19 +161,19 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
   };
 }
 
-/** The first of the longest gaps between `times` that end after `from`. */
-function longestGap(times: readonly Ticks[], from: Ticks): Measures['stop'] {
-  let longest = { at: from, ticks: 0 };
-  for (const [i, end] of times.entries()) {
+/** The gaps between `times` that end after `from`. */
+function gapsIn(times: readonly Ticks[], from: Ticks): Measures['stop'][] {
+  return times.flatMap((end, i) => {
     const at = times[i - 1] ?? 0;
-    if (end > from && end - at > longest.ticks) longest = { at, ticks: end - at };
-  }
-  return longest;
+    return end > from ? { at, ticks: end - at } : [];
+  });
 }
 
 interface Sent {
   readonly at: Ticks;
   readonly name: string;
+  /** Its name and its shape: a refusal or a vote for nothing is a kind of its own. */
+  readonly kind: string;
   /** Whether its protocol counts it towards a decision. Heartbeats and forwarded requests are not. */
   readonly isForDecision: boolean;
 }
@@ -271,11 +275,11 @@ class Run {
         this.#reached = Math.max(this.#reached, effect.index);
       }
       if (effect.type !== 'send') continue;
-      const { name } = this.#protocol.summarizeMessage(effect.message);
+      const { name, shape } = this.#protocol.summarizeMessage(effect.message);
       for (const to of effect.to.filter((id) => id !== replica)) {
-        const kind = sorter?.sort(to, effect.message);
-        const isForDecision = counts?.kinds.some(({ id }) => id === kind) ?? true;
-        this.sent.push({ at, name, isForDecision });
+        const purpose = sorter?.sort(to, effect.message);
+const isForDecision = counts?.kinds.some(({ id }) => id === purpose) ?? true;
+this.sent.push({ at, name, kind: `${name} ${shape}`, isForDecision });
       }
     }
   }

@@ -1,7 +1,7 @@
 /** What is compared, as an address, and the table that comes of it. */
 import type { Ticks } from '#protocols/contract/replica.ts';
 import { seconds } from '#protocols/contract/words.ts';
-import { compared, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { compared, comparedWithLiars, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { linkTo } from '../../simulator/script-link.ts';
 import { delayTicks, faults, type Fault, type Measures, type Messages } from './comparison.ts';
 import { nameIn } from './words.ts';
@@ -14,6 +14,12 @@ export interface Comparison {
   readonly nodes: number;
   readonly protocols: readonly ProtocolName[];
 }
+
+/** The usual choices, each by the faults that its protocols tolerate. */
+export const presets = [
+  { title: 'Crashes', nodes: 5, protocols: compared },
+  { title: 'Liars', nodes: 4, protocols: comparedWithLiars },
+] as const;
 
 /** The numbers of replicas with which all of `protocols` work. */
 export const sizesFor = (protocols: readonly ProtocolName[]): number[] =>
@@ -103,8 +109,18 @@ const rows: readonly Row[] = [
     cell: (_, runs) => medianOf(runs.map(stopOf)),
   },
   {
+    title: 'All stops',
+    about: 'all times of more than a second without a commit, added up',
+    cell(run) {
+      const amount = run.stops.reduce((sum, { ticks }) => sum + ticks, 0);
+      const { at } = run.stops.at(-1) ?? run.stop;
+      const parts = [run.stops.length === 1 ? '1 stop' : `${run.stops.length} stops`];
+      return { ...figure(run, seconds(amount), at), amount, parts };
+    },
+  },
+  {
     title: 'Leader',
-    about: 'before the fault, and after that stop',
+    about: 'before the fault, and after the longest stop',
     cell(run) {
       const names = run.leaders.map((i) => (i < 0 ? 'nobody' : nameIn(run.script, i)));
       return figure(run, [...new Set(names)].join(', then '), run.stop.at + run.stop.ticks);

@@ -1,0 +1,99 @@
+/**
+ * What Tendermint keeps on disk, beside the records of the slot layer. `voting` holds the round, the lock, the valid
+ * value and its own statements of the current height. By height: the `batch`es that it proposed, holds as valid or
+ * decided, and the precommits of each `decision`. After a restart it executes these decisions again, and so returns to
+ * its height.
+ */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import type { DurableState } from '../contract/replica.ts';
+import { readAs, readAt, readBack } from '../kit/damage.ts';
+import { digestSchema } from '../kit/digest.ts';
+import { type Batch, batchSchema } from '../kit/signed-batch.ts';
+import { batchWrite, digits, put, readStored, type Stored } from '../slots/durable.ts';
+import {
+  type Decision,
+  precommitSchema,
+  precommitsSchema,
+  prevoteSchema,
+  prevotesSchema,
+  proposalSchema,
+  statementsSchema,
+} from './messages.ts';
+import { heightAt, type Tendermint, type Voting } from './state.ts';
+
+export const slotPrefixes = ['batch/', 'decision/'] as const;
+
+/** K2: called before a statement leaves that depends on it. */
+export function storeVoting({ state, effects }: Tendermint): void {
+  const { n, round, entry, said, locked, valid } = state.current;
+  const voting: Voting = { n, round, entry, said, locked, valid };
+  effects.push({ type: 'persist', writes: [put('voting', voting)] });
+}
+
+/** Writes a batch of height `n`, unless it is on the disk already. */
+export function storeBatch(
+  { state, effects }: Tendermint,
+  n: number,
+  digest: string,
+  batch: Batch,
+): void {
+  const stored = heightAt(state, n)?.stored;
+  if (stored?.includes(digest)) return;
+  stored?.push(digest);
+  effects.push({ type: 'persist', writes: [batchWrite(n, digest, batch)] });
+}
+
+export function storeDecision({ effects }: Tendermint, n: number, { precommits }: Decision): void {
+  effects.push({ type: 'persist', writes: [put(`decision/${digits(n)}`, precommits)] });
+}
+
+const lock = { round: integerSchema, digest: digestSchema };
+const votingSchema: v.GenericSchema<unknown, Voting> = v.strictObject({
+  n: integerSchema,
+  round: integerSchema,
+  entry: statementsSchema,
+  said: v.strictObject({
+    PROPOSAL: v.nullable(proposalSchema),
+    PREVOTE: v.nullable(prevoteSchema),
+    PRECOMMIT: v.nullable(precommitSchema),
+  }),
+  locked: v.nullable(v.strictObject(lock)),
+  valid: v.nullable(v.strictObject({ ...lock, prevotes: prevotesSchema })),
+});
+
+export interface Recovered extends Stored {
+  readonly ok: true;
+  readonly decisions: ReadonlyMap<number, Decision>;
+  /** `null` if it is of a height that the stable checkpoint covers. */
+  readonly voting: Voting | null;
+  /** By digest: the batches that `voting` names. */
+  readonly batches: ReadonlyMap<string, Batch>;
+}
+
+export function recover(durable: DurableState): Recovered | { ok: false; error: string } {
+  return readBack(() => readAll(durable));
+}
+
+function readAll(durable: DurableState): Recovered {
+  const stored = readStored(durable);
+  const batchAt = (n: number, digest: string): Batch => {
+    const key = `batch/${digits(n)}/${digest}`;
+    return readAs(batchSchema, key, durable.get(key));
+  };
+  const decisions = new Map<number, Decision>();
+  for (const [key, value] of durable) {
+    if (!key.startsWith('decision/')) continue;
+    const n = Number(key.slice('decision/'.length));
+    const precommits = readAs(precommitsSchema, key, value);
+    const batch = batchAt(n, precommits[0]?.body.digest ?? '');
+    decisions.set(n, { type: 'DECISION', batch, precommits });
+  }
+  const written = readAt(durable, votingSchema, 'voting');
+  const voting = written && written.n > (stored.stable?.n ?? 0) ? written : null;
+  const batches = new Map<string, Batch>();
+  for (const named of [voting?.said.PROPOSAL, voting?.locked, voting?.valid]) {
+    if (voting && named) batches.set(named.digest, batchAt(voting.n, named.digest));
+  }
+  return { ok: true, ...stored, decisions, voting, batches };
+}

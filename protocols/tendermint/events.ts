@@ -1,0 +1,129 @@
+/** What a Tendermint replica tells the screens: what it did, and why it refused something. */
+import {
+  count,
+  event,
+  eventTable,
+  type NoteOf,
+  number,
+  oneOf,
+  optional,
+  type ReasonOf,
+  replica,
+  text,
+} from '../contract/events.ts';
+import { slotEvents } from '../slots/events.ts';
+import { reasons } from './reasons.ts';
+
+const place = { height: number, round: number };
+/** Round 0, in which most heights are decided, is not mentioned. */
+const laterRound = { height: number, round: count('round 1', 'round #', '') };
+const kinds = { PREVOTE: 'prevote', PRECOMMIT: 'precommit' };
+
+const events = {
+  /** `text`: the batch, in short. */
+  proposed: event(
+    'plain',
+    { ...laterRound, validRound: optional(number), text },
+    '[In {round}, ]{who} proposes “{text}” for height {height}[, with a proof from round {validRound}]',
+    { decision: ['height', 'round'], rule: 'TM1' },
+  ),
+  proposalRefused: event(
+    'warning',
+    {
+      from: replica,
+      ...place,
+      reason: oneOf({
+        'not-proposer': 'it is not the proposer of that round',
+        'second-digest': 'it proposed something else in that round before',
+      }),
+    },
+    '{who} refuses the proposal of {from} for height {height}, round {round}: {reason}',
+    { rule: 'TM2' },
+  ),
+  prevotedNil: event(
+    'warning',
+    {
+      ...place,
+      proposer: replica,
+      lockedRound: optional(number),
+      reason: oneOf({
+        'no-proposal': 'no proposal came from {proposer}[ within {waited}]',
+        locked: 'it is locked[ since round {lockedRound}], and {proposer} shows no proof',
+        'older-proof': 'its lock[ of round {lockedRound}] is newer than the proof of {proposer}',
+        unproven: 'the proof of {proposer} is not valid',
+        'wrong-digest': 'the digest from {proposer} is of other commands',
+      }),
+    },
+    '{who} prevotes nil in round {round} of height {height}: {reason}',
+    {
+      rule: {
+        locked: 'TM3',
+        'older-proof': 'TM4',
+        unproven: 'TM4',
+        'no-proposal': 'TM6',
+        'wrong-digest': 'TM6',
+      },
+    },
+  ),
+  lockOpened: event(
+    'election',
+    { ...place, lockedRound: number, validRound: number, text },
+    '{who} prevotes “{text}” although it is locked on another value: the proof from round {validRound} opens its lock of round {lockedRound}',
+    { rule: 'TM4' },
+  ),
+  locked: event(
+    'plain',
+    { ...laterRound, text },
+    '{who} locks on “{text}” for height {height}[ in {round}], and precommits it: a quorum prevoted it',
+    { decision: ['height', 'round'], rule: 'TM7' },
+  ),
+  precommittedNil: event(
+    'plain',
+    {
+      ...place,
+      reason: oneOf({
+        'quorum-nil': 'a quorum prevoted nil',
+        'no-quorum': 'it saw no quorum for a value that it has[ within {waited}]',
+      }),
+    },
+    '{who} precommits nil in round {round} of height {height}: {reason}',
+    { rule: { 'quorum-nil': 'TM8', 'no-quorum': 'TM9' } },
+  ),
+  roundBegan: event(
+    'election',
+    {
+      ...place,
+      proposer: replica,
+      reason: oneOf({
+        undecided: 'the round before decided nothing',
+        'others-ahead': 'f + 1 others are there, and one of them is honest',
+      }),
+    },
+    '{who} begins round {round} of height {height}, with {proposer} as its proposer: {reason}',
+    { rule: { undecided: 'TM10', 'others-ahead': 'TM12' } },
+  ),
+  voteIgnored: event(
+    'warning',
+    { from: replica, kind: oneOf(kinds), ...place },
+    '{who} does not count a second {kind} of {from} for height {height}, round {round}',
+    { rule: 'TM16' },
+  ),
+  signingRefused: event(
+    'warning',
+    { kind: oneOf({ PROPOSAL: 'proposal', ...kinds }), ...place },
+    '{who} does not sign a second {kind} for height {height}, round {round}',
+    { rule: 'TM18' },
+  ),
+  recovered: event(
+    'plain',
+    { ...place, lockedRound: optional(number) },
+    '{who} is back in round {round} of height {height}[, with its lock of round {lockedRound}]',
+    { rule: 'TM18' },
+  ),
+  ...slotEvents({ title: 'Tendermint', slot: 'height', checkpoints: 'TM19', transfer: 'TM19' }),
+};
+
+export const tendermintEvents = eventTable(events, reasons);
+export type TendermintNote = NoteOf<typeof events>;
+
+export type NilReason = ReasonOf<TendermintNote, 'prevotedNil'>;

@@ -1,0 +1,277 @@
+/** Evidence in the signed statements of Tendermint, and the search for the liars after a fork. */
+import * as v from 'valibot';
+import { faultsTolerated } from '../contract/quorum.ts';
+import { shortDigest } from '../kit/digest.ts';
+import { StatementWatch, type WatchRules } from '../kit/evidence-watch.ts';
+import {
+  type Accountability,
+  type Certificate,
+  type Evidence,
+  type EvidenceKind,
+  prove,
+  type Verdict,
+  type VerificationContext,
+} from '../kit/evidence.ts';
+import { type Signed, signedSchema } from '../kit/signed.ts';
+import { doubleCheckpoint } from '../slots/evidence.ts';
+import { checkpointSchema } from '../slots/messages.ts';
+import {
+  type OfRound,
+  type Precommit,
+  type Precommits,
+  precommitSchema,
+  type Prevote,
+  prevoteSchema,
+  proposalSchema,
+  type TendermintStatement,
+} from './messages.ts';
+import { isCertificate, isProven, matches, proposerOf } from './rules.ts';
+import { detailOf } from './summary.ts';
+
+type Part = Signed<TendermintStatement>;
+type Kind = EvidenceKind<TendermintStatement>;
+
+// Each kind says why no honest replica can produce it. Silence, votes for nil and late votes convict nobody. Neither
+// does a new value from a proposer that should have known a valid one.
+
+const placeOf = ({ height, round }: Pick<OfRound, 'height' | 'round'>): string =>
+  `height ${height}, round ${round}`;
+
+function valueOf(body: OfRound): string {
+  if (body.digest === null) return 'nil';
+  const validRound = body.kind === 'PRECOMMIT' ? null : body.validRound;
+  return shortDigest(body.digest) + (validRound === null ? '' : ` (proof of round ${validRound})`);
+}
+
+/** The bodies of two statements of one signer, kind, height and round that differ in their value or in vr. */
+function contradiction([first, second, third]: readonly Part[]): [OfRound, OfRound] | null {
+  if (!first || !second || third || first.signer !== second.signer) return null;
+  const [a, b] = [first.body, second.body];
+  if (a.kind === 'CHECKPOINT' || b.kind !== a.kind || placeOf(a) !== placeOf(b)) return null;
+  const isSame = a.digest === b.digest && (a as Prevote).validRound === (b as Prevote).validRound;
+  return isSame ? null : [a, b];
+}
+
+/** TM18: a proposal is on the disk before it is sent, and is repeated unchanged. */
+const doubleProposal: Kind = {
+  id: 'E1',
+  title: 'two proposals for one round',
+  convicts(parts) {
+    const [a, b] = contradiction(parts) ?? [];
+    if (a?.kind !== 'PROPOSAL' || !b) return null;
+    return `proposed ${valueOf(a)} and ${valueOf(b)} for ${placeOf(a)}`;
+  },
+};
+
+/** TM18 again. Nil counts as a value. A prevote for one value and a precommit for another are honest (TM7). */
+const doubleVote: Kind = {
+  id: 'E2',
+  title: 'two votes in one round',
+  convicts(parts) {
+    const [a, b] = contradiction(parts) ?? [];
+    if (!a || !b || a.kind === 'PROPOSAL') return null;
+    return `signed ${a.kind} for ${valueOf(a)} and ${valueOf(b)} in ${placeOf(a)}`;
+  },
+};
+
+/** TM1: only the proposer of a round proposes. */
+const outOfTurn: Kind = {
+  id: 'E13',
+  title: 'a proposal out of turn',
+  convicts([part, second], verification) {
+    if (second || part?.body.kind !== 'PROPOSAL') return null;
+    const { body, signer } = part;
+    if (signer === proposerOf(body.height, body.round, verification)) return null;
+    return `proposed for ${placeOf(body)}, where another replica is the proposer`;
+  },
+};
+
+/** TM4, TM5, TM7: the precommit locked its round. A lock's round never decreases, and a later prevote needs vr ≥ it. */
+const amnesia: Kind = {
+  id: 'T1',
+  title: 'a forgotten lock',
+  convicts(parts) {
+    const [locked, later] = ['PRECOMMIT', 'PREVOTE'].map((kind) =>
+      parts.find(({ body }) => body.kind === kind),
+    );
+    if (parts.length !== 2 || !locked || locked.signer !== later?.signer) return null;
+    const [precommit, prevote] = [locked.body as Precommit, later.body as Prevote];
+    if (!forgets(prevote, precommit)) return null;
+    const lock = `locked on ${valueOf(precommit)} in ${placeOf(precommit)}`;
+    return `${lock}, and prevoted ${valueOf(prevote)} in round ${prevote.round} without a newer proof`;
+  },
+};
+
+function forgets(prevote: Prevote, { height, round, digest }: Precommit): boolean {
+  if (prevote.height !== height || prevote.round <= round) return false;
+  if (digest === null || prevote.digest === null || prevote.digest === digest) return false;
+  return (prevote.validRound ?? -1) < round;
+}
+
+/** TM1: a proposer repeats a value only with the proof that it has checked, signatures included. */
+const falseProof: Kind = {
+  id: 'T2',
+  title: 'a proposal with a false proof',
+  convicts([part, second], verification) {
+    if (second || part?.body.kind !== 'PROPOSAL') return null;
+    const { body } = part;
+    if (isProven(body, verification) && body.proof.every(verification.isSigned)) return null;
+    return `proposed ${valueOf(body)} for ${placeOf(body)}, and its proof is not valid`;
+  },
+};
+
+const kinds = [doubleProposal, doubleVote, doubleCheckpoint, outOfTurn, amnesia, falseProof];
+
+const statementsIn = (part: Part): Part[] =>
+  part.body.kind === 'PROPOSAL' ? [...part.body.proof, part] : [part];
+
+/** Only such a prevote can show a forgotten lock. They are rare, so the watch keeps them in its short list. */
+const isLaterPrevote = (body: TendermintStatement): body is Prevote =>
+  body.kind === 'PREVOTE' && body.round > 0 && body.digest !== null;
+
+const watchRules: WatchRules<TendermintStatement> = {
+  kinds,
+  statementsIn,
+  topicOf: (body) =>
+    body.kind === 'CHECKPOINT'
+      ? `${body.kind} ${body.n}`
+      : `${body.kind} ${body.height} ${body.round}`,
+  isLarge: isLaterPrevote,
+  rivalsAmong: (body) =>
+    body.kind === 'PRECOMMIT' ? 'large' : isLaterPrevote(body) ? 'small' : 'none',
+  areRivals(kept, seen) {
+    const [prevote, precommit] = seen.kind === 'PREVOTE' ? [seen, kept] : [kept, seen];
+    return (
+      prevote.kind === 'PREVOTE' && precommit.kind === 'PRECOMMIT' && forgets(prevote, precommit)
+    );
+  },
+};
+
+/** What a certificate decides. */
+function decidedIn([first]: Certificate<TendermintStatement>): Precommit | null {
+  return first?.body.kind === 'PRECOMMIT' ? first.body : null;
+}
+
+function conflictOf(
+  first: Certificate<TendermintStatement>,
+  second: Certificate<TendermintStatement>,
+): string | null {
+  const [a, b] = [decidedIn(first), decidedIn(second)];
+  return a && a.height === b?.height && a.digest !== b.digest ? `height ${a.height}` : null;
+}
+
+/**
+ * Let v be decided in round r, and another value in r′ ≥ r. If r′ = r, f + 1 replicas signed both certificates (E2).
+ * Otherwise take the first proof for another value from round r on. If it is of round r, f + 1 of its signers also
+ * signed the proof for v (E2). If it is later, its vr is below r, and f + 1 of its signers had precommitted v (T1).
+ *
+ * With at most 2f liars, an honest replica has each of these proofs. The two proofs of round r may be at two replicas,
+ * so a replica that cannot tell shows the others what it has of that round.
+ */
+function whoLied(
+  certificates: readonly [Certificate<TendermintStatement>, Certificate<TendermintStatement>],
+  atHand: Iterable<Part>,
+  verification: VerificationContext,
+): Verdict<TendermintStatement> {
+  const roundOf = (votes: Certificate<TendermintStatement>): number => decidedIn(votes)?.round ?? 0;
+  const [earlier = [], later = []] = certificates.toSorted((a, b) => roundOf(a) - roundOf(b));
+  const decided = decidedIn(earlier);
+  if (!decided || conflictOf(earlier, later) === null) {
+    return {
+      verdict: 'cannot tell',
+      evidence: [],
+      because: 'the two certificates do not contradict each other',
+    };
+  }
+  const { height, round } = decided;
+  const prevotes = [...atHand]
+    .flatMap(statementsIn)
+    .filter(
+      (part): part is Signed<Prevote> =>
+        part.body.kind === 'PREVOTE' && part.body.height === height,
+    );
+  const ofRound = prevotes.filter(({ body }) => body.round === round);
+  const found = new Map<string, Evidence<TendermintStatement>>();
+  const compare = (kind: Kind, some: readonly Part[], others: readonly Part[]): void => {
+    for (const a of some) {
+      for (const b of others) {
+        const evidence =
+          a.signer === b.signer && !found.has(a.signer) && prove(kind, [a, b], verification);
+        if (evidence) found.set(a.signer, evidence);
+      }
+    }
+  };
+  compare(doubleVote, earlier, later);
+  compare(amnesia, earlier, prevotes);
+  compare(doubleVote, ofRound, ofRound);
+  const evidence = [...found.values()];
+  if (evidence.length <= faultsTolerated(verification.voters.length)) {
+    const because = `too few prevotes are known that go against the decision of round ${round}`;
+    return {
+      verdict: 'cannot tell',
+      evidence,
+      because,
+      grounds: proofAmong(ofRound, verification),
+    };
+  }
+  if (round === roundOf(later))
+    return { verdict: 'liars', evidence, because: `both certificates are of round ${round}` };
+  const because = evidence.some(({ kind }) => kind === amnesia.id)
+    ? `replicas that were locked in round ${round} prevoted another value without a newer proof`
+    : `quorums prevoted two values in round ${round}`;
+  const grounds = evidence.flatMap(({ parts }) =>
+    parts.filter(({ body }) => body.kind === 'PREVOTE'),
+  );
+  return { verdict: 'liars', evidence, because, grounds };
+}
+
+/** A quorum of equal prevotes for a value among these; empty if there is none. */
+function proofAmong(
+  prevotes: readonly Signed<Prevote>[],
+  verification: VerificationContext,
+): Part[] {
+  for (const { body } of prevotes) {
+    const equal = prevotes.filter((other) => matches(other.body, body));
+    const proof = [...new Map(equal.map((vote) => [vote.signer, vote])).values()];
+    if (isCertificate(proof, verification)) return proof;
+  }
+  return [];
+}
+
+export const tendermintAccountability: Accountability<TendermintStatement> = {
+  statement: signedSchema<TendermintStatement>(
+    v.union([proposalSchema, prevoteSchema, precommitSchema, checkpointSchema]),
+  ),
+  kinds,
+  statementsIn,
+  subjectOf(body) {
+    if (body.kind === 'CHECKPOINT' || body.digest === null) return null;
+    const act = body.kind === 'PROPOSAL' ? 'proposal' : 'vote';
+    return { act, place: placeOf(body), digest: shortDigest(body.digest) };
+  },
+  proposalsIn: (summary) =>
+    (detailOf(summary)?.heights ?? []).flatMap(({ n: height, rounds, values, decided }) =>
+      rounds.flatMap(({ round, proposal }) =>
+        values.flatMap(({ letter, digest, text }) => {
+          const isReceived = proposal?.value === letter;
+          const isHeld = isReceived || (decided?.round === round && decided.value === letter);
+          return text !== null && isHeld
+            ? { place: placeOf({ height, round }), digest, text, isReceived }
+            : [];
+        }),
+      ),
+    ),
+  createWatch: (verification) => new StatementWatch(watchRules, verification),
+  decidedBy: (body) =>
+    body.kind === 'PRECOMMIT' && body.digest !== null
+      ? `${body.height} ${body.round} ${body.digest}`
+      : null,
+  decisionOf: (certificates, { n }) =>
+    certificates.filter((votes) => decidedIn(votes)?.height === n),
+  certificateProblem: (certificate, verification) =>
+    decidedIn(certificate) && isCertificate(certificate as Precommits, verification)
+      ? null
+      : 'it is not a quorum of equal PRECOMMITs for a value',
+  conflictOf,
+  whoLied,
+};

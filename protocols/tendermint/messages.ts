@@ -1,0 +1,138 @@
+/** The messages of Tendermint and their schemas. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import { limits } from '../contract/limits.ts';
+import { digestSchema } from '../kit/digest.ts';
+import { type Batch, batchSchema } from '../kit/signed-batch.ts';
+import { type Signed, signedSchema } from '../kit/signed.ts';
+import {
+  type Checkpoint,
+  sequenceSchema,
+  type SlotMessage,
+  slotSchemas,
+  voters,
+} from '../slots/messages.ts';
+
+/** ⟨PROPOSAL, h, r, v, vr⟩ by the proposer of the round. The batch travels beside it. */
+export interface Proposal {
+  readonly kind: 'PROPOSAL';
+  /** From 1. */
+  readonly height: number;
+  /** From 0. */
+  readonly round: number;
+  readonly digest: string;
+  /** vr: the round in which a quorum prevoted this value; `null` for a new value. */
+  readonly validRound: number | null;
+  /** These prevotes; empty for a new value. They are signed too, so nobody else can attach false ones (T2). */
+  readonly proof: Prevotes;
+}
+
+/** ⟨PREVOTE, h, r, id(v), vr⟩ */
+export interface Prevote {
+  readonly kind: 'PREVOTE';
+  readonly height: number;
+  readonly round: number;
+  /** `null`: nil, the vote for nothing. */
+  readonly digest: string | null;
+  /** Of the proposal that it answers; `null` with nil. Not in the paper: it makes a forgotten lock provable (T1). */
+  readonly validRound: number | null;
+}
+
+/** ⟨PRECOMMIT, h, r, id(v)⟩ */
+export interface Precommit {
+  readonly kind: 'PRECOMMIT';
+  readonly height: number;
+  readonly round: number;
+  readonly digest: string | null;
+}
+
+export type Vote = Prevote | Precommit;
+export type OfRound = Proposal | Vote;
+export type Prevotes = readonly Signed<Prevote>[];
+export type Precommits = readonly Signed<Precommit>[];
+
+/** Everything a replica of Tendermint signs. */
+export type TendermintStatement = OfRound | Checkpoint;
+
+/** A decided batch, with a quorum of precommits of one round. */
+export interface Decision {
+  readonly type: 'DECISION';
+  readonly batch: Batch;
+  readonly precommits: Precommits;
+}
+
+/** Says where the sender is, so that others send what it lacks. The numbers are unsigned and have no other effect. */
+export interface Status {
+  readonly type: 'STATUS';
+  readonly height: number;
+  readonly round: number;
+  readonly hasProposal: boolean;
+  readonly validRound: number | null;
+  readonly stable: number;
+  /** This is an answer to a STATUS, so it gets no STATUS back. */
+  readonly reply: boolean;
+}
+
+export type TendermintMessage =
+  | { readonly type: 'PROPOSAL'; readonly statement: Signed<Proposal>; readonly batch: Batch }
+  | { readonly type: 'PREVOTE'; readonly statement: Signed<Prevote> }
+  /** `proof`: the prevotes that made the sender lock (TM14); empty for nil and in round 0. */
+  | { readonly type: 'PRECOMMIT'; readonly statement: Signed<Precommit>; readonly proof: Prevotes }
+  /** Statements of one round, passed on to a replica that may lack them (TM14). */
+  | { readonly type: 'RELAY'; readonly statements: readonly Signed<OfRound>[] }
+  | Decision
+  | Status
+  | { readonly type: 'FETCH-BATCH'; readonly height: number; readonly digest: string }
+  | { readonly type: 'BATCH'; readonly batch: Batch }
+  | SlotMessage;
+
+const place = { height: sequenceSchema, round: integerSchema };
+const validRound = v.nullable(integerSchema);
+const voted = { ...place, digest: v.nullable(digestSchema) };
+
+export const prevoteSchema = v.strictObject({ kind: v.literal('PREVOTE'), ...voted, validRound });
+export const precommitSchema = v.strictObject({ kind: v.literal('PRECOMMIT'), ...voted });
+export const prevotesSchema = voters(signedSchema(prevoteSchema));
+export const precommitsSchema = voters(signedSchema(precommitSchema));
+export const proposalSchema = v.strictObject({
+  kind: v.literal('PROPOSAL'),
+  ...place,
+  digest: digestSchema,
+  validRound,
+  proof: prevotesSchema,
+});
+
+/** Both votes of every voter, at most. */
+export const statementsSchema = v.pipe(
+  v.array(
+    signedSchema<OfRound>(v.variant('kind', [proposalSchema, prevoteSchema, precommitSchema])),
+  ),
+  v.maxLength(2 * limits.votersMax),
+);
+
+export const messageSchema: v.GenericSchema<unknown, TendermintMessage> = v.variant('type', [
+  v.strictObject({
+    type: v.literal('PROPOSAL'),
+    statement: signedSchema(proposalSchema),
+    batch: batchSchema,
+  }),
+  v.strictObject({ type: v.literal('PREVOTE'), statement: signedSchema(prevoteSchema) }),
+  v.strictObject({
+    type: v.literal('PRECOMMIT'),
+    statement: signedSchema(precommitSchema),
+    proof: prevotesSchema,
+  }),
+  v.strictObject({ type: v.literal('RELAY'), statements: statementsSchema }),
+  v.strictObject({ type: v.literal('DECISION'), batch: batchSchema, precommits: precommitsSchema }),
+  v.strictObject({
+    type: v.literal('STATUS'),
+    ...place,
+    hasProposal: v.boolean(),
+    validRound,
+    stable: integerSchema,
+    reply: v.boolean(),
+  }),
+  v.strictObject({ type: v.literal('FETCH-BATCH'), height: sequenceSchema, digest: digestSchema }),
+  v.strictObject({ type: v.literal('BATCH'), batch: batchSchema }),
+  ...slotSchemas,
+]);

@@ -1,0 +1,134 @@
+/** Tendermint as the registry knows it. */
+import { signedRequestSchema } from '../contract/client.ts';
+import { limits } from '../contract/limits.ts';
+import type { Protocol } from '../contract/protocol.ts';
+import { byzantineQuorum, faultsTolerated } from '../contract/quorum.ts';
+import { byzantineTerms, type Terms } from '../contract/terms.ts';
+import { seconds } from '../contract/words.ts';
+import { answersTimer } from '../kit/answers.ts';
+import { executedAbove } from '../slots/execution.ts';
+import { statusTimer } from './catching-up.ts';
+import { tendermintEvents, type TendermintNote } from './events.ts';
+import { tendermintAccountability } from './evidence.ts';
+import { messageSchema, type TendermintMessage } from './messages.ts';
+import { createReplica } from './replica.ts';
+import { steps } from './rounds.ts';
+import { timeoutOf } from './rules.ts';
+import type { TendermintState } from './state.ts';
+import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
+import { relevanceOf } from './votes.ts';
+
+const terms: Terms = {
+  ...byzantineTerms,
+  roles: { leader: 'proposer', follower: 'replica', candidate: 'replica', stopped: 'stopped' },
+  era: 'height',
+  eras: 'heights',
+  firstEra: 1,
+  eraMark: (height) => `h${height}`,
+  leads: (name, height) => `${name} is the proposer for height ${height}`,
+  led: (name, height) => `${name} was the proposer for height ${height}`,
+  stillLeads: null,
+  nobodyLeads: 'The proposer of this round is away.',
+  votes: (votes, quorum) => `${votes} of ${quorum} votes`,
+  leaderKnown: 'Proposer of its round',
+  votedFor: null,
+  votesFor: 'Votes',
+  logs: 'Chains',
+  log: 'chain',
+  entry: 'height',
+  anEntry: 'a height',
+  entries: 'heights',
+  done: 'decided',
+  noop: 'empty batch',
+  emptyLog: 'Nothing is decided yet. Write something, and watch the replicas vote.',
+  position: (index) => `command ${index}`,
+  executed: (index, command) => `Decided and executed: ${command} (command ${index})`,
+  executedMany: (count, upTo) =>
+    `${count === 1 ? '1 command is' : `${count} commands are`} decided and executed, up to ${upTo}`,
+  changes: 'Rounds',
+  change: 'round',
+  onDisk: 'its round, its votes, its lock and its decisions',
+  withoutLeader: (withinMs) =>
+    `Each of its rounds ends within about ${seconds(withinMs)}, and the next replica proposes.`,
+  pace: (timing) =>
+    `A replica waits ${seconds(timeoutOf('propose', 0, timing))} for a proposal, and longer in each later round.`,
+  letters: [
+    {
+      message: 'PROPOSAL',
+      letters: 'P',
+      name: 'proposal',
+      means: 'the proposer of a round offers a value',
+    },
+    {
+      message: 'PREVOTE',
+      letters: 'PV',
+      name: 'prevote',
+      means: 'the first vote: for the proposal, or for nothing (nil)',
+    },
+    {
+      message: 'PRECOMMIT',
+      letters: 'PC',
+      name: 'precommit',
+      means: 'the second vote: its sender is locked on the value, or votes nil',
+    },
+    {
+      message: 'CHECKPOINT',
+      letters: 'CP',
+      name: 'checkpoint',
+      means: 'the state after a height; older decisions can go',
+    },
+  ],
+  legend: {
+    leader: 'Proposer of the round, at height h3',
+    candidate: null,
+    follower: 'Votes; the arc is the time left for its step',
+  },
+  says: ({ name, shape }) =>
+    ({
+      REQUEST: 'forwards a command',
+      PROPOSAL: 'proposes a value',
+      PREVOTE: shape === 'refused' ? 'prevotes nil' : 'prevotes the value',
+      PRECOMMIT: shape === 'refused' ? 'precommits nil' : 'precommits the value',
+      RELAY: 'passes on votes',
+      DECISION: 'proves a decision',
+      STATUS: 'reports progress',
+    })[name],
+  patience: steps,
+  timers: {
+    propose: { does: 'Prevote nil' },
+    prevote: { does: 'Precommit nil' },
+    precommit: { does: 'Begin the next round' },
+    [statusTimer]: { does: 'Ask for what is missing' },
+    [answersTimer]: { does: 'Reset the answer quota' },
+  },
+};
+
+export const tendermint: Protocol<TendermintMessage, TendermintState, TendermintNote> = {
+  name: 'tendermint',
+  title: 'Tendermint',
+  promise: 'Some may lie too. Proposers take turns, and locks protect what may be decided.',
+  terms,
+  version: 1,
+  message: messageSchema,
+  counts,
+  clientMessage: signedRequestSchema,
+  events: tendermintEvents,
+  signed: true,
+  accountability: tendermintAccountability,
+  // Fewer than four tolerate no liar.
+  votersMin: 4,
+  votersMax: limits.votersMax,
+  quorum: byzantineQuorum,
+  switches: [],
+  // One of f + 1 is honest.
+  repliesNeeded: (n) => faultsTolerated(n) + 1,
+  reads: () => [],
+  operations: [],
+  create: (context) => createReplica(context),
+  harness: async () => (await import('./testing/index.ts')).tendermintHarness,
+  relevanceOf,
+  detail: detailSchema,
+  summarize,
+  executedAbove,
+  summarizeMessage,
+};

@@ -1,0 +1,197 @@
+/** One Tendermint replica: passes each event to its handler and returns the effects. */
+import { type ClientMessage, isQuery } from '../contract/client.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import type { ReplicaContext } from '../contract/protocol.ts';
+import type { DurableState, Event, Replica } from '../contract/replica.ts';
+import { answersTimer } from '../kit/answers.ts';
+import { damage } from '../kit/damage.ts';
+import { bytesOfBatch, requestKey } from '../kit/signed-batch.ts';
+import { noteReached } from '../slots/checkpoints.ts';
+import { forwardTo, takeRequests } from '../slots/clients.ts';
+import { loadStable, onSlotMessage, refuseUnless, resumeSigning } from '../slots/replica.ts';
+import { statementBytesMax } from '../slots/setting.ts';
+import { type Ordering, othersThan, stopSigning } from '../slots/state.ts';
+import { updateTransfer } from '../slots/transfer.ts';
+import {
+  fetchMissing,
+  notePosition,
+  onFetchBatch,
+  onStatus,
+  onStatusTimeout,
+  sendStatus,
+  statusTimer,
+  updateStatusTimer,
+} from './catching-up.ts';
+import { recover, slotPrefixes } from './durable.ts';
+import type { TendermintNote } from './events.ts';
+import type { Decision, TendermintMessage } from './messages.ts';
+import {
+  advance,
+  beginHeight,
+  cancelTimers,
+  executeReady,
+  onDecision,
+  onRelay,
+  onStepTimeout,
+  sign,
+} from './rounds.ts';
+import * as honestRules from './rules.ts';
+import { initialState, note, settingOf, type Tendermint, type TendermintState } from './state.ts';
+import { onBatch, onProof, onProposal, onVote } from './votes.ts';
+
+/** `rules` are replaced only to show what happens without one of them. */
+export function createReplica(
+  context: ReplicaContext,
+  rules: honestRules.Rules = honestRules,
+  { checkpointEvery }: { readonly checkpointEvery?: number } = {},
+): Replica<TendermintMessage, TendermintState, TendermintNote> {
+  const state = initialState(context.self, settingOf(context.voters, checkpointEvery));
+  const ordering = orderingOf(state, () => tm);
+  // Copied for speed: in a bundle, each access to a module namespace calls a getter.
+  const tm: Tendermint = { state, context, rules: { ...rules }, ordering, effects: [] };
+  return {
+    state,
+    step(event) {
+      tm.effects = [];
+      if (state.stopped === null || event.type === 'request') handle(tm, event);
+      advance(tm);
+      if (state.stopped !== null) return tm.effects;
+      fetchMissing(tm);
+      updateTransfer(tm);
+      updateStatusTimer(tm);
+      return tm.effects;
+    },
+  };
+}
+
+/** What the slot layer needs from Tendermint. A slot is a height. */
+function orderingOf(state: TendermintState, tm: () => Tendermint): Ordering<Decision> {
+  const { decisions, setting } = state;
+  return {
+    slotPrefixes,
+    leader: () => honestRules.proposerOf(state.current.n, state.current.round, setting),
+    decided: (n) => decisions.get(n) ?? null,
+    bytesOf: ({ batch, precommits }) => bytesOfBatch(batch) + precommits.length * statementBytesMax,
+    forget(n) {
+      for (const key of decisions.keys()) if (key <= n) decisions.delete(key);
+    },
+    onRestored: () => beginHeight(tm()),
+    executeReady: () => executeReady(tm()),
+    onStopped: () => cancelTimers(tm()),
+  };
+}
+
+function handle(tm: Tendermint, event: Event<TendermintMessage>): void {
+  switch (event.type) {
+    case 'start':
+      return onStart(tm, event.durable);
+    case 'receive':
+      return onReceive(tm, event.from, event.message);
+    case 'unverified':
+      return onUnverified(tm, event.from, event.message);
+    case 'timeout':
+      return onTimeout(tm, event.timer);
+    case 'wake':
+      return onWake(tm);
+    case 'request':
+      return onRequest(tm, event.requests);
+    case 'operate':
+      return note(tm, { note: 'operationRefused', operation: event.operation.type });
+  }
+}
+
+/** A statement counts for its signer, whoever sent it: the host has checked the signature (K9). */
+function onReceive(tm: Tendermint, from: ReplicaId, message: TendermintMessage): void {
+  switch (message.type) {
+    case 'PROPOSAL':
+      notePosition(tm, message.statement.signer, message.statement.body);
+      return onProposal(tm, from, message);
+    case 'PREVOTE':
+    case 'PRECOMMIT':
+      notePosition(tm, message.statement.signer, message.statement.body);
+      if (message.type === 'PRECOMMIT') onProof(tm, message.proof);
+      return onVote(tm, message.statement);
+    case 'RELAY':
+      return onRelay(tm, message.statements);
+    case 'DECISION':
+      return refuseUnless(tm, from, onDecision(tm, message));
+    case 'STATUS':
+      return onStatus(tm, from, message);
+    case 'FETCH-BATCH':
+      return onFetchBatch(tm, from, message.height, message.digest);
+    case 'BATCH':
+      return onBatch(tm, message.batch);
+    default:
+      return onSlotMessage(tm, from, message);
+  }
+}
+
+/** A vote that came too late to count still shows how far its sender is, as a STATUS does. */
+function onUnverified(tm: Tendermint, from: ReplicaId, message: TendermintMessage): void {
+  if (!('statement' in message)) return;
+  const { body } = message.statement;
+  if (body.kind === 'CHECKPOINT') noteReached(tm.state, from, body.n);
+  else notePosition(tm, from, body);
+}
+
+function onTimeout(tm: Tendermint, timer: string): void {
+  switch (timer) {
+    case 'propose':
+    case 'prevote':
+    case 'precommit':
+      return onStepTimeout(tm, timer);
+    case statusTimer:
+      return onStatusTimeout(tm);
+    case answersTimer:
+      return tm.state.answered.clear();
+  }
+}
+
+/** TM17: all replicas get a new request, since any of them may have to propose it. */
+function onRequest(tm: Tendermint, messages: readonly ClientMessage[]): void {
+  const { state } = tm;
+  const known = new Set(
+    messages.filter((one) => !isQuery(one) && state.requests.has(requestKey(one))),
+  );
+  const fresh = takeRequests(tm, messages).filter((request) => !known.has(request));
+  forwardTo(tm, othersThan(state), fresh);
+}
+
+/** After a crash, the replica executes its decisions again, and returns to its round and its lock. */
+function onStart(tm: Tendermint, durable: DurableState): void {
+  const { state } = tm;
+  if (durable.size === 0) return;
+  const recovered = recover(durable);
+  if (!recovered.ok) return stopSigning(tm, recovered.error);
+  if (!loadStable(tm, recovered)) return stopSigning(tm, damage('stable'));
+  // Execution takes the later checkpoints again.
+  if (!resumeSigning(tm, { ...recovered, checkpoints: [] })) return;
+  const { decisions, voting, batches } = recovered;
+  for (const [n, decision] of decisions) state.decisions.set(n, decision);
+  executeReady(tm);
+  const { current } = state;
+  if (voting && voting.n > current.n) return stopSigning(tm, damage('decision'));
+  if (voting?.n === current.n) {
+    Object.assign(current, voting);
+    for (const [digest, batch] of batches) current.batches.set(digest, batch);
+    current.stored.push(...batches.keys());
+  }
+  const { n: height, round, locked } = current;
+  note(tm, { note: 'recovered', height, round, lockedRound: locked?.round ?? null });
+  sayAgain(tm);
+}
+
+/** K13: after a sleep, timers are set again, once. */
+function onWake(tm: Tendermint): void {
+  cancelTimers(tm);
+  tm.state.watched = null;
+  tm.state.answered.clear();
+  sayAgain(tm);
+}
+
+/** TM18: repeats its statements of the round, unchanged, and asks for what it has missed. */
+function sayAgain(tm: Tendermint): void {
+  const { PROPOSAL, PREVOTE, PRECOMMIT } = tm.state.current.said;
+  for (const body of [PROPOSAL, PREVOTE, PRECOMMIT]) if (body) sign(tm, body);
+  sendStatus(tm, othersThan(tm.state), 'ask');
+}

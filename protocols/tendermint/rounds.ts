@@ -1,0 +1,361 @@
+/** The rounds of one height: propose, prevote, precommit, decide (Algorithm 1 of the paper). */
+import type { SignedRequest } from '../contract/client.ts';
+import { type Batch, describeBatch, firstBatch } from '../kit/signed-batch.ts';
+import { say, type Signed } from '../kit/signed.ts';
+import { checkpointIfDue } from '../slots/checkpoints.ts';
+import { executeSlot } from '../slots/execution.ts';
+import { digestOf } from '../slots/messages.ts';
+import { weakQuorumOf } from '../slots/setting.ts';
+import { storeBatch, storeDecision, storeVoting } from './durable.ts';
+import type { NilReason } from './events.ts';
+import type {
+  Decision,
+  OfRound,
+  Precommits,
+  Prevotes,
+  Proposal,
+  TendermintMessage,
+} from './messages.ts';
+import { proposerOf } from './rules.ts';
+import {
+  type Height,
+  newHeight,
+  note,
+  nothingSaid,
+  type Proof,
+  type Round,
+  roundAt,
+  send,
+  type Step,
+  stepOf,
+  type Tendermint,
+} from './state.ts';
+import { onProof, onVote, speakersIn } from './votes.ts';
+
+export const steps: readonly Step[] = ['propose', 'prevote', 'precommit'];
+
+/** Called after every event: applies each rule whose condition holds now. */
+export function advance(tm: Tendermint): void {
+  const { state, rules } = tm;
+  for (;;) {
+    executeReady(tm);
+    const height = state.current;
+    if (state.stopped !== null || !rules.isInWindow(height.n, state)) return;
+    joinLaterRound(tm);
+    const round = roundAt(height, height.round);
+    if (stepOf(height) === 'propose') {
+      updateValid(tm);
+      propose(tm);
+      if (round.proposal) answerProposal(tm, round.proposal.body);
+    }
+    if (stepOf(height) === 'prevote') answerPrevotes(tm, round);
+    updateValid(tm);
+    const { precommits } = height;
+    if (!precommits || !rules.mayDecide(precommits, height)) return updateTimers(tm, round);
+    const batch = height.batches.get(precommits[0]?.body.digest ?? '') ?? [];
+    keepDecision(tm, { type: 'DECISION', batch, precommits });
+  }
+}
+
+/**
+ * TM17: whether the current height has begun. Until then no timer runs. A vote of f replicas does not begin it, or liars
+ * could keep an idle chain busy.
+ */
+export function hasBegun(tm: Tendermint): boolean {
+  const { current, setting } = tm.state;
+  const round = current.rounds.get(0);
+  if (current.round > 0 || current.valid || round?.proposal) return true;
+  if (!waiting(tm).next().done) return true;
+  return round !== undefined && speakersIn(round).length >= weakQuorumOf(setting);
+}
+
+/** The requests that wait, oldest first. Drops those that their client has given up. */
+export function* waiting({ state: { requests }, context }: Tendermint): Generator<SignedRequest> {
+  for (const [key, request] of requests) {
+    if (context.service.outcomeOf(request) === null) yield request;
+    else requests.delete(key);
+  }
+}
+
+/** TM1. If the others have begun and no request waits here, the new batch is empty: the height must end. */
+function propose(tm: Tendermint): void {
+  const { state, rules } = tm;
+  const { n, round, said, batches } = state.current;
+  if (said.PROPOSAL || proposerOf(n, round, state.setting) !== state.self || !hasBegun(tm)) return;
+  const valid = rules.valueToPropose(state.current);
+  const batch = (valid && batches.get(valid.digest)) ?? firstBatch(waiting(tm));
+  const digest = valid?.digest ?? digestOf(batch);
+  const [validRound, proof] = [valid?.round ?? null, valid?.prevotes ?? []];
+  batches.set(digest, batch);
+  storeBatch(tm, n, digest, batch);
+  note(tm, { note: 'proposed', height: n, round, validRound, text: textOf(batch) });
+  sign(tm, { kind: 'PROPOSAL', height: n, round, digest, validRound, proof });
+}
+
+const textOf = (batch: Batch = []): string => describeBatch(batch) || 'no command';
+
+/** TM3 to TM6. */
+function answerProposal(tm: Tendermint, proposal: Proposal): void {
+  const { state, rules } = tm;
+  const { locked, batches } = state.current;
+  const { height, round, digest, validRound } = proposal;
+  if (!batches.has(digest)) return prevoteNil(tm, 'wrong-digest');
+  if (!rules.isProven(proposal, state.setting)) return prevoteNil(tm, 'unproven');
+  if (!rules.isAllowedByLock(proposal, locked)) {
+    return prevoteNil(tm, validRound === null ? 'locked' : 'older-proof');
+  }
+  if (locked && locked.digest !== digest && validRound !== null) {
+    const text = textOf(batches.get(digest));
+    note(tm, { note: 'lockOpened', height, round, lockedRound: locked.round, validRound, text });
+  }
+  sign(tm, rules.prevoteFor(proposal));
+}
+
+function prevoteNil(tm: Tendermint, reason: NilReason): void {
+  const { current, setting } = tm.state;
+  const { n: height, round, locked } = current;
+  roundAt(current, round).refusal = reason;
+  const proposer = proposerOf(height, round, setting);
+  note(tm, {
+    note: 'prevotedNil',
+    height,
+    round,
+    proposer,
+    lockedRound: locked?.round ?? null,
+    reason,
+  });
+  sign(tm, { kind: 'PREVOTE', height, round, digest: null, validRound: null });
+}
+
+/** TM7, TM8. */
+function answerPrevotes(tm: Tendermint, { proof, prevotes }: Round): void {
+  const { state, rules } = tm;
+  const height = state.current;
+  if (proof && rules.mayLock(proof, height)) {
+    const { round, digest } = proof;
+    height.locked = rules.lockOn(proof, height.locked);
+    takeAsValid(tm, proof);
+    note(tm, { note: 'locked', height: height.n, round, text: textOf(height.batches.get(digest)) });
+    return sign(tm, { kind: 'PRECOMMIT', height: height.n, round, digest });
+  }
+  let nils = 0;
+  for (const { body } of prevotes.values()) if (body.digest === null) nils++;
+  if (nils >= rules.quorum(state.setting)) precommitNil(tm, 'quorum-nil');
+}
+
+function precommitNil(tm: Tendermint, reason: 'quorum-nil' | 'no-quorum'): void {
+  const { current } = tm.state;
+  const { n: height, round } = current;
+  current.locked = tm.rules.lockAfterNil(current.locked);
+  note(tm, { note: 'precommittedNil', height, round, reason });
+  sign(tm, { kind: 'PRECOMMIT', height, round, digest: null });
+}
+
+/** TM7: the valid value follows the newest proof. */
+function updateValid(tm: Tendermint): void {
+  const { current } = tm.state;
+  const before = current.valid;
+  for (const { proof } of current.rounds.values()) {
+    if (proof && tm.rules.isNewerValid(proof, current)) takeAsValid(tm, proof);
+  }
+  if (current.valid !== before) storeVoting(tm);
+}
+
+function takeAsValid(tm: Tendermint, proof: Proof): void {
+  const { current } = tm.state;
+  current.valid = proof;
+  const batch = current.batches.get(proof.digest);
+  if (batch) storeBatch(tm, current.n, proof.digest, batch);
+}
+
+/** TM18: every statement of a round passes here. It is on the disk before it leaves, to this replica too (K2, K4). */
+export function sign(tm: Tendermint, body: OfRound): void {
+  const { current, setting } = tm.state;
+  const { kind, height, round } = body;
+  if (!tm.rules.maySign(body, current.said))
+    return note(tm, { note: 'signingRefused', kind, height, round });
+  if (!current.said[kind]) {
+    current.said = { ...current.said, [kind]: body };
+    storeVoting(tm);
+  }
+  send(tm, setting.voters, messageOf(tm, body));
+}
+
+function messageOf(
+  { state: { self, current }, rules }: Tendermint,
+  body: OfRound,
+): TendermintMessage {
+  switch (body.kind) {
+    case 'PROPOSAL':
+      return {
+        type: body.kind,
+        statement: say(self, body),
+        batch: current.batches.get(body.digest) ?? [],
+      };
+    case 'PREVOTE':
+      return { type: body.kind, statement: say(self, body) };
+    case 'PRECOMMIT': {
+      const proof = body.digest !== null && current.valid ? rules.proofToHandOn(current.valid) : [];
+      return { type: body.kind, statement: say(self, body), proof };
+    }
+  }
+}
+
+// ── Timers and later rounds ─────────────────────────────────────────────────────────────────────────────────────────
+
+function updateTimers(tm: Tendermint, round: Round): void {
+  const { state, rules, context, effects } = tm;
+  const { current, running, setting, self } = state;
+  const needed = rules.quorum(setting);
+  for (const step of steps) {
+    const setFor = running[step];
+    if (setFor !== null && !rules.isTimerOf(setFor, current)) cancel(tm, step);
+    const isDue = rules.isTimerDue(step, current, round, needed);
+    if (!isDue && running[step] === current.round) cancel(tm, step);
+    if (!isDue || running[step] !== null) continue;
+    if (
+      step === 'propose' &&
+      (proposerOf(current.n, current.round, setting) === self || !hasBegun(tm))
+    )
+      continue;
+    running[step] = current.round;
+    const ticks = rules.timeoutOf(step, current.round, context.timing);
+    effects.push({ type: 'setTimer', timer: step, ticksMin: ticks, ticksMax: ticks });
+  }
+}
+
+function cancel({ state: { running }, effects }: Tendermint, step: Step): void {
+  if (running[step] === null) return;
+  running[step] = null;
+  effects.push({ type: 'cancelTimer', timer: step });
+}
+
+export function cancelTimers(tm: Tendermint): void {
+  for (const step of steps) cancel(tm, step);
+}
+
+/** TM6, TM9, TM10. */
+export function onStepTimeout(tm: Tendermint, step: Step): void {
+  const { current, running } = tm.state;
+  if (running[step] === null) return;
+  running[step] = null;
+  if (step === 'propose') return prevoteNil(tm, 'no-proposal');
+  if (step === 'prevote') return precommitNil(tm, 'no-quorum');
+  const { precommits } = roundAt(current, current.round);
+  beginRound(tm, current.round + 1, [...precommits.values()], 'undecided');
+}
+
+/** TM12. */
+function joinLaterRound(tm: Tendermint): void {
+  const { current } = tm.state;
+  for (const [number, round] of current.rounds) {
+    if (number <= current.round) continue;
+    joinIfEnough(tm, speakersIn(round));
+    if (round.proof) joinIfEnough(tm, round.proof.prevotes);
+  }
+  for (const { body } of current.far.values()) {
+    joinIfEnough(
+      tm,
+      [...current.far.values()].filter((vote) => vote.body.round === body.round),
+    );
+  }
+}
+
+/** Begins the round of `statements` if it is a later one, and enough distinct voters signed them. */
+function joinIfEnough(tm: Tendermint, statements: readonly Signed<OfRound>[]): void {
+  const { current, setting } = tm.state;
+  const number = statements[0]?.body.round ?? 0;
+  if (number <= current.round) return;
+  const entry = setting.voters.flatMap(
+    (id) =>
+      statements.find(
+        ({ signer, body }) => signer === id && body.height === current.n && body.round === number,
+      ) ?? [],
+  );
+  if (entry.length >= tm.rules.joinsAt(setting)) beginRound(tm, number, entry, 'others-ahead');
+}
+
+function beginRound(
+  tm: Tendermint,
+  round: number,
+  entry: Height['entry'],
+  reason: 'undecided' | 'others-ahead',
+): void {
+  const { current, setting } = tm.state;
+  current.round = round;
+  current.entry = entry;
+  current.said = nothingSaid;
+  storeVoting(tm);
+  const proposer = proposerOf(current.n, round, setting);
+  note(tm, { note: 'roundBegan', height: current.n, round, proposer, reason });
+  for (const [signer, vote] of current.far) {
+    if (!tm.rules.keepsRound(vote.body.round, current)) continue;
+    current.far.delete(signer);
+    onVote(tm, vote);
+  }
+}
+
+/** TM13, TM14: statements that another replica passes on count as a whole, and then one by one. */
+export function onRelay(tm: Tendermint, statements: readonly Signed<OfRound>[]): void {
+  joinIfEnough(tm, statements);
+  if (statements[0]?.body.kind === 'PREVOTE') onProof(tm, statements as Prevotes);
+  for (const statement of statements) {
+    if (statement.body.kind !== 'PROPOSAL') onVote(tm, statement as Prevotes[0] | Precommits[0]);
+  }
+}
+
+// ── Deciding ────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** TM13, TM19: a decision from any replica, also for a later height. Returns `false` if its proof is invalid. */
+export function onDecision(tm: Tendermint, decision: Decision): boolean {
+  const { state, rules } = tm;
+  const first = decision.precommits[0]?.body;
+  if (!first) return false;
+  if (!rules.isNear(first.height, state) || state.decisions.has(first.height)) return true;
+  if (!rules.isCertificate(decision.precommits, state.setting)) return false;
+  if (digestOf(decision.batch) !== first.digest) return false;
+  keepDecision(tm, decision);
+  return true;
+}
+
+function keepDecision(tm: Tendermint, decision: Decision): void {
+  const { height, digest } = decidedIn(decision);
+  tm.state.decisions.set(height, decision);
+  storeBatch(tm, height, digest, decision.batch);
+  storeDecision(tm, height, decision);
+}
+
+export function decidedIn({ precommits: [first] }: Decision): {
+  height: number;
+  round: number;
+  digest: string;
+} {
+  if (!first?.body.digest) throw new Error('a decision has precommits for a value');
+  const { height, round, digest } = first.body;
+  return { height, round, digest };
+}
+
+/** TM11: executes the decided heights in order. */
+export function executeReady(tm: Tendermint): void {
+  const { state, rules } = tm;
+  while (state.stopped === null && rules.isInWindow(state.executed + 1, state)) {
+    const decision = state.decisions.get(state.executed + 1);
+    if (!decision) return;
+    const { digest } = decidedIn(decision);
+    state.current.precommits = decision.precommits;
+    state.current.batches.set(digest, decision.batch);
+    executeSlot(tm, digest, decision.batch);
+    beginHeight(tm);
+    checkpointIfDue(tm);
+  }
+}
+
+/** TM11, lines 52 to 54: the height after `executed` begins with round 0, without a lock or a valid value. */
+export function beginHeight(tm: Tendermint): void {
+  const { state } = tm;
+  const n = state.executed + 1;
+  cancelTimers(tm);
+  state.previous = state.current.precommits && state.next.n === n ? state.current : null;
+  state.current = state.next.n === n ? state.next : newHeight(n);
+  state.next = newHeight(n + 1);
+}

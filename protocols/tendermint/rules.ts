@@ -1,0 +1,172 @@
+/**
+ * The rules of Tendermint as pure functions, to be read beside Algorithm 1 of Buchman, Kwon and Milosevic, "The latest
+ * gossip on BFT consensus" (2018). Line numbers are those of the algorithm, TM numbers those of this folder's README.
+ *
+ * A replica calls them through an object of type {@link Rules}, so that tests can replace a rule and show why it is
+ * needed.
+ */
+import type { ReplicaId } from '../contract/ids.ts';
+import type { Timing } from '../contract/timing.ts';
+import { sayTheSame, type Signed } from '../kit/signed.ts';
+import { quorumOf, type SlotSetting, weakQuorumOf } from '../slots/setting.ts';
+import type { OfRound, Precommits, Prevote, Prevotes, Proposal, Vote } from './messages.ts';
+import {
+  type Height,
+  type Lock,
+  type Proof,
+  type Round,
+  type Said,
+  type Step,
+  stepOf,
+} from './state.ts';
+
+// The rules of the window, of execution and of checkpoints (TM19).
+export * from '../slots/rules.ts';
+
+export type Rules = typeof import('./rules.ts');
+type Voters = Pick<SlotSetting, 'voters'>;
+
+/** The replicas take turns, with every height and every round. Heights count from 1, so the first replica begins. */
+export function proposerOf(height: number, round: number, { voters }: Voters): ReplicaId {
+  const { length } = voters;
+  return voters[(((height - 1) % length) + (round % length)) % length] as ReplicaId;
+}
+
+// ── Quorums ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** 2f + 1 of 3f + 1: any two quorums share an honest replica. */
+export function quorum(setting: Voters): number {
+  return quorumOf(setting);
+}
+
+/** Whether two votes count together. Prevotes must also answer a proposal with the same vr. */
+export function matches(a: Vote, b: Vote): boolean {
+  if (a.kind !== b.kind || a.digest !== b.digest) return false;
+  if (a.height !== b.height || a.round !== b.round) return false;
+  return a.kind === 'PRECOMMIT' || a.validRound === (b as Prevote).validRound;
+}
+
+/**
+ * TM13: a certificate is a quorum of equal votes for a value, by distinct voters. It is judged as a whole: it counts
+ * even if one of its signers sent this replica another vote first.
+ */
+export function isCertificate(votes: readonly Signed<Vote>[], setting: Voters): boolean {
+  const first = votes[0]?.body;
+  if (!first || first.digest === null || votes.length < quorumOf(setting)) return false;
+  if (new Set(votes.map(({ signer }) => signer)).size < votes.length) return false;
+  return votes.every(({ body, signer }) => matches(body, first) && setting.voters.includes(signer));
+}
+
+// ── Proposing and prevoting ─────────────────────────────────────────────────────────────────────────────────────────
+
+/** TM1, lines 14 to 19: a proposer repeats its valid value. Only without one does it propose a new batch. */
+export function valueToPropose({ valid }: Height): Proof | null {
+  return valid;
+}
+
+/** TM4, line 28: a value that is proposed again needs a quorum of prevotes for it from an earlier round vr. */
+export function isProven(
+  { height, round, digest, validRound, proof }: Proposal,
+  setting: Voters,
+): boolean {
+  if (validRound === null) return proof.length === 0;
+  const first = proof[0]?.body;
+  if (validRound >= round || first?.round !== validRound) return false;
+  return first.height === height && first.digest === digest && isCertificate(proof, setting);
+}
+
+/**
+ * TM3 and TM4, lines 23 and 29: a locked replica prevotes only for a value whose proof is at least as new as its lock.
+ * If the locked value was decided, f + 1 honest replicas are locked on it, and no such proof can exist for another.
+ *
+ * TM5: the paper also allows the locked value itself, with any vr. Without that exception, one prevote convicts (T1).
+ */
+export function isAllowedByLock({ validRound }: Proposal, locked: Lock | null): boolean {
+  return locked === null || (validRound !== null && locked.round <= validRound);
+}
+
+/** The prevote for a proposal. It names the proposal's vr, which shows that it respects the lock. */
+export function prevoteFor({ height, round, digest, validRound }: Proposal): Prevote {
+  return { kind: 'PREVOTE', height, round, digest, validRound };
+}
+
+// ── Locking and precommitting ───────────────────────────────────────────────────────────────────────────────────────
+
+/** TM7, lines 36 to 40: in step prevote, a replica locks on a proof of its current round, if it has the batch. */
+export function mayLock(proof: Proof, height: Height): boolean {
+  return (
+    proof.round === height.round && stepOf(height) === 'prevote' && height.batches.has(proof.digest)
+  );
+}
+
+/** TM7, lines 38 and 39: the new lock replaces the old one, with its round. */
+export function lockOn({ round, digest }: Proof, _old: Lock | null): Lock {
+  return { round, digest };
+}
+
+/** TM8 and TM9, lines 44 and 61: a precommit for nil leaves the lock as it is. */
+export function lockAfterNil(locked: Lock | null): Lock | null {
+  return locked;
+}
+
+/** TM7, lines 42 and 43: every newer proof becomes the valid value, also after a precommit and from a past round. */
+export function isNewerValid({ round, digest }: Proof, height: Height): boolean {
+  if (round <= (height.valid?.round ?? -1) || !height.batches.has(digest)) return false;
+  return round < height.round || (round === height.round && stepOf(height) !== 'propose');
+}
+
+/**
+ * TM14: the paper assumes that all replicas get what one of them got. Here a replica that locks sends the reason itself.
+ * Otherwise a liar could complete each proof at one replica only, which would then refuse the next proposal. Round 0
+ * needs none: a single hidden lock ends when its holder proposes.
+ */
+export function proofToHandOn({ round, prevotes }: Proof): Prevotes {
+  return round === 0 ? [] : prevotes;
+}
+
+/** TM18: a replica signs one statement of each kind in a round. It may repeat that statement. */
+export function maySign(body: OfRound, said: Said): boolean {
+  const before = said[body.kind];
+  return before === null || sayTheSame(before, body);
+}
+
+// ── Deciding, and changing rounds ───────────────────────────────────────────────────────────────────────────────────
+
+/** TM11, line 49: a quorum of precommits of any round decides, also of a past one. The batch must be here. */
+export function mayDecide([first]: Precommits, { batches }: Height): boolean {
+  return batches.has(first?.body.digest ?? '');
+}
+
+const roundsAheadMax = 8;
+
+/** TM16, K11: a replica keeps the statements of all past rounds, and of a few rounds ahead. */
+export function keepsRound(round: number, height: Height): boolean {
+  return round <= height.round + roundsAheadMax;
+}
+
+/** TM12, line 55: one of f + 1 replicas in a later round is honest, so this replica joins them. */
+export function joinsAt(setting: Voters): number {
+  return weakQuorumOf(setting);
+}
+
+/** TM6, TM9 and TM10, lines 21, 34 and 47: whether the timer of `step` must run. Votes of any value count. */
+export function isTimerDue(
+  step: Step,
+  height: Height,
+  { prevotes, precommits }: Round,
+  needed: number,
+): boolean {
+  if (step === 'precommit') return precommits.size >= needed;
+  return stepOf(height) === step && (step === 'propose' || prevotes.size >= needed);
+}
+
+/** Lines 57, 61 and 65: a timer belongs to the round that it was set for. */
+export function isTimerOf(setFor: number, { round }: Height): boolean {
+  return setFor === round;
+}
+
+/** TM15: timers grow with every round, until they are long enough for the network. Each height starts anew. */
+export function timeoutOf(step: Step, round: number, { electionTicksMin }: Timing): number {
+  const delta = Math.ceil(electionTicksMin / 2);
+  return (step === 'propose' ? electionTicksMin : delta) + round * delta;
+}

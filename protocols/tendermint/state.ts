@@ -1,0 +1,198 @@
+/** The state of one Tendermint replica, as plain data. Handlers change it; checkers and screens read it. */
+import type { ReplicaId } from '../contract/ids.ts';
+import { limits } from '../contract/limits.ts';
+import type { Effect } from '../contract/replica.ts';
+import { NumberTable } from '../kit/number-table.ts';
+import type { Batch } from '../kit/signed-batch.ts';
+import type { Signed } from '../kit/signed.ts';
+import type { SlotSetting } from '../slots/setting.ts';
+import { type Core, initialSlotState, type SlotState } from '../slots/state.ts';
+import type { NilReason, TendermintNote } from './events.ts';
+import type {
+  Decision,
+  OfRound,
+  Precommit,
+  Precommits,
+  Prevote,
+  Prevotes,
+  Proposal,
+  TendermintMessage,
+  Vote,
+} from './messages.ts';
+import type { Rules } from './rules.ts';
+
+export type Step = 'propose' | 'prevote' | 'precommit';
+
+/** A value, and the round in which a quorum prevoted it. */
+export interface Lock {
+  readonly round: number;
+  readonly digest: string;
+}
+
+/** A proof of lock (POL): a quorum of equal prevotes for a value. */
+export interface Proof extends Lock {
+  readonly prevotes: Prevotes;
+}
+
+/** What this replica has of one round. Its own statements count once they came back signed and durable (K4). */
+export interface Round {
+  /** The first one that the proposer signed, valid or not (TM2). */
+  proposal: Signed<Proposal> | null;
+  /** The first of each signer. */
+  readonly prevotes: Map<ReplicaId, Signed<Prevote>>;
+  readonly precommits: Map<ReplicaId, Signed<Precommit>>;
+  /** From `prevotes`, or received as a whole (TM13). */
+  proof: Proof | null;
+  /** Why this replica prevoted nil, for screens. */
+  refusal: NilReason | null;
+}
+
+/** This replica's statements in its current round (TM18). */
+export interface Said {
+  readonly PROPOSAL: Proposal | null;
+  readonly PREVOTE: Prevote | null;
+  readonly PRECOMMIT: Precommit | null;
+}
+
+export const nothingSaid: Said = { PROPOSAL: null, PREVOTE: null, PRECOMMIT: null };
+
+/** The durable part of a height. */
+export interface Voting {
+  /** From 1. */
+  readonly n: number;
+  /** Never decreases. */
+  round: number;
+  /** The statements that let this replica begin `round`: they let others begin it too (TM14). Empty in round 0. */
+  entry: readonly Signed<OfRound>[];
+  said: Said;
+  /** For safety: the value that it precommitted last, and may have helped to decide. */
+  locked: Lock | null;
+  /** For liveness: the newest proof whose batch it has. It proposes this value. Never older than `locked`. */
+  valid: Proof | null;
+}
+
+export interface Height extends Voting {
+  /** All past rounds, and the next few (TM16). */
+  readonly rounds: Map<number, Round>;
+  /** For each signer its vote of the highest round beyond these (K11). */
+  readonly far: Map<ReplicaId, Signed<Vote>>;
+  /** By digest: the batches of proposals, proofs and `precommits`. */
+  readonly batches: Map<string, Batch>;
+  /** Digests of the batches that are on the disk. */
+  readonly stored: string[];
+  /** Digests of the batches that this replica has asked for. */
+  readonly fetched: string[];
+  /** A quorum for one value. It decides the height once the batch is here. */
+  precommits: Precommits | null;
+}
+
+export interface TendermintState extends SlotState<Decision> {
+  /** Height `executed + 1`. */
+  current: Height;
+  /** What has arrived early for the height after it. */
+  next: Height;
+  /** The height before it, for screens. */
+  previous: Height | null;
+  /** Durable. By height, above the stable checkpoint. */
+  readonly decisions: NumberTable<Decision>;
+  /** The timers of steps that run, each with the round that it was set for. */
+  readonly running: Record<Step, number | null>;
+
+  /** For each other replica the last height that it has decided or is locked in, by its own statements. */
+  readonly positions: Map<ReplicaId, number>;
+  /** This replica has asked for the decisions below this height. */
+  askedBelow: number;
+  /** The progress when the status timer was set; `null` if the timer does not run. */
+  watched: string | null;
+  /** How often in a row the status timer ended without progress. */
+  stillFor: number;
+}
+
+export type TendermintEffect = Effect<TendermintMessage, TendermintNote>;
+
+/** What the handlers of one replica share. */
+export interface Tendermint extends Core<Decision> {
+  readonly state: TendermintState;
+  readonly rules: Rules;
+  effects: TendermintEffect[];
+}
+
+/** @param checkpointEvery K: heights between two checkpoints */
+export function settingOf(voters: readonly ReplicaId[], checkpointEvery = Infinity): SlotSetting {
+  const every = Math.min(checkpointEvery, limits.slotsInWindowMax / 2);
+  return { voters, checkpointEvery: every, window: 2 * every };
+}
+
+export function initialState(self: ReplicaId, setting: SlotSetting): TendermintState {
+  return {
+    current: newHeight(1),
+    next: newHeight(2),
+    previous: null,
+    decisions: new NumberTable(),
+    running: { propose: null, prevote: null, precommit: null },
+    positions: new Map(),
+    askedBelow: 0,
+    watched: null,
+    stillFor: 0,
+    ...initialSlotState<Decision>(self, setting),
+  };
+}
+
+export function newHeight(n: number): Height {
+  return {
+    n,
+    round: 0,
+    entry: [],
+    said: nothingSaid,
+    locked: null,
+    valid: null,
+    rounds: new Map(),
+    far: new Map(),
+    batches: new Map(),
+    stored: [],
+    fetched: [],
+    precommits: null,
+  };
+}
+
+/** Height `n`, if this replica keeps statements for it (TM16). */
+export function heightAt({ current, next }: Readonly<TendermintState>, n: number): Height | null {
+  return n === current.n ? current : n === next.n ? next : null;
+}
+
+/** Returns the round, and creates it if it is missing. */
+export function roundAt({ rounds }: Height, number: number): Round {
+  let round = rounds.get(number);
+  if (!round) {
+    round = {
+      proposal: null,
+      prevotes: new Map(),
+      precommits: new Map(),
+      proof: null,
+      refusal: null,
+    };
+    rounds.set(number, round);
+  }
+  return round;
+}
+
+export function votesIn(round: Round, kind: Vote['kind']): Map<ReplicaId, Signed<Vote>> {
+  return kind === 'PREVOTE' ? round.prevotes : round.precommits;
+}
+
+/** The step follows from what the replica has signed in its round. */
+export function stepOf({ said }: Voting): Step {
+  return said.PRECOMMIT ? 'precommit' : said.PREVOTE ? 'prevote' : 'propose';
+}
+
+export function note({ effects }: Tendermint, told: TendermintNote): void {
+  effects.push({ type: 'note', note: told });
+}
+
+export function send(
+  { effects }: Tendermint,
+  to: readonly ReplicaId[],
+  message: TendermintMessage,
+): void {
+  effects.push({ type: 'send', to, message });
+}

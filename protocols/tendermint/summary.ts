@@ -1,0 +1,249 @@
+/** What screens show of Tendermint, and how its messages are counted. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import type { Counts, CountSorter, MessageCounts } from '../contract/counts.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import { limits } from '../contract/limits.ts';
+import {
+  commandTextSchema,
+  type EntrySummary,
+  type Frozen,
+  logTailMax,
+  type MessageSummary,
+  type ReplicaSummary,
+  shortDigestSchema,
+  textSchema,
+} from '../contract/summary.ts';
+import { shortDigest } from '../kit/digest.ts';
+import { type Batch, describeBatch } from '../kit/signed-batch.ts';
+import type { Signed } from '../kit/signed.ts';
+import { historyOf } from '../slots/execution.ts';
+import { quorumOf } from '../slots/setting.ts';
+import { summarizeSlotMessage } from '../slots/summary.ts';
+import type { TendermintMessage, Vote } from './messages.ts';
+import { proposerOf } from './rules.ts';
+import type { Height, Lock, TendermintState } from './state.ts';
+
+/** The newest rounds of a height that a summary has. */
+const roundsShownMax = 6;
+
+/** A summary names the values of a height by letters. It has no letter for any more, which only liars cause. */
+const letters = 'abcdefghijklmnop';
+export const marks = { nil: '-', none: '.', unnamed: '?' } as const;
+
+const letter = textSchema(1);
+const lockSchema = v.nullable(v.strictObject({ round: integerSchema, value: letter }));
+/** For each voter in order, the letter of its vote or one of the {@link marks}. */
+const votesSchema = textSchema(limits.votersMax);
+
+const roundSchema = v.strictObject({
+  round: integerSchema,
+  proposal: v.nullable(v.strictObject({ value: letter, validRound: v.nullable(integerSchema) })),
+  prevotes: votesSchema,
+  precommits: votesSchema,
+  /** Why the replica prevoted nil. */
+  refusal: v.nullable(
+    v.picklist(['no-proposal', 'locked', 'older-proof', 'unproven', 'wrong-digest']),
+  ),
+});
+
+const heightSchema = v.strictObject({
+  n: integerSchema,
+  round: integerSchema,
+  /** `text` is `null` if the batch is missing. */
+  values: v.pipe(
+    v.array(
+      v.strictObject({ letter, digest: shortDigestSchema, text: v.nullable(commandTextSchema) }),
+    ),
+    v.maxLength(letters.length),
+  ),
+  locked: lockSchema,
+  valid: lockSchema,
+  decided: lockSchema,
+  /** Oldest first. */
+  rounds: v.pipe(v.array(roundSchema), v.maxLength(roundsShownMax)),
+});
+
+export const detailSchema = v.strictObject({
+  quorum: integerSchema,
+  /** The last decided height, if the replica took part in it, and the current one. */
+  heights: v.pipe(v.array(heightSchema), v.maxLength(2)),
+});
+
+export type RoundSummary = Frozen<v.InferOutput<typeof roundSchema>>;
+export type HeightSummary = Frozen<v.InferOutput<typeof heightSchema>>;
+export type TendermintDetail = Frozen<v.InferOutput<typeof detailSchema>>;
+
+export function detailOf({ detail }: ReplicaSummary): TendermintDetail | null {
+  return (detail as TendermintDetail | undefined) ?? null;
+}
+
+/** The `term` of a summary is the height. */
+export function summarize(state: Readonly<TendermintState>): ReplicaSummary {
+  const { self, setting, stopped, executed, stable, current, previous, positions } = state;
+  const leader = proposerOf(current.n, current.round, setting);
+  const log = logOf(state);
+  const others = setting.voters.filter((id) => id !== self);
+  return {
+    role: stopped !== null ? 'stopped' : leader === self ? 'leader' : 'follower',
+    term: current.n,
+    leader,
+    votedFor: null,
+    votes: [],
+    commitIndex: executed,
+    lastIndex: log.at(-1)?.index ?? executed,
+    log,
+    match:
+      leader === self ? Object.fromEntries(others.map((id) => [id, positions.get(id) ?? 0])) : {},
+    snapshotIndex: stable.n,
+    configuration: { voters: setting.voters, votersOld: [], learners: [] },
+    assumptionBroken: stopped,
+    executed: { n: executed, history: historyOf(state) },
+    detail: {
+      quorum: quorumOf(setting),
+      heights: (previous ? [previous, current] : [current]).map((one) => heightOf(one, state)),
+    } satisfies TendermintDetail,
+  };
+}
+
+/** The decided heights above the stable checkpoint, and the value that the replica is locked on or was offered. */
+function logOf({ decisions, executed, current }: Readonly<TendermintState>): EntrySummary[] {
+  const entryOf = (index: number, batch: Batch): EntrySummary => {
+    const kind = batch.length === 0 ? 'noop' : 'command';
+    return { index, term: index, kind, text: describeBatch(batch) };
+  };
+  const decided = decisions.entries().filter(([n]) => n <= executed);
+  const log = decided.map(([n, { batch }]) => entryOf(n, batch));
+  const open = current.locked ?? current.rounds.get(current.round)?.proposal?.body;
+const batch = open && current.batches.get(open.digest);
+if (batch) log.push(entryOf(current.n, batch));
+  return log.slice(-logTailMax);
+}
+
+function heightOf(height: Height, { self, setting }: Readonly<TendermintState>): HeightSummary {
+  const digests: string[] = [];
+  const letterOf = (digest: string | null): string => {
+    if (digest === null) return marks.nil;
+    if (!digests.includes(digest) && digests.length < letters.length) digests.push(digest);
+    return letters[digests.indexOf(digest)] ?? marks.unnamed;
+  };
+  const lockOf = (lock: Pick<Vote | Lock, 'round' | 'digest'> | null | undefined) =>
+    lock ? { round: lock.round, value: letterOf(lock.digest) } : null;
+  const [locked, valid, decided] = [
+    lockOf(height.locked),
+    lockOf(height.valid),
+    lockOf(height.precommits?.[0]?.body),
+  ];
+  /** Its own vote shows as soon as it is cast. */
+  const row = (votes: ReadonlyMap<ReplicaId, Signed<Vote>>, own: Vote | null): string =>
+    setting.voters
+      .map((id) => votes.get(id)?.body ?? (id === self ? own : null))
+      .map((vote) => (vote ? letterOf(vote.digest) : marks.none))
+      .join('');
+  const shown = [...height.rounds].filter(([round]) => round <= height.round);
+  const rounds = shown
+    .sort(([a], [b]) => a - b)
+    .slice(-roundsShownMax)
+    .map(([round, { proposal, prevotes, precommits, refusal }]) => {
+      const said = round === height.round ? height.said : null;
+      const proposed = proposal?.body ?? said?.PROPOSAL;
+      return {
+        round,
+        proposal: proposed
+          ? { value: letterOf(proposed.digest), validRound: proposed.validRound }
+          : null,
+        prevotes: row(prevotes, said?.PREVOTE ?? null),
+        precommits: row(precommits, said?.PRECOMMIT ?? null),
+        refusal,
+      };
+    });
+  const values = digests.map((digest) => {
+    const batch = height.batches.get(digest);
+    return {
+      letter: letterOf(digest),
+      digest: shortDigest(digest),
+      text: batch ? describeBatch(batch) : null,
+    };
+  });
+  return { n: height.n, round: height.round, values, locked, valid, decided, rounds };
+}
+
+export function summarizeMessage(message: TendermintMessage): MessageSummary {
+  const plain = { name: message.type, term: null, shape: 'request', heavy: true } as const;
+  switch (message.type) {
+    case 'PROPOSAL':
+      return { ...plain, term: message.statement.body.height };
+    case 'PREVOTE':
+    case 'PRECOMMIT': {
+      const { height, digest } = message.statement.body;
+      return { ...plain, term: height, shape: digest === null ? 'refused' : 'granted' };
+    }
+    case 'STATUS':
+    case 'FETCH-BATCH':
+      return { ...plain, term: message.height, heavy: false };
+    case 'RELAY':
+    case 'DECISION':
+    case 'BATCH':
+      return plain;
+    default:
+      return summarizeSlotMessage(message);
+  }
+}
+
+/**
+ * The messages between `n` distinct replicas, in theory. A `decision` takes (n − 1)(2n + 1), and a round with a `dead
+ * proposer` 2(n − 1)². Measured numbers must equal these exactly.
+ */
+export function messagesPer(
+  occasion: 'decision' | 'dead proposer',
+  n: number,
+): MessageCounts<TendermintMessage> {
+  const others = n - 1;
+  return occasion === 'decision'
+    ? { PROPOSAL: others, PREVOTE: n * others, PRECOMMIT: n * others }
+    : { PREVOTE: others * others, PRECOMMIT: others * others };
+}
+
+/** A height needs one round. The votes for nil and the messages of later rounds are counted separately. */
+class Sorter implements CountSorter<TendermintMessage> {
+  /** By type and receiver: the last height that had such a message. */
+  readonly #sent = new Map<string, number>();
+  #isHelping = false;
+
+  begin(cause: Parameters<CountSorter<TendermintMessage>['begin']>[0]): void {
+    this.#isHelping = cause?.message.type === 'STATUS';
+  }
+
+  sort(to: ReplicaId, message: TendermintMessage): string {
+    const { type } = message;
+    if (type === 'CHECKPOINT') return 'checkpoint';
+    if (type === 'REQUEST') return 'client';
+    if (!('statement' in message) || this.#isHelping) return 'help';
+    const { height, digest } = message.statement.body;
+    if (digest === null) return 'nil';
+    const key = `${type} ${to}`;
+    if (height <= (this.#sent.get(key) ?? 0)) return 'again';
+    this.#sent.set(key, height);
+    return type;
+  }
+}
+
+export const counts: Counts<TendermintMessage> = {
+  kinds: ['PROPOSAL', 'PREVOTE', 'PRECOMMIT'].map((id) => ({ id, title: id })),
+  apart: [
+    { id: 'nil', title: 'votes for nil' },
+    { id: 'again', title: 'sent again, or in a later round' },
+    { id: 'checkpoint', title: 'checkpoints' },
+    { id: 'help', title: 'help to catch up' },
+    { id: 'client', title: 'forwarded for clients' },
+  ],
+  formulas: [
+    {
+      title: 'of any batch',
+      text: '(n − 1)(2n + 1)',
+      perDecision: (n) => messagesPer('decision', n),
+    },
+  ],
+  decided: ({ commitIndex }) => commitIndex,
+  sorter: () => new Sorter(),
+};

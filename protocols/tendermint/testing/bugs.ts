@@ -1,0 +1,146 @@
+/** The classic mistakes. Each replaces one rule of the honest protocol; the checkers must notice. */
+import type { Bug } from '../../checking/harness.ts';
+import { checkpointing, quorumOf } from '../../slots/setting.ts';
+import type { TendermintNote } from '../events.ts';
+import type { TendermintMessage } from '../messages.ts';
+import { createReplica } from '../replica.ts';
+import * as honest from '../rules.ts';
+import { stepOf, type TendermintState } from '../state.ts';
+import { falseProof, farRounds, lateBatch, lockOpens, oldProof } from './schedules.ts';
+
+type TendermintBug = Bug<TendermintMessage, TendermintState, TendermintNote>;
+type Description = readonly [name: string, seenIn: string, title: string];
+
+const bug =
+  (breaks: TendermintBug['breaks']) =>
+  (
+    [name, seenIn, title]: Description,
+    wrong: Partial<honest.Rules>,
+    ...scripts: TendermintBug['scripts']
+  ): TendermintBug => ({
+    ...{ name, title, seenIn, breaks, scripts },
+    create: (context, snapshots) =>
+      createReplica(context, { ...honest, ...wrong }, checkpointing(snapshots)),
+  });
+const [unsafe, stalling] = [bug('safety'), bug('liveness')];
+
+/** It breaks no single rule: the timer ends in the step that sets it. */
+const noWait: TendermintBug = {
+  name: 'next-round-at-once',
+  title: 'After a quorum of precommits, the next round begins without a wait.',
+  seenIn: 'TM10, TMS6',
+  breaks: 'liveness',
+  scripts: [],
+  create(context, snapshots) {
+    const replica = createReplica(context, honest, checkpointing(snapshots));
+    const step: typeof replica.step = (event) => {
+      const effects = replica.step(event);
+      if (replica.state.running.precommit === null) return effects;
+      const others = effects.filter(
+        (effect) => effect.type !== 'setTimer' || effect.timer !== 'precommit',
+      );
+      return [...others, ...step({ type: 'timeout', timer: 'precommit' })];
+    };
+    return { state: replica.state, step };
+  },
+};
+
+export const bugs: readonly TendermintBug[] = [
+  unsafe(
+    ['lock-ignored', 'TM3, TM4, TMS3', 'A locked replica prevotes for any proposal.'],
+    { isAllowedByLock: () => true },
+    lockOpens,
+  ),
+  unsafe(
+    ['any-proof-unlocks', 'TM4, TMS5', 'Any proof opens a lock, however old it is.'],
+    { isAllowedByLock: ({ validRound }, locked) => locked === null || validRound !== null },
+    oldProof,
+  ),
+  unsafe(
+    ['proof-not-checked', 'TM4, TMS10', 'The vr of a proposal is believed without its proof.'],
+    { isProven: () => true },
+    falseProof,
+  ),
+  unsafe(
+    [
+      'lock-keeps-its-round',
+      'TM7, TMS4',
+      'When a lock moves to a new value, it keeps its old round.',
+    ],
+    { lockOn: ({ round, digest }, old) => ({ round: old?.round ?? round, digest }) },
+    lockOpens,
+  ),
+  unsafe(
+    ['nil-drops-the-lock', 'TM9, TMS3', 'A replica that precommits nil drops its lock.'],
+    { lockAfterNil: () => null },
+    lockOpens,
+  ),
+  unsafe(['quorum-of-2f', 'TMS11', '2f equal votes count as a quorum.'], {
+    quorum: (setting) => quorumOf(setting) - 1,
+  }),
+  unsafe(
+    ['locks-without-batch', 'TM7, TMS7', 'A replica locks on a value whose batch it lacks.'],
+    { mayLock: ({ round }, height) => round === height.round && stepOf(height) === 'prevote' },
+    lateBatch,
+  ),
+  unsafe(
+    [
+      'prevote-hides-vr',
+      'TM5, T1',
+      'A prevote does not name the vr of its proposal, so an honest replica seems to forget its lock.',
+    ],
+    { prevoteFor: (proposal) => honest.prevoteFor({ ...proposal, validRound: null }) },
+    lockOpens,
+  ),
+  stalling(
+    [
+      'proof-not-handed-on',
+      'TM14',
+      'A precommit travels without its proof, as in the paper, but nobody gossips.',
+    ],
+    { proofToHandOn: () => [] },
+  ),
+  noWait,
+  stalling(
+    [
+      'proposes-its-lock',
+      'TM1, TMS6',
+      'A proposer repeats its locked value instead of its valid one.',
+    ],
+    {
+      valueToPropose: ({ locked, valid, rounds }) =>
+        locked && (rounds.get(locked.round)?.proof ?? valid),
+    },
+  ),
+  stalling(
+    ['decides-only-this-round', 'TM11, TMS8', 'Only precommits of the current round decide.'],
+    {
+      mayDecide: (precommits, height) =>
+        precommits[0]?.body.round === height.round && honest.mayDecide(precommits, height),
+    },
+  ),
+  stalling(['past-votes-dropped', 'TM16, TMS8', 'Votes of past rounds are dropped.'], {
+    keepsRound: (round, height) => round >= height.round && honest.keepsRound(round, height),
+  }),
+  stalling(
+    ['follows-one-replica', 'TM12, TMS9', 'One message of a later round is enough to go there.'],
+    { joinsAt: () => 1 },
+    farRounds,
+  ),
+  stalling(
+    [
+      'timers-never-grow',
+      'TM15',
+      'Every round waits as long as the first, even if the network is slower.',
+    ],
+    { timeoutOf: (step, _round, timing) => honest.timeoutOf(step, 0, timing) },
+  ),
+  stalling(
+    [
+      'old-timer-runs-on',
+      'TM10',
+      'The timer of an earlier round runs on, and ends the next round early.',
+    ],
+    { isTimerOf: () => true },
+  ),
+];

@@ -1,0 +1,29 @@
+/** What tests, the simulator and liars need of Tendermint. */
+import { genericCards } from '../../byzantine/menu.ts';
+import { harnessOf } from '../../checking/harness.ts';
+import { faultsTolerated } from '../../contract/quorum.ts';
+import { checkpointing } from '../../slots/setting.ts';
+import { slotMilestoneOf } from '../../slots/testing.ts';
+import { tendermint } from '../protocol.ts';
+import { createReplica } from '../replica.ts';
+import * as rules from '../rules.ts';
+import { bugs } from './bugs.ts';
+import { behaviours, plots } from './byzantine.ts';
+import { ClusterInvariants } from './invariants.ts';
+import { findLivelock } from './livelock.ts';
+import { scenarios } from './scenarios.ts';
+
+export const tendermintHarness = harnessOf(tendermint, {
+  create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+  questions: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  bugs,
+  scenarios,
+  behaviours,
+  cards: ['TL1', 'TL2', 'TL3', 'TL4', 'TL7', 'TL9', ...genericCards],
+  plots,
+  liarsTolerated: faultsTolerated,
+  createChecker: (diskOf) => new ClusterInvariants(diskOf),
+  findLivelock,
+  milestoneOf: (note) =>
+    note.note === 'proposed' && note.round > 0 ? { type: 'leader' } : slotMilestoneOf(note),
+});

@@ -1,0 +1,145 @@
+/** Schedules that random runs rarely find. Time stands still in them: messages arrive and timers expire by hand. */
+import { type Action, quietWorld, type Script, stepsAt } from '../../checking/schedule.ts';
+import type { Step } from '../state.ts';
+
+/** What happens at one tick. */
+type Move = Action | readonly Action[];
+
+const [S1, S2, S3, S4] = [0, 1, 2, 3];
+const all = [S1, S2, S3, S4];
+
+/** One move every 100 ticks, from tick 100 on. Each replica knows only its own client's commands. */
+function byHand(title: string, moves: readonly Move[]): Script {
+  const first: Move = [
+    { type: 'freeze' },
+    { type: 'filter', from: null, to: null, message: 'REQUEST' },
+  ];
+  const steps = [first, ...moves].flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
+  const world = { ...quietWorld, nodes: 4, clients: 4 };
+  return {
+    title,
+    protocol: 'tendermint',
+    bug: null,
+    world,
+    steps,
+    until: 100 * (moves.length + 1),
+  };
+}
+
+const deliverAll: Action = { type: 'deliverAll' };
+/** The oldest message from one machine to each of the others arrives, or is lost. */
+const oldest =
+  (type: 'deliver' | 'drop') =>
+  (from: number, ...to: number[]): Action[] =>
+    to.map((one) => ({ type, from, to: one, nth: 0 }));
+const [deliver, drop] = [oldest('deliver'), oldest('drop')];
+const ring = (timer: Step, ...machines: number[]): Action[] =>
+  machines.map((machine) => ({ type: 'ring', machine, timer }));
+const write = (client: number, value: string): Action => ({
+  type: 'request',
+  client,
+  command: { op: 'put', key: 'lunch', value },
+});
+const lies = (
+  machine: number,
+  what: string,
+  to: number[] | null = null,
+  others: number[] = [],
+): Action => ({
+  type: 'turn',
+  machine,
+  behaviour: { what, to, with: others, when: null },
+});
+const cut = (from: number, to: number): Action => ({
+  type: 'cut',
+  from: [from],
+  to: [to],
+  bothWays: true,
+});
+
+/** Round 0: S4 misses the proposal of S1, and only `witness` gets all three prevotes for it. */
+function onlyOneLocks(witness: number): Move[] {
+  const others = [S1, S2, S3].filter((machine) => machine !== witness);
+  return [
+    [write(S1, 'pizza'), write(S2, 'soup')],
+    [...deliver(S1, S2, S3), ...drop(S1, S4)],
+    [...drop(witness, ...others, S4), deliverAll],
+    ring('propose', S4),
+    deliverAll,
+    ring('prevote', ...others, S4),
+    deliverAll,
+    ring('precommit', ...all),
+  ];
+}
+
+/** Round 1: S2 proposes a new value. `locking` get the prevote of S4, and the other two precommit nil first. */
+function twoLock(locking: number, ...others: number[]): Move[] {
+  const first = (from: number): Action[] => deliver(from, ...all.filter((to) => to !== from));
+  return [
+    first(S2),
+    [...first(S1), ...first(S2), ...first(S3), ...deliver(S4, locking), ...drop(S4, ...others)],
+    ring('prevote', ...others),
+  ];
+}
+
+export const lockOpens = byHand(
+  'a locked replica refuses a new value, and a newer proof opens its lock',
+  [
+    ...onlyOneLocks(S1),
+    ...twoLock(S3, S1, S2),
+    deliverAll,
+    ring('precommit', ...all),
+    deliver(S3, S2, S4),
+    deliver(S3, S1),
+    deliverAll,
+  ],
+);
+
+/** S3 hears only of the nil votes of round 1, and of a late one by S4. So it proposes its old value in round 2. */
+export const oldProof = byHand('[TMS5] a proof that is older than a lock', [
+  ...onlyOneLocks(S3),
+  deliver(S2, S1, S3, S4),
+  [
+    ...[S1, S2, S3].flatMap((from) => deliver(from, ...all.filter((to) => to !== from))),
+    ...drop(S4, S1, S2, S3),
+  ],
+  ring('prevote', S1, S2, S3),
+  [...drop(S4, S3), deliverAll],
+  ring('precommit', ...all),
+  deliverAll,
+]);
+
+export const lateBatch = byHand('[TMS7] a proof arrives without its batch', [
+  [write(S1, 'pizza'), write(S4, 'soup')],
+  [...drop(S1, S4), ...deliver(S1, S2, S3), ...ring('propose', S4)],
+  deliverAll,
+]);
+
+export const falseProof = byHand('[TMS10] a proposer claims a proof that it lacks', [
+  [lies(S1, 'TL9'), write(S1, 'pizza')],
+  deliverAll,
+]);
+
+export const farRounds = byHand('[TMS9] one replica votes in rounds far ahead', [
+  [lies(S1, 'TL8'), write(S1, 'pizza')],
+  deliverAll,
+]);
+
+export const deadProposer = byHand('[TMS2] the proposer has crashed', [
+  [{ type: 'unfilter' }, { type: 'crash', machine: S1, write: 'kept' }, write(S2, 'soup')],
+  deliverAll,
+  ring('propose', S2, S3, S4),
+  deliverAll,
+  ring('precommit', S2, S3, S4),
+  deliverAll,
+]);
+
+export const amnesia = byHand('[TMS15] two liars forget their locks', [
+  [lies(S3, 'TL4', [S2], [S4]), lies(S4, 'TL4', [S2], [S3]), cut(S1, S2)],
+  [write(S1, 'pizza'), write(S2, 'soup')],
+  deliverAll,
+  ring('propose', S2),
+  ring('prevote', S2),
+  ring('precommit', S2),
+  deliverAll,
+]);

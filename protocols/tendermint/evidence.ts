@@ -125,9 +125,9 @@ const kinds = [doubleProposal, doubleVote, doubleCheckpoint, outOfTurn, amnesia,
 const statementsIn = (part: Part): Part[] =>
   part.body.kind === 'PROPOSAL' ? [...part.body.proof, part] : [part];
 
-/** Only such a prevote can show a forgotten lock. They are rare, so the watch keeps them in its short list. */
+/** Only a prevote after round 0 can show a forgotten lock. They are rare, so the watch keeps them in its short list. */
 const isLaterPrevote = (body: TendermintStatement): body is Prevote =>
-  body.kind === 'PREVOTE' && body.round > 0 && body.digest !== null;
+  body.kind === 'PREVOTE' && body.round > 0;
 
 const watchRules: WatchRules<TendermintStatement> = {
   kinds,
@@ -204,7 +204,7 @@ function whoLied(
   compare(doubleVote, earlier, later);
   compare(amnesia, earlier, prevotes);
   compare(doubleVote, ofRound, ofRound);
-  const evidence = [...found.values()];
+  const evidence = verification.voters.flatMap((id) => found.get(id) ?? []);
   if (evidence.length <= faultsTolerated(verification.voters.length)) {
     const because = `too few prevotes are known that go against the decision of round ${round}`;
     return {

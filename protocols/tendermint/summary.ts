@@ -115,8 +115,8 @@ function logOf({ decisions, executed, current }: Readonly<TendermintState>): Ent
   const decided = decisions.entries().filter(([n]) => n <= executed);
   const log = decided.map(([n, { batch }]) => entryOf(n, batch));
   const open = current.locked ?? current.rounds.get(current.round)?.proposal?.body;
-const batch = open && current.batches.get(open.digest);
-if (batch) log.push(entryOf(current.n, batch));
+  const batch = open && current.batches.get(open.digest);
+  if (batch) log.push(entryOf(current.n, batch));
   return log.slice(-logTailMax);
 }
 

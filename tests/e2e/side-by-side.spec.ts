@@ -23,3 +23,14 @@ test('four protocols play one script, and a figure opens its run', async ({ page
   await expect(page.getByText('Zab: the leader crashes')).toBeVisible({ timeout: 60_000 });
   await expect(page.getByRole('log', { name: 'Events' })).toContainText('Ben leads epoch 2');
 });
+
+test('one press compares PBFT, Tendermint and HotStuff', async ({ page }) => {
+  test.slow();
+  await page.goto('/');
+  await press(page.getByRole('link', { name: 'PBFT, Tendermint and HotStuff' }));
+  await expect(page.getByRole('radio', { name: 'Against liars' })).toBeChecked();
+  await expect(page.getByRole('status')).toContainText('were measured', { timeout: 180_000 });
+  const single = page.getByRole('row', { name: /^Messages for a single command/ });
+  await expect(single.getByRole('link')).toHaveText(['24', '27', /\d+/]);
+  await expectAccessible(page);
+});

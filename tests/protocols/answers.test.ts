@@ -6,11 +6,14 @@ import { ask } from './fixtures/questions.ts';
 const longest = 500_000;
 const everything = 2_500_000;
 
-describe.each(['pbft', 'hotstuff', 'jolteon', 'basichotstuff'] as const)('%s', (protocol) => {
-  const brought = ask({ protocol, writes: 200, characters: 4_000, bytes: 20_000 });
+describe.each(['pbft', 'tendermint', 'hotstuff', 'jolteon', 'basichotstuff'] as const)(
+  '%s',
+  (protocol) => {
+    const brought = ask({ protocol, writes: 200, characters: 4_000, bytes: 20_000 });
 
-  test.each(brought)('[K11] 20 kB of questions for $question', ({ question, answeredBytes }) => {
-    const isSame = question.startsWith('the same') || question.startsWith('blocks that');
-    expect(answeredBytes).toBeLessThan(isSame ? longest : everything);
-  });
-});
+    test.each(brought)('[K11] 20 kB of questions for $question', ({ question, answeredBytes }) => {
+      const isSame = question.startsWith('the same') || question.startsWith('blocks that');
+      expect(answeredBytes).toBeLessThan(isSame ? longest : everything);
+    });
+  },
+);

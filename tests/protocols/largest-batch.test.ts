@@ -10,6 +10,13 @@ import type { Block, Certificate, HotStuffMessage, Vote } from '#protocols/hotst
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import type { Commit, PbftMessage } from '#protocols/pbft/messages.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
+import type {
+  Precommit,
+  Prevote,
+  Proposal,
+  TendermintMessage,
+} from '#protocols/tendermint/messages.ts';
+import { tendermint } from '#protocols/tendermint/protocol.ts';
 import { Envelopes } from '#lib/host/envelopes.ts';
 import { put, r, roster } from './fixtures/ids.ts';
 import { blockOf, proposalOf, timeouts } from './hotstuff/statements.ts';
@@ -72,6 +79,19 @@ const pbftMessages: readonly PbftMessage[] = [
   { type: 'BATCH', n: most, batch },
 ];
 
+const precommit: Precommit = { kind: 'PRECOMMIT', height: most, round: most, digest };
+const prevote: Prevote = { ...precommit, kind: 'PREVOTE', validRound: most };
+const proposal: Proposal = {
+  ...prevote,
+  kind: 'PROPOSAL',
+  digest,
+  proof: everybody.map((id) => signed(id, prevote)),
+};
+const tendermintMessages: readonly TendermintMessage[] = [
+  { type: 'PROPOSAL', statement: signed(r(0), proposal), batch },
+  { type: 'DECISION', batch, precommits: everybody.map((id) => signed(id, precommit)) },
+];
+
 /** Each message has an envelope of its own, as the host sends large ones. */
 function arrives<M>(envelopes: Envelopes<M>, message: M): boolean {
   const clock = everybody.map(() => limits.integerMax);
@@ -92,6 +112,11 @@ test.each(hotStuffMessages.map((message) => [message.type, message] as const))(
 test.each(pbftMessages.map((message) => [message.type, message] as const))(
   'the largest batch fits a %s of PBFT',
   (_type, message) => expect(arrives(new Envelopes(pbft), message)).toBe(true),
+);
+
+test.each(tendermintMessages.map((message) => [message.type, message] as const))(
+  'the largest batch fits a %s of Tendermint',
+  (_type, message) => expect(arrives(new Envelopes(tendermint), message)).toBe(true),
 );
 
 test('a liar cannot add a request to the largest batch', () => {

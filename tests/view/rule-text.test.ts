@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { ruleText } from '#lib/view/rule-text.ts';
 
 test('each rule that an event names has a text', async () => {
-  const named = ['raft', 'pbft', 'hotstuff'].flatMap((protocol) => {
+  const named = ['raft', 'pbft', 'tendermint', 'hotstuff'].flatMap((protocol) => {
     const text = readFileSync(`protocols/${protocol}/events.ts`, 'utf8');
-    return text.match(/\b[RPHC]\d+(?=')/g) ?? [];
+    return text.match(/\b([RPHC]|TM)\d+(?=')/g) ?? [];
   });
   expect(new Set(named).size).toBeGreaterThan(30);
   for (const rule of new Set(named)) expect(await ruleText(rule), rule).toMatch(/^\S.{10,}/);

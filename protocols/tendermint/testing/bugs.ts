@@ -37,7 +37,8 @@ const noWait: TendermintBug = {
       const effects = replica.step(event);
       if (replica.state.running.precommit === null) return effects;
       const others = effects.filter(
-        (effect) => effect.type !== 'setTimer' || effect.timer !== 'precommit',
+        (effect) =>
+          effect.type !== 'setTimer' || effect.timer === 'status' || effect.timer === 'answers',
       );
       return [...others, ...step({ type: 'timeout', timer: 'precommit' })];
     };

@@ -76,7 +76,11 @@ export class ClusterInvariants implements Checker<
     for (const effect of effects) {
       if (effect.type === 'setTimer') this.#checkTimer(state, effect.timer, effect.ticksMin);
       const body = statementIn(effect, state.self);
-      const isRepeated = event.type === 'start' || event.type === 'wake';
+      // Statements that it passes on do not go to itself.
+      const isRepeated =
+        event.type === 'start' ||
+        event.type === 'wake' ||
+        (effect.type === 'send' && !effect.to.includes(state.self));
       if (body && !isRepeated) this.#checkSaid(state, body);
     }
     this.#slots.check(state, effects, this.#found.list);
@@ -208,8 +212,9 @@ export class ClusterInvariants implements Checker<
       this.#found.fail(id, `${self} ${text} in height ${body.height}, round ${body.round}`);
     if (body.kind === 'PROPOSAL') {
       // A new batch may be the one that a proof lacked, which then becomes valid in the same step.
-const isNew = body.validRound === null && (!valid || valid.digest === body.digest);
-if (!isNew && body.validRound !== valid?.round) fail('TM1', 'did not propose its valid value');
+      const isNew = body.validRound === null && (!valid || valid.digest === body.digest);
+      if (!isNew && body.validRound !== valid?.round)
+        fail('TM1', 'did not propose its valid value');
     } else if (body.kind === 'PREVOTE') {
       const proposal = rounds.get(body.round)?.proposal?.body;
       if (!proposal || !isProven(proposal, setting))
@@ -265,11 +270,11 @@ if (!isNew && body.validRound !== valid?.round) fail('TM1', 'did not propose its
   }
 }
 
-/** The statement of a round that `self` sends as its own: it sends those to itself too. */
+/** The statement of a round by `self` that the effect sends. */
 function statementIn(effect: TendermintEffect, self: ReplicaId): OfRound | null {
   if (effect.type !== 'send' || !('statement' in effect.message)) return null;
   const { body, signer } = effect.message.statement;
-  return signer === self && body.kind !== 'CHECKPOINT' && effect.to.includes(self) ? body : null;
+  return signer === self && body.kind !== 'CHECKPOINT' ? body : null;
 }
 
 const contentOf = (body: OfRound): string => `${body.digest} ${(body as Prevote).validRound}`;

@@ -1,4 +1,4 @@
-/** Moments of Tendermint that people ask about. `tests/view/tendermint` checks what the captions say. */
+/** Moments of Tendermint that people ask about. `tests/view/world/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, Stop } from '../../checking/scenario.ts';
 import { amnesia, deadProposer, lockOpens, oldProof } from './schedules.ts';
 

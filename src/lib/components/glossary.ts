@@ -170,6 +170,22 @@ export const glossary: readonly Word[] = [
     'two-ledgers',
     'In a fork, honest replicas have committed different commands at the same place.',
   ),
+  word(
+    'height',
+    'locked-in',
+    'A height is a place in the chain: Tendermint decides one after the other, each in one or more rounds.',
+  ),
+  word(
+    'prevote, prevoted',
+    'locked-in',
+    'A prevote is the first vote of a round: for the proposal, or for nothing.',
+  ),
+  word(
+    'precommit, precommitted',
+    'locked-in',
+    'A precommit is the second vote of a round. A quorum of precommits for one value decides it.',
+  ),
+  word('nil', 'locked-in', 'Nil is a vote for nothing: it lets a round end without a decision.'),
   word('block', 'is-it-final', 'A block holds some commands and names the block before it.'),
   word(
     'certificate, certified',
@@ -179,7 +195,7 @@ export const glossary: readonly Word[] = [
   word(
     'lock, locked on',
     'is-it-final',
-    'A replica with a lock on a block votes for no competing block, unless it sees a newer certificate.',
+    'A replica with a lock on a block or a value votes for no competing one, unless it sees a newer quorum of votes for that one.',
   ),
 ];
 

@@ -29,6 +29,10 @@
       Replicas sign everything that they say.
     </li>
     <li>
+      Tendermint, for the same rooms. Proposers take turns, votes for nothing end a round, and locks
+      protect what may be decided. A forgotten lock convicts.
+    </li>
+    <li>
       HotStuff, for the same rooms. Leaders take turns, and the number of messages grows with n, not
       with n². There are three forms: chained, basic and Jolteon.
     </li>
@@ -80,7 +84,7 @@
   </ul>
   <h2>What is still missing</h2>
   <ul>
-    <li>The other protocols of the field, such as Tendermint.</li>
+    <li>The other protocols of the field, such as EPaxos.</li>
   </ul>
   <h2>What is real</h2>
   <p>

@@ -2,6 +2,7 @@
  * Decisions per second of the cores with symbolic signatures, compared with the bare pattern of their messages.
  * Measured in real time, and in processor time, which depends little on other work of the machine.
  */
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { HotStuffSkeleton } from './hotstuff-skeleton.ts';
 import { costOf, median, ratio, times, type BenchOptions, type Cost, type Row } from './measure.ts';
 import { PbftSkeleton } from './pbft-skeleton.ts';
@@ -11,6 +12,7 @@ import {
   measuredHotStuff,
   measuredJolteon,
   measuredPbft,
+  measuredTendermint,
 } from './protocols.ts';
 import type { Load, Subject } from './subject.ts';
 import { SymbolicCluster } from './symbolic-cluster.ts';
@@ -45,6 +47,11 @@ const jolteon: Compared = {
 };
 const basic: Compared = { core: (n) => new SymbolicCluster(measuredBasic, n), skeleton: null };
 
+const tendermint: Compared = {
+  core: (n) => new SymbolicCluster(measuredTendermint, n),
+  skeleton: null,
+};
+
 const single: Load = { batch: 1, inFlight: 8 };
 const batches: Load = { batch: 64, inFlight: 1 };
 /** A block of a chain is committed by later blocks. With fewer batches in flight, some of these would be empty. */
@@ -75,6 +82,23 @@ export async function measureHotStuff(options: BenchOptions): Promise<Row[]> {
   await add('chained', chained, { n: 4, load: 'batches of 64', how: chainedBatches });
   await add('Jolteon', jolteon, { n: 4, load: 'one request each', how: single });
   await add('basic', basic, { n: 4, load: 'one request each', how: single });
+  return rows;
+}
+
+/** The protocols for liars side by side, under the same load. */
+export async function measureByzantine(options: BenchOptions): Promise<Row[]> {
+  const rows: Row[] = [];
+  for (const n of [4, 7, 10]) {
+    for (const [protocol, { core }] of Object.entries({ pbft, tendermint, hotstuff: chained })) {
+      const kind = { n, load: 'one request each', how: single };
+      const row = Object.entries(await compare({ core, skeleton: null }, kind, options));
+      const sent =
+        protocolNamed(protocol as ProtocolName).counts?.formulas[0]?.perDecision(n) ?? {};
+      const formula = Object.values(sent).reduce((sum, count) => sum + count, 0);
+      const figures = Object.fromEntries(row.filter(([, figure]) => figure !== ''));
+      rows.push({ protocol, ...figures, 'messages/decision in theory': formula });
+    }
+  }
   return rows;
 }
 

@@ -9,7 +9,7 @@
  *
  *   --repeat 5       repetitions
  *   --commands 40000 commands per measurement; with Ed25519, one decision for each 100, or each 400 in batches
- *   --only commits   only one section: commits, log, codec, pbft, hotstuff, pbft-signatures, hotstuff-signatures,
+ *   --only commits   only one section: commits, log, codec, pbft, hotstuff, byzantine, pbft-signatures, hotstuff-signatures,
  *                    simulator, signatures, certificates, answers, recording, history
  *   --json           one JSON object instead of the tables
  */
@@ -20,7 +20,7 @@ import { measureCodec } from './codec.ts';
 import { measureCommits } from './commits.ts';
 import { measureHistory } from './history.ts';
 import { measureLog } from './log.ts';
-import { measureHotStuff, measurePbft } from './decisions.ts';
+import { measureByzantine, measureHotStuff, measurePbft } from './decisions.ts';
 import { measureHotStuffSignatures, measurePbftSignatures } from './decision-signatures.ts';
 import { measureRecording } from './recording.ts';
 import { measureSimulator } from './simulator.ts';
@@ -42,6 +42,7 @@ const sections = {
   codec: measureCodec,
   pbft: measurePbft,
   hotstuff: measureHotStuff,
+  byzantine: measureByzantine,
   'pbft-signatures': measurePbftSignatures,
   'hotstuff-signatures': measureHotStuffSignatures,
   simulator: measureSimulator,

@@ -8,6 +8,10 @@ import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import type { PbftNote } from '#protocols/pbft/events.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
 import type { PbftState } from '#protocols/pbft/state.ts';
+import type { TendermintNote } from '#protocols/tendermint/events.ts';
+import type { TendermintMessage } from '#protocols/tendermint/messages.ts';
+import { tendermint } from '#protocols/tendermint/protocol.ts';
+import type { TendermintState } from '#protocols/tendermint/state.ts';
 
 export interface Measured<M, S, N> {
   readonly protocol: Protocol<M, S, N>;
@@ -23,6 +27,12 @@ export const measuredPbft: Measured<PbftMessage, PbftState, PbftNote> = {
   protocol: pbft,
   decisions: ({ executed }) => executed,
   proposes: (message) => message.type === 'PRE-PREPARE',
+};
+
+export const measuredTendermint: Measured<TendermintMessage, TendermintState, TendermintNote> = {
+  protocol: tendermint,
+  decisions: ({ executed }) => executed,
+  proposes: (message) => message.type === 'PROPOSAL' && message.batch.length > 0,
 };
 
 type MeasuredHotStuff = Measured<HotStuffMessage, HotStuffState, HotStuffNote>;

@@ -154,6 +154,44 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['leads 5: pizza | pizza | pizza | soup | soup'],
     [`leads 5: ${Array(5).fill('pizza! soup!').join(' | ')}`, /^Values collide in slot 1/],
   ],
+  'lock-opens': [
+    ['leads 1: pizza | pizza | pizza | -', /^S1 locks on “put lunch=pizza”/, /^S2 precommits nil/],
+    [
+      'pizza | leads 1: soup | soup | soup',
+      /^S1 prevotes nil in round 1 .* it is locked since round 0/,
+    ],
+    [
+      'pizza | soup | leads 1: soup | soup',
+      /S3 proposes “put lunch=soup” .* with a proof from round 1/,
+    ],
+    [
+      'pizza | soup | leads 1: soup | soup',
+      /^S1 prevotes “put lunch=soup” .* opens its lock of round 0/,
+    ],
+    ['soup! | leads 2: soup! | soup! | soup!'],
+  ],
+  'old-proof': [
+    ['leads 1: pizza | pizza | pizza | -', /^S3 locks on “put lunch=pizza”/],
+    ['soup | leads 1: soup | pizza | soup', /^S4 locks on “put lunch=soup”/],
+    ['- | - | leads 1: pizza | soup', /S3 proposes “put lunch=pizza” .* with a proof from round 0/],
+    [
+      'pizza! | leads 2: pizza! soup! | pizza! | pizza!',
+      /^S4 prevotes nil in round 2 .* its lock of round 1 is newer/,
+    ],
+  ],
+  'dead-proposer': [
+    ['down: - | - | - | -'],
+    ['down: - | - | - | -', /^S4 precommits nil in round 0 .* a quorum prevoted nil/],
+    ['down: - | leads 2: soup! | soup! | soup!', /In round 1, S2 proposes/],
+  ],
+  amnesia: [
+    ['pizza! | - | pizza! | pizza!'],
+    [
+      'pizza! | leads 2: soup! | pizza! | pizza!',
+      /^Violation/,
+      /^Fork: height 1 .* names S3 and S4/,
+    ],
+  ],
   'next-leader': [
     ['leads 4: teal! | teal! | teal! | teal!'],
     ['teal! plum | teal! plum | teal! plum | down: teal!', /gives up view/],

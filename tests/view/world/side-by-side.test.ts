@@ -91,3 +91,17 @@ test('an address gives its comparison, and a broken one gives the defaults', () 
   expect(comparisonAt('x/99/y')).toEqual({ fault: faults[0], nodes: 5, protocols: compared });
   expect(comparisonAt('no-fault/3/raft,pbft').nodes).toBe(4);
 });
+
+test.each([
+  ['pbft', '24', '3 delays', false],
+  ['tendermint', '27', '3 delays', true],
+] as const)(
+  '%s takes %s messages and %s; a dead leader stops it again and again: %s',
+  async (name, messages, delays, isRepeated) => {
+    const run = await measured(name, 'leader-crashes/4');
+    expect(cellOf(run, 'Messages for a single command')?.text).toBe(messages);
+    expect(cellOf(run, 'Delays for that command')?.text).toBe(delays);
+    expect(cellOf(run, 'Messages to recover')?.amount).toBeGreaterThan(0);
+    expect(run.stops.length > 1).toBe(isRepeated);
+  },
+);

@@ -15,7 +15,9 @@
   <h2><a href="#/compare">Compare protocols side by side</a></h2>
   <p class="soft small">
     The same commands and the same fault under each: what holds, how many messages it takes, and how
-    long it stops.
+    long it stops. With liars: <a href="#/compare/leader-crashes/4/pbft,tendermint,hotstuff">
+      PBFT, Tendermint and HotStuff
+    </a>.
   </p>
 </section>
 

@@ -26,7 +26,7 @@ export function strengthWords(size: number): string {
   const outlives = `A group of ${size} survives ${crashes === 1 ? 'a crash' : `${crashes} crashes`} with Raft`;
   const { votersMin, quorum: signedQuorum } = protocols.pbft;
   if (size < votersMin) {
-    return `${outlives}. PBFT and HotStuff need ${votersMin} to tolerate a liar.`;
+    return `${outlives}. PBFT, Tendermint and HotStuff need ${votersMin} to tolerate a liar.`;
   }
-  return `${outlives}, and ${count(size - signedQuorum(size), 'liar')} with PBFT or HotStuff.`;
+  return `${outlives}, and ${count(size - signedQuorum(size), 'liar')} with PBFT, Tendermint or HotStuff.`;
 }

@@ -55,7 +55,7 @@
 <TextPage title="Side by side" isWide>
   <div class="choices">
     <Choice
-      label="Protocols that tolerate"
+      label="Usual protocols"
       options={presets.map(({ title }) => title)}
       chosen={presets.findIndex((one) => `${one.protocols}` === `${protocols}`)}
       onChoose={(i) => change(presets[i] ?? {})}

@@ -36,8 +36,8 @@ export class SimulatedLesson {
   #planned: Step[] = [];
   /** Each returns whether its command has been answered. */
   readonly #waiting = new Set<() => boolean>();
-  /** The machines whose people have set a fault on a link. The network itself does not know who did. */
-  readonly #faulty = new Set<number>();
+  /** By machine: the faults that its person has set on links. The network itself does not know who did. */
+  readonly #faulty = new Map<number, readonly Action[]>();
 
   /** @param seed decides the timeouts, the delays, and who gets which secret card */
   static async open(lesson: Lesson, seed: number): Promise<SimulatedLesson> {
@@ -170,12 +170,15 @@ export class SimulatedLesson {
       },
       pull: (lever) => {
         if (lever === 'restartWiped') return this.#act({ type: 'lose', machine });
-        if (lever !== 'healMine' || this.#faulty.delete(machine))
-          this.#act(...pulling(this.timeline.last, machine, lever));
+        if (lever === 'healMine' && !this.#faulty.delete(machine)) return;
+        // As in a room, a person heals only their own faults, not those that others have set on the same links.
+        const kept = lever === 'healMine' ? [...this.#faulty.values()].flat() : [];
+        this.#act(...pulling(this.timeline.last, machine, lever), ...kept);
       },
       setFault: (fault) => {
-        this.#faulty.add(machine);
-        this.#act(faulting(this.timeline.last, machine, fault));
+        const action = faulting(this.timeline.last, machine, fault);
+        this.#faulty.set(machine, [...(this.#faulty.get(machine) ?? []), action]);
+        this.#act(action);
       },
       send: (command, answered) => {
         this.#act(sending(machine, command));

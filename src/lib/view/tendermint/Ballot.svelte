@@ -6,11 +6,13 @@
 </script>
 
 {#if vote === null}
-  <span class="ballot none"><span class="visually-hidden">no vote</span></span>
+  <span class="ballot none"><span class="unseen">no vote</span></span>
 {:else if vote === 'nil'}
   <span class="ballot nil">nil</span>
 {:else}
-  <span class="ballot" style:background={vote.colour} title={vote.text}>{isNarrow ? vote.letter : vote.name}</span>
+  <span class="ballot" style:background={vote.colour} title={vote.text}>
+    {isNarrow ? vote.letter : vote.name}
+  </span>
 {/if}
 
 <style>

@@ -20,7 +20,9 @@
           <strong>Round {round}.</strong>
           {#if proposal}
             {proposer} proposes <Ballot vote={proposal.value} {isNarrow} />
-            {proposal.validRound === null ? 'as a new value' : `with a proof from round ${proposal.validRound}`}
+            {proposal.validRound === null
+              ? 'as a new value'
+              : `with a proof from round ${proposal.validRound}`}
           {:else}No proposal from {proposer}{outcome === 'open' ? ' yet' : ''}{/if}
         </span>
         <span class="outcome" class:decided={outcome === 'decided'}>

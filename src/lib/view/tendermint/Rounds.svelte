@@ -20,7 +20,9 @@
           <Padlock lock={contest.lock} isOpen={contest.opens} />
           {#if contest.proof}
             {contest.opens ? '≤' : '>'}
-            <span class="proof" style:background={contest.proof.value.colour}>proof <b>{contest.proof.round}</b></span>
+            <span class="proof" style:background={contest.proof.value.colour}>
+              proof <b>{contest.proof.round}</b>
+            </span>
           {/if}
         </div>
       {/if}
@@ -39,9 +41,11 @@
                   {#if decided}<span class="decided">decided {decided.value.name}</span>
                   {:else}
                     <span>{locked ? `locked on ${locked.value.name}` : 'not locked'}</span>
-                    {#if valid && valid.value !== locked?.value}<span>would propose {valid.value.name}</span>{/if}
+                    {#if valid && valid.value !== locked?.value}<span>
+                        would propose {valid.value.name}
+                      </span>{/if}
                   {/if}
-                  {#if locked}<span class="visually-hidden">lock of round {locked.round}</span>{/if}
+                  {#if locked}<span class="unseen">lock of round {locked.round}</span>{/if}
                 </div>
               </th>
             {/each}
@@ -60,7 +64,10 @@
       <li>1st vote: prevote; 2nd: precommit</li>
       <li><Ballot vote="nil" /> a vote for nothing</li>
       {#each values as value, i (i)}
-        {#if isNarrow || value.name === value.letter}<li><Ballot vote={value} {isNarrow} /> {value.text}</li>{/if}
+        {#if isNarrow || value.name === value.letter}<li>
+            <Ballot vote={value} {isNarrow} />
+            {value.text}
+          </li>{/if}
       {/each}
     </ul>
   </section>

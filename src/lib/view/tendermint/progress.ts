@@ -10,7 +10,13 @@ export function votesCounted(summary: ReplicaSummary): Progress | null {
   const round = height?.rounds.at(-1);
   const value = round?.proposal?.value ?? marks.unnamed;
   if (!detail || !height || !round || value === marks.unnamed) return null;
-  const [letters, kind] = height.locked?.round === round.round ? (['PC', 'precommits'] as const) : (['PV', 'prevotes'] as const);
+  const [letters, kind] =
+    height.locked?.round === round.round
+      ? (['PC', 'precommits'] as const)
+      : (['PV', 'prevotes'] as const);
   const count = `${round[kind].split(value).length - 1} of ${detail.quorum}`;
-  return { brief: `${letters} ${count}`, text: `height ${height.n}, round ${round.round}: ${kind} ${count}` };
+  return {
+    brief: `${letters} ${count}`,
+    text: `height ${height.n}, round ${round.round}: ${kind} ${count}`,
+  };
 }

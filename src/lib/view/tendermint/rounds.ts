@@ -4,7 +4,12 @@
  */
 import { list } from '#protocols/contract/words.ts';
 import { proposerOf } from '#protocols/tendermint/rules.ts';
-import { detailOf, type HeightSummary, marks, type RoundSummary } from '#protocols/tendermint/summary.ts';
+import {
+  detailOf,
+  type HeightSummary,
+  marks,
+  type RoundSummary,
+} from '#protocols/tendermint/summary.ts';
 import { eraColour } from '../colours.ts';
 import type { SeatView } from '../types.ts';
 
@@ -59,7 +64,12 @@ export interface Table {
   readonly rows: readonly Row[];
   readonly values: readonly Value[];
   /** A lock that the newest proposal meets, and the proof that comes with it. */
-  readonly contest: { readonly name: string; readonly lock: Held; readonly proof: Held | null; readonly opens: boolean } | null;
+  readonly contest: {
+    readonly name: string;
+    readonly lock: Held;
+    readonly proof: Held | null;
+    readonly opens: boolean;
+  } | null;
   readonly text: string;
 }
 
@@ -77,7 +87,9 @@ const rowsMax = 6;
 const nameCharactersMax = 6;
 
 const isUsed = ({ rounds }: HeightSummary): boolean =>
-  rounds.some(({ proposal, prevotes, precommits }) => proposal || /[^.]/.test(prevotes + precommits));
+  rounds.some(
+    ({ proposal, prevotes, precommits }) => proposal || /[^.]/.test(prevotes + precommits),
+  );
 
 /** The newest height in which something has happened; before that, the first one. */
 export function tableOf(seats: readonly Seat[]): Table | null {
@@ -89,7 +101,9 @@ export function tableOf(seats: readonly Seat[]): Table | null {
   const all = seats.flatMap(heightsOf);
   const used = all.filter(isUsed);
   const height = Math.max(...(used.length > 0 ? used : all).map(({ n }) => n));
-  const seated = voters.map((id) => seats.find((seat) => seat.id === id) ?? { id, name: '?', summary: null });
+  const seated = voters.map(
+    (id) => seats.find((seat) => seat.id === id) ?? { id, name: '?', summary: null },
+  );
   const own = seated.map((seat) => heightsOf(seat).find(({ n }) => n === height));
   const values = valuesOf(own.filter((one) => one !== undefined));
   const valueAt = (of: HeightSummary | undefined, letter: string | undefined) =>
@@ -102,7 +116,12 @@ export function tableOf(seats: readonly Seat[]): Table | null {
       return lock && value ? { value, round: lock.round } : null;
     };
     const hasDecided = (seat.summary?.commitIndex ?? 0) >= height;
-    return { seat, locked: held('locked'), valid: held('valid'), decided: hasDecided ? held('decided') : null };
+    return {
+      seat,
+      locked: held('locked'),
+      valid: held('valid'),
+      decided: hasDecided ? held('decided') : null,
+    };
   });
 
   const numbers = new Set(own.flatMap((one) => one?.rounds.map(({ round }) => round) ?? []));
@@ -130,11 +149,20 @@ export function tableOf(seats: readonly Seat[]): Table | null {
       if (votes.precommit && votes.precommit !== 'nil') locks[place] = votes.precommit;
       return cell;
     });
-    const counts = [...values.values()].map((value) => cells.filter(({ precommit }) => precommit === value).length);
+    const counts = [...values.values()].map(
+      (value) => cells.filter(({ precommit }) => precommit === value).length,
+    );
     const isDecided = columns.some(({ decided }) => decided?.round === round);
     const isOpen = round === shown.at(-1) && !columns.some(({ decided }) => decided);
     const outcome = isDecided ? 'decided' : isOpen ? 'open' : 'no decision';
-    return { round, proposer: seated[proposer]?.name ?? '', proposal, cells, precommits: Math.max(0, ...counts), outcome };
+    return {
+      round,
+      proposer: seated[proposer]?.name ?? '',
+      proposal,
+      cells,
+      precommits: Math.max(0, ...counts),
+      outcome,
+    };
   });
 
   const table = { height, quorum: detail.quorum, columns, rows, values: [...values.values()] };
@@ -145,49 +173,87 @@ export function tableOf(seats: readonly Seat[]): Table | null {
 /** By digest, in the order in which they were proposed. */
 function valuesOf(heights: readonly HeightSummary[]): Map<string, Value> {
   const proposed = heights
-    .flatMap(({ rounds, values }) => rounds.flatMap(({ round, proposal }) => values.filter(({ letter }) => letter === proposal?.value).map((value) => ({ ...value, round }))))
+    .flatMap(({ rounds, values }) =>
+      rounds.flatMap(({ round, proposal }) =>
+        values
+          .filter(({ letter }) => letter === proposal?.value)
+          .map((value) => ({ ...value, round })),
+      ),
+    )
     .sort((a, b) => a.round - b.round);
   const texts = new Map<string, string | null>();
   for (const { digest, text } of [...proposed, ...heights.flatMap(({ values }) => values)]) {
     texts.set(digest, texts.get(digest) ?? text);
   }
-  const words = [...texts.values()].map((text) => (text === '' ? 'empty' : /^put [^=]*=(\S+)$/.exec(text ?? '')?.[1]));
+  const words = [...texts.values()].map((text) =>
+    text === '' ? 'empty' : /^put [^=]*=(\S+)$/.exec(text ?? '')?.[1],
+  );
   return new Map(
     [...texts].map(([digest, text], i) => {
       const [word, letter] = [words[i], String.fromCharCode(65 + (i % 26))];
-      const isPlain = word && word.length <= nameCharactersMax && word !== 'nil' && words.indexOf(word) === words.lastIndexOf(word);
+      const isPlain =
+        word &&
+        word.length <= nameCharactersMax &&
+        word !== 'nil' &&
+        words.indexOf(word) === words.lastIndexOf(word);
       const commands = text === null ? 'commands unknown' : text || 'no command';
-      return [digest, { name: isPlain ? word : letter, letter, text: commands, colour: eraColour(i, 0) }];
+      return [
+        digest,
+        { name: isPlain ? word : letter, letter, text: commands, colour: eraColour(i, 0) },
+      ];
     }),
   );
 }
 
-function cellOf(votes: Pick<Cell, 'prevote' | 'precommit'>, lock: Vote, own: RoundSummary | undefined): Cell {
+function cellOf(
+  votes: Pick<Cell, 'prevote' | 'precommit'>,
+  lock: Vote,
+  own: RoundSummary | undefined,
+): Cell {
   const { prevote, precommit } = votes;
   if (lock && prevote && prevote !== 'nil' && prevote !== lock) {
     const isProven = (own?.proposal?.validRound ?? null) !== null;
-    return { ...votes, remark: isProven ? 'the proof opens its lock' : 'against its lock', isStressed: true };
+    return {
+      ...votes,
+      remark: isProven ? 'the proof opens its lock' : 'against its lock',
+      isStressed: true,
+    };
   }
   const refusal = prevote === 'nil' ? own?.refusal : null;
-  if (refusal === 'locked' || refusal === 'older-proof') return { ...votes, remark: refusals[refusal], isStressed: true };
+  if (refusal === 'locked' || refusal === 'older-proof')
+    return { ...votes, remark: refusals[refusal], isStressed: true };
   const locks = precommit !== null && precommit !== 'nil';
-  return { ...votes, remark: locks ? 'locks' : refusal ? refusals[refusal] : '', isStressed: false };
+  return {
+    ...votes,
+    remark: locks ? 'locks' : refusal ? refusals[refusal] : '',
+    isStressed: false,
+  };
 }
 
 function contestOf(columns: readonly Column[], row: Row | undefined): Table['contest'] {
   if (!row?.proposal || row.outcome !== 'open') return null;
   const { value, validRound } = row.proposal;
-  const column = columns.find(({ locked }) => locked && locked.value !== value && locked.round < row.round);
+  const column = columns.find(
+    ({ locked }) => locked && locked.value !== value && locked.round < row.round,
+  );
   if (!column?.locked) return null;
   const proof = validRound === null ? null : { value, round: validRound };
-  return { name: column.seat.name, lock: column.locked, proof, opens: proof !== null && proof.round >= column.locked.round };
+  return {
+    name: column.seat.name,
+    lock: column.locked,
+    proof,
+    opens: proof !== null && proof.round >= column.locked.round,
+  };
 }
 
 function textOf({ columns, rows, quorum, contest }: Omit<Table, 'text'>): string {
-  const namesOf = (is: (column: Column) => unknown) => list(columns.filter(is).map(({ seat }) => seat.name));
+  const namesOf = (is: (column: Column) => unknown) =>
+    list(columns.filter(is).map(({ seat }) => seat.name));
   const decided = [...new Set(columns.flatMap((column) => column.decided?.value ?? []))];
-  const by = (value: Value) => `${namesOf((column) => column.decided?.value === value)} decided ${value.name}`;
-  if (decided.length > 1) return `A fork: ${decided.map(by).join(', but ')}. More than f replicas have lied.`;
+  const by = (value: Value) =>
+    `${namesOf((column) => column.decided?.value === value)} decided ${value.name}`;
+  if (decided.length > 1)
+    return `A fork: ${decided.map(by).join(', but ')}. More than f replicas have lied.`;
   if (decided[0]) return `${by(decided[0])}: a quorum precommitted it in one round.`;
   const row = rows.at(-1);
   if (!row) return '';
@@ -197,8 +263,11 @@ function textOf({ columns, rows, quorum, contest }: Omit<Table, 'text'>): string
     if (!proof) return `${locked} ${row.proposer} shows no proof, so ${name} must prevote nil.`;
     return `${locked} The proof for ${proof.value.name} is from round ${proof.round}, so it ${opens ? 'opens' : 'is too old for'} this lock.`;
   }
-  if (row.precommits > 0) return `${namesOf((column) => column.locked?.round === row.round) || 'A replica'} saw ${quorum} prevotes for one value, and locked. A decision takes ${quorum} precommits.`;
-  if (row.cells.some(({ precommit }) => precommit)) return `After ${quorum} precommits and a short wait, round ${row.round + 1} begins.`;
-  if (row.proposal) return `A replica that sees ${quorum} prevotes for ${row.proposal.value.name} locks on it.`;
+  if (row.precommits > 0)
+    return `${namesOf((column) => column.locked?.round === row.round) || 'A replica'} saw ${quorum} prevotes for one value, and locked. A decision takes ${quorum} precommits.`;
+  if (row.cells.some(({ precommit }) => precommit))
+    return `After ${quorum} precommits and a short wait, round ${row.round + 1} begins.`;
+  if (row.proposal)
+    return `A replica that sees ${quorum} prevotes for ${row.proposal.value.name} locks on it.`;
   return `It is the turn of ${row.proposer}. If a command waits and no proposal comes, the others prevote nil.`;
 }

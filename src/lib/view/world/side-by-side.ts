@@ -1,7 +1,13 @@
 /** What is compared, as an address, and the table that comes of it. */
 import type { Ticks } from '#protocols/contract/replica.ts';
 import { seconds } from '#protocols/contract/words.ts';
-import { compared, comparedWithLiars, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import {
+  compared,
+  comparedWithLiars,
+  protocolNamed,
+  protocolNames,
+  type ProtocolName,
+} from '#protocols/registry.ts';
 import { linkTo } from '../../simulator/script-link.ts';
 import { delayTicks, faults, type Fault, type Measures, type Messages } from './comparison.ts';
 import { nameIn } from './words.ts';
@@ -17,8 +23,8 @@ export interface Comparison {
 
 /** The usual choices, each by the faults that its protocols tolerate. */
 export const presets = [
-  { title: 'Crashes', nodes: 5, protocols: compared },
-  { title: 'Liars', nodes: 4, protocols: comparedWithLiars },
+  { title: 'Against crashes', nodes: 5, protocols: compared },
+  { title: 'Against liars', nodes: 4, protocols: comparedWithLiars },
 ] as const;
 
 /** The numbers of replicas with which all of `protocols` work. */

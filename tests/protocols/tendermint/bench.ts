@@ -1,0 +1,143 @@
+/** Statements of Tendermint for tests, and one replica of four that is fed with them by hand. */
+import type { Json } from '#protocols/contract/replica.ts';
+import type { Batch } from '#protocols/kit/signed-batch.ts';
+import { digestOf } from '#protocols/slots/messages.ts';
+import type { TendermintNote } from '#protocols/tendermint/events.ts';
+import type {
+  Precommit,
+  Prevote,
+  Prevotes,
+  Proposal,
+  TendermintMessage,
+} from '#protocols/tendermint/messages.ts';
+import { createReplica } from '#protocols/tendermint/replica.ts';
+import type { TendermintEffect, TendermintState } from '#protocols/tendermint/state.ts';
+import { r } from '../fixtures/ids.ts';
+import { ReplicaBench } from '../fixtures/replica-bench.ts';
+import { batch } from '../pbft/statements.ts';
+import { by } from '../pbft/testimony.ts';
+
+export const [A, B] = [batch(1), batch(2)];
+/** `null`: nil. */
+type Value = Batch | null;
+const digest = (value: Value): string | null => value && digestOf(value);
+
+export const prevote = (i: number, round: number, value: Value, validRound: number | null = null) =>
+  by<Prevote>(i, { kind: 'PREVOTE', height: 1, round, digest: digest(value), validRound });
+
+export const precommit = (i: number, round: number, value: Value, height = 1) =>
+  by<Precommit>(i, { kind: 'PRECOMMIT', height, round, digest: digest(value) });
+
+export const proofOf = (
+  round: number,
+  value: Batch,
+  signers = [0, 1, 2],
+  validRound: number | null = null,
+): Prevotes => signers.map((i) => prevote(i, round, value, validRound));
+
+export function proposal(
+  round: number,
+  value: Batch,
+  proof: Prevotes = [],
+  change: Partial<Proposal> & { by?: number } = {},
+) {
+  const { by: signer = round % 4, ...changed } = change;
+  const validRound = proof[0]?.body.round ?? null;
+  return by<Proposal>(signer, {
+    kind: 'PROPOSAL',
+    height: 1,
+    round,
+    digest: digestOf(value),
+    validRound,
+    proof,
+    ...changed,
+  });
+}
+
+/** What the effects send, in short: `PREVOTE 1 A`, `PRECOMMIT 0 nil`, `STATUS`. */
+export function sent(effects: readonly TendermintEffect[]): string[] {
+  return effects.flatMap((effect) => {
+    if (effect.type !== 'send') return [];
+    const { message } = effect;
+    if (!('statement' in message) || message.type === 'CHECKPOINT') return message.type;
+    const { round, digest: voted } = message.statement.body;
+    return `${message.type} ${round} ${voted === null ? 'nil' : voted === digest(A) ? 'A' : voted === digest(B) ? 'B' : '?'}`;
+  });
+}
+
+export const messagesIn = (effects: readonly TendermintEffect[]): TendermintMessage[] =>
+  effects.flatMap((effect) => (effect.type === 'send' ? effect.message : []));
+
+export const notesIn = (effects: readonly TendermintEffect[]): TendermintNote[] =>
+  effects.flatMap((effect) => (effect.type === 'note' ? effect.note : []));
+
+export const timersIn = (effects: readonly TendermintEffect[]): string[] =>
+  effects.flatMap((effect) =>
+    effect.type === 'setTimer' && effect.timer !== 'status'
+      ? `${effect.timer} ${effect.ticksMin}`
+      : [],
+  );
+
+export class Bench extends ReplicaBench<TendermintMessage, TendermintState, TendermintNote> {
+  readonly #place: number;
+
+  constructor(place = 3, disk?: ReadonlyMap<string, Json>) {
+    super({ n: 4, self: r(place), disk }, (context) => createReplica(context));
+    this.#place = place;
+  }
+
+  restarted(): Bench {
+    return new Bench(this.#place, this.disk);
+  }
+
+  hear(from: number, message: TendermintMessage) {
+    return this.step({ type: 'receive', from: r(from), message });
+  }
+
+  proposed(statement: ReturnType<typeof proposal>, value: Batch) {
+    return this.step({
+      type: 'receive',
+      from: statement.signer,
+      message: { type: 'PROPOSAL', statement, batch: value },
+    });
+  }
+
+  /** The proposer of the round proposes the value. */
+  offer(round: number, value: Batch, proof: Prevotes = []) {
+    return this.proposed(proposal(round, value, proof), value);
+  }
+
+  prevotes(from: readonly number[], round: number, value: Value, validRound: number | null = null) {
+    return from.flatMap((i) =>
+      this.hear(i, { type: 'PREVOTE', statement: prevote(i, round, value, validRound) }),
+    );
+  }
+
+  precommits(from: readonly number[], round: number, value: Value, proof: Prevotes = []) {
+    return from.flatMap((i) =>
+      this.hear(i, { type: 'PRECOMMIT', statement: precommit(i, round, value), proof }),
+    );
+  }
+
+  expire(timer: string) {
+    return this.step({ type: 'timeout', timer });
+  }
+
+  /** f + 1 others are in that round. */
+  drawInto(round: number) {
+    return this.precommits([0, 1, 2, 3].filter((i) => i !== this.#place).slice(0, 2), round, null);
+  }
+
+  /** Replica 3 locks on the value in that round. */
+  lock(round: number, value: Batch): this {
+    if (round > 0) this.drawInto(round);
+    this.offer(round, value);
+    this.prevotes([0, 1, 2], round, value);
+    return this;
+  }
+
+  get lockedOn(): [round: number, value: Value] | null {
+    const { locked, batches } = this.state.current;
+    return locked && [locked.round, batches.get(locked.digest) ?? null];
+  }
+}

@@ -1,0 +1,115 @@
+/** What convicts a replica of Tendermint, what never does, and who is named after a fork. */
+import { describe, expect, test } from 'vitest';
+import { evidenceProblem } from '#protocols/kit/evidence.ts';
+import type { Signed } from '#protocols/kit/signed.ts';
+import { tendermintAccountability as rules } from '#protocols/tendermint/evidence.ts';
+import type { TendermintStatement } from '#protocols/tendermint/messages.ts';
+import { r } from '../fixtures/ids.ts';
+import { verificationContextOf } from '../pbft/testimony.ts';
+import { A, B, precommit, prevote, proofOf, proposal } from './bench.ts';
+
+type Parts = readonly Signed<TendermintStatement>[];
+const verification = verificationContextOf(4);
+
+function kindsFound(parts: Parts): string[] {
+  const watch = rules.createWatch(verification);
+  const found = parts.flatMap((part) => watch.see(part));
+  for (const evidence of found) expect(evidenceProblem(rules, evidence, verification)).toBeNull();
+  return found.map(({ kind }) => kind);
+}
+
+const forged = proofOf(0, A).map((vote) => ({ ...vote, signature: 'f'.repeat(128) }));
+
+test.each<[string, string, Parts]>([
+  ['E1', '[TMS11] two proposals', [proposal(0, A), proposal(0, B)]],
+  ['E1', 'two proposals that differ only in vr', [proposal(1, A), proposal(1, A, proofOf(0, A))]],
+  ['E2', '[TMS12] two prevotes', [prevote(1, 0, A), prevote(1, 0, B)]],
+  ['E2', 'two prevotes that differ only in vr', [prevote(1, 2, A), prevote(1, 2, A, 1)]],
+  ['E2', 'a prevote and nil', [prevote(1, 1, A), prevote(1, 1, null)]],
+  ['E2', 'a precommit and nil', [precommit(1, 0, null), precommit(1, 0, A)]],
+  ['E13', 'a proposal out of turn', [proposal(0, A, [], { by: 2 })]],
+  ['T1', 'a new value after a lock', [precommit(1, 0, A), prevote(1, 1, B)]],
+  ['T1', 'a proof that is older than the lock', [precommit(1, 1, A), prevote(1, 2, B, 0)]],
+  ['T2', 'a proof of 2f prevotes', [proposal(1, A, proofOf(0, A, [0, 1]))]],
+  ['T2', 'a proof with false signatures', [proposal(1, A, forged)]],
+])('[%s] %s, in any order', (kind, _what, parts) => {
+  expect([kindsFound(parts), kindsFound(parts.toReversed())]).toEqual([[kind], [kind]]);
+});
+
+test.each<[string, Parts]>([
+  ['a prevote for one value and a precommit for another', [prevote(1, 1, B), precommit(1, 1, A)]],
+  ['a prevote before the lock', [prevote(1, 1, B), precommit(1, 2, A)]],
+  ['a newer proof', [precommit(1, 0, A), prevote(1, 2, B, 1)]],
+  ['a proof as new as the lock', [precommit(1, 1, A), prevote(1, 2, B, 1)]],
+  ['nil after a lock', [precommit(1, 0, A), prevote(1, 1, null)]],
+  ['a value after nil', [precommit(1, 0, null), prevote(1, 1, B)]],
+  ['a lock of another height', [precommit(1, 0, A, 2), prevote(1, 1, B)]],
+  ['a new value from a proposer that is locked', [precommit(1, 0, A), proposal(1, B)]],
+  ['two signers', [precommit(1, 0, A), prevote(2, 1, B), prevote(1, 0, A), prevote(2, 0, B)]],
+])('[TMI9] %s convicts nobody', (_what, parts) => {
+  expect([...kindsFound(parts), ...kindsFound(parts.toReversed())]).toEqual([]);
+});
+
+test('vr is part of the signed bytes', () => {
+  const vote = prevote(1, 2, B, 1);
+  expect(
+    verification.isSigned({
+      ...vote,
+      body: { ...vote.body, validRound: null } as typeof vote.body,
+    }),
+  ).toBe(false);
+});
+
+describe('after a fork: replica 0 has decided A in round 0, and replica 1 has decided B', () => {
+  const first = [0, 2, 3].map((i) => precommit(i, 0, A));
+  function named(round: number, atHand: Parts) {
+    const verdict = rules.whoLied(
+      [[1, 2, 3].map((i) => precommit(i, round, B)), first],
+      atHand,
+      verification,
+    );
+    for (const evidence of verdict.evidence)
+      expect(evidenceProblem(rules, evidence, verification)).toBeNull();
+    return { ...verdict, names: verdict.evidence.map(({ accused, kind }) => [accused, kind]) };
+  }
+  const both = (kind: string) => ({
+    verdict: 'liars',
+    names: [
+      [r(2), kind],
+      [r(3), kind],
+    ],
+  });
+  const forB = (round: number, validRound: number | null = null) =>
+    proofOf(round, B, [1, 2, 3], validRound);
+
+  test('[TMS14] in one round, the certificates are enough', () => {
+    expect(named(0, [])).toMatchObject(both('E2'));
+  });
+
+  test('[TMS15] amnesia: the prevotes of the later round name both, and the grounds do so for anybody', () => {
+    const verdict = named(1, forB(1));
+    expect(verdict).toMatchObject(both('T1'));
+    expect(named(1, verdict.grounds ?? [])).toMatchObject(both('T1'));
+  });
+
+  test('if the later round has a proof, the round of that proof names them', () => {
+    expect(named(2, [proposal(2, B, forB(1)), ...forB(2, 1)])).toMatchObject(both('T1'));
+  });
+
+  test('two proofs of the first round, at two replicas: neither can tell alone, and their grounds name both', () => {
+    const verdicts = [proofOf(0, A, [0, 2, 3]), [proposal(1, B, forB(0)), ...forB(1, 0)]].map(
+      (atHand) => named(1, atHand),
+    );
+    expect(verdicts).toMatchObject(Array(2).fill({ verdict: 'cannot tell', names: [] }));
+    expect(
+      named(
+        1,
+        verdicts.flatMap(({ grounds = [] }) => grounds),
+      ),
+    ).toMatchObject(both('E2'));
+  });
+
+  test('[TMS16] three liars can forge a certificate without any prevotes: it cannot tell', () => {
+    expect(named(5, proofOf(0, A, [0, 2, 3]))).toMatchObject({ verdict: 'cannot tell', names: [] });
+  });
+});

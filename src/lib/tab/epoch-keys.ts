@@ -1,11 +1,10 @@
 /** The keys of an epoch, for the workers of this tab. */
-import { ed25519 } from '@noble/curves/ed25519.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { SigningDomain } from '#protocols/kit/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { aggregatesOf, BlsScheme, shareHolder } from '../host/crypto/bls.ts';
-import { browserSubtle, createSign, createVerify } from '../host/crypto/ed25519.ts';
-import { createEpochSigner, EpochVerifier } from '../host/crypto/signatures.ts';
+import { browserSubtle, createVerify } from '../host/crypto/ed25519.ts';
+import { createEpochSigner, EpochVerifier, keyHolder } from '../host/crypto/signatures.ts';
 import type { Signer } from '../host/crypto/signer.ts';
 import type { EpochSetting } from './worker-messages.ts';
 
@@ -26,9 +25,7 @@ export interface SignerOptions {
 /** Signs as `self`. */
 export async function signerFor(options: SignerOptions): Promise<Signer> {
   const { self, secretKey, epoch, verifier = null } = options;
-  const sign = await createSign(secretKey, browserSubtle());
-  const publicKey = ed25519.getPublicKey(secretKey);
-  const holder = { self, publicKey, sign };
+  const holder = await keyHolder(self, secretKey);
   const shares = epoch.shareKeys.length > 0 ? { share: shareHolder(secretKey).share } : {};
   return createEpochSigner({ ...holder, ...shares }, domainOf(epoch), verifier);
 }

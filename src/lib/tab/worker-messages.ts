@@ -1,7 +1,7 @@
 /** The messages between the page and its workers. Bytes are transferred, never copied. */
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { Certificate, Decided, Evidence } from '#protocols/kit/evidence.ts';
-import type { Signed } from '#protocols/kit/signed.ts';
+import type { Signed, SigningDomain } from '#protocols/kit/signed.ts';
 import type {
   ClientMessage,
   Command,
@@ -151,6 +151,10 @@ export type ToClient =
       /** The key of the client's member. */
       readonly secretKey: Uint8Array;
       readonly epoch: EpochSetting;
+      /** What its signatures cover; `null` if it does not sign. The page looks these up, so the worker loads no protocol. */
+      readonly domain: SigningDomain | null;
+      readonly repliesNeeded: number;
+      readonly quorum: number;
     }
   /** The direct connection to the tab's own replica; `null` if it does not run. */
   | { readonly type: 'replica'; readonly port: MessagePort | null }

@@ -1,4 +1,5 @@
 /** Signs and verifies the statements and requests of one epoch with Ed25519, in a tab. */
+import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { SignedRequest } from '#protocols/contract/client.ts';
 import { ownerOf, type MemberId } from '#protocols/contract/ids.ts';
@@ -12,7 +13,7 @@ import {
   type Signed,
   type SigningDomain,
 } from '#protocols/kit/signed.ts';
-import type { Sign, Verify } from './ed25519.ts';
+import { browserSubtle, createSign, type Sign, type Verify } from './ed25519.ts';
 import type { ShareHolder } from './bls.ts';
 import { RecentSignatures } from './recent-signatures.ts';
 import type { Aggregates, Eventually, Signer, Verifier } from './signer.ts';
@@ -24,6 +25,12 @@ export interface KeyHolder {
   readonly sign: Sign;
   /** Only in protocols with signature shares. */
   readonly share?: ShareHolder['share'];
+}
+
+/** @param secretKey the 32-byte seed of the Ed25519 key of `self` */
+export async function keyHolder(self: MemberId, secretKey: Uint8Array): Promise<KeyHolder> {
+  const sign = await createSign(secretKey, browserSubtle());
+  return { self, publicKey: ed25519.getPublicKey(secretKey), sign };
 }
 
 /**

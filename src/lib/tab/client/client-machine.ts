@@ -1,7 +1,9 @@
 /** The page's interface to the tab's client: commands, results, and the connections to the replicas. */
 import type { Command, ReadMode } from '#protocols/contract/client.ts';
 import { clientId, type ClientId, type MemberId, type ReplicaId } from '#protocols/contract/ids.ts';
+import { protocolNamed } from '#protocols/registry.ts';
 import type { HistoryPage } from './client-history.ts';
+import { domainOf } from '../epoch-keys.ts';
 import type { ReplicaMachine } from '../replica/replica-machine.ts';
 import type { LoadOptions } from './load.ts';
 import type { EpochSetting, FromClient, LoadReport, ToClient } from '../worker-messages.ts';
@@ -35,7 +37,17 @@ export class ClientMachine {
       else tell(data);
     };
     this.id = clientId(self, nonceNow());
-    this.#post({ type: 'boot', self: this.id, secretKey, epoch });
+    const protocol = protocolNamed(epoch.protocol);
+    const n = epoch.voters.length;
+    this.#post({
+      type: 'boot',
+      self: this.id,
+      secretKey,
+      epoch,
+      domain: protocol.signed ? domainOf(epoch) : null,
+      repliesNeeded: protocol.repliesNeeded(n, epoch.switches),
+      quorum: protocol.quorum(n),
+    });
   }
 
   /** Submits a command and returns its id. `settled` brings the result with this id, or never: then it is unknown. */

@@ -2,11 +2,10 @@
 import { Client, timersPerRetry } from '#protocols/client/core.ts';
 import type { ClientEffect, Command, Result, Served } from '#protocols/contract/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/contract/ids.ts';
-import { protocolNamed } from '#protocols/registry.ts';
 import { RequestSigning } from '../../host/crypto/request-signing.ts';
+import { createEpochSigner, keyHolder } from '../../host/crypto/signatures.ts';
 import { decodeReplies, encodeJson } from '../../host/wire.ts';
 import { ClientHistory } from './client-history.ts';
-import { signerFor } from '../epoch-keys.ts';
 import { Load } from './load.ts';
 import type { FromClient, LineToClient, LineToReplica, ToClient } from '../worker-messages.ts';
 
@@ -108,12 +107,11 @@ export class ClientProcess {
 
   #start(boot: Boot): void {
     this.#boot = boot;
-    const { self, epoch } = boot;
-    const protocol = protocolNamed(epoch.protocol);
+    const { self, secretKey, epoch, domain, repliesNeeded, quorum } = boot;
     const own = ownerOf(self);
-    if (protocol.signed) {
-      const signer = signerFor({ self: own, secretKey: boot.secretKey, epoch });
-      this.#signing = signer.then((holder) => new RequestSigning(holder));
+    if (domain) {
+      const signer = keyHolder(own, secretKey).then((holder) => createEpochSigner(holder, domain));
+      this.#signing = signer.then((one) => new RequestSigning(one));
     }
     // The tab's own replica comes first. The others start at a different index per client, to spread the observers.
     const others = epoch.voters.filter((voter) => voter !== own);
@@ -122,8 +120,8 @@ export class ClientProcess {
     this.#client = new Client({
       self,
       replicas: epoch.voters.includes(own) ? [own, ...rotated] : rotated,
-      repliesNeeded: protocol.repliesNeeded(epoch.voters.length, epoch.switches),
-      quorum: protocol.quorum(epoch.voters.length),
+      repliesNeeded,
+      quorum,
       retryTicks: epoch.timing.clientRetryTicks,
     });
     // This tab's replica cannot be reached until its direct connection exists.

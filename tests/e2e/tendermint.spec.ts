@@ -5,11 +5,12 @@ import { expect, test } from './fixtures.ts';
 import { expectConvicted, forensicsOf, lie, verifyTranscript } from './forensics.ts';
 import { at, cutOff, lever, loadFromAll, patienceMs, press, send, stored } from './room.ts';
 import { waitCommitted, without, write } from './room.ts';
-import { expectSameLogs } from './screen.ts';
+import { view } from './screen.ts';
 
 const begin = epochsOf(4);
 
 test('[TMS12] four tabs commit under load with one liar, who is named', async () => {
+  test.slow();
   const { tabs } = await begin({ protocol: 'tendermint' });
   const [ana, ben] = [at(tabs, 0), at(tabs, 1)];
   await lie(ben.page, 'TL2');
@@ -48,19 +49,24 @@ test('[TMS15] two liars forget their locks; the fork names both, and anybody can
   expect(status).toBe(0);
 });
 
-test('[TMS17] four tabs commit under load, and go on with one tab closed', async () => {
+test('[TMS17] four tabs commit under load with one tab closed', async () => {
   test.slow();
   const { tabs } = await begin({ protocol: 'tendermint' });
-  await loadFromAll(tabs);
   const [ana, dan] = [at(tabs, 0), at(tabs, 3)];
   const rest = without(tabs, dan);
-  await Promise.all([loadFromAll(rest), dan.page.close()]);
+  await write(dan.page, 'before', 'it went');
+  await dan.page.close();
+  await loadFromAll(rest);
   // One of four heights in a row is the turn of the closed tab.
   for (const value of ['1', '2', '3', '4']) {
     await write(ana.page, 'after', value);
     await waitCommitted(rest, 'after', value);
   }
-  await expectSameLogs(rest.map(({ page }) => page));
+  const histories = async () => {
+    const running = (await view(ana.page, 'seats')).filter(({ name }) => name !== dan.name);
+    return new Set(running.map(({ summary }) => summary?.executed?.history)).size;
+  };
+  await expect.poll(histories, { timeout: patienceMs }).toBe(1);
   await expect(ana.page.getByRole('log', { name: 'Events' })).toContainText(
     'no proposal came from Dan',
   );

@@ -30,7 +30,7 @@ test('a locked replica refuses a new value, and a newer proof opens its lock', a
   expect(rowsOf(table)).toEqual([
     'pizza pizza locks | pizza nil | pizza nil | nil nil got no proposal',
     'nil nil refuses: locked | soup nil | soup soup locks | soup soup locks',
-    'soup _ the proof opens its lock | soup _ | soup _ | soup _',
+    'soup _ proof opens lock | soup _ | soup _ | soup _',
   ]);
   expect(table.columns[0]).toMatchObject({
     locked: { round: 0, value: { name: 'pizza' } },
@@ -65,9 +65,9 @@ test('a fork shows both decisions, and the votes against a lock', async () => {
 test('a node of the ring counts the votes of its step', async () => {
   const seats = await seatsAt(lockOpens, 790);
   expect(seats.map(({ summary }) => summary && votesCounted(summary)?.brief)).toEqual([
-    'PC 1 of 3',
-    'PV 2 of 3',
-    'PV 2 of 3',
+    'PC 1/3',
+    'PV 2/3',
+    'PV 2/3',
     undefined,
   ]);
 });

@@ -36,8 +36,7 @@
             {#each columns as { seat, locked, valid, decided } (seat.id)}
               <th scope="colgroup" colspan="2">
                 <div class="replica">
-                  <Padlock lock={locked} />
-                  <strong>{seat.name}</strong>
+                  <strong><Padlock lock={locked} />{seat.name}</strong>
                   {#if decided}<span class="decided">decided {decided.value.name}</span>
                   {:else}
                     <span>{locked ? `locked on ${locked.value.name}` : 'not locked'}</span>
@@ -134,6 +133,14 @@
     padding: 0 2px 2px;
     line-height: 1.2;
     overflow-wrap: anywhere;
+  }
+
+  .replica strong {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--s1);
+    align-items: center;
+    justify-content: center;
   }
 
   .decided {

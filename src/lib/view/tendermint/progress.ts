@@ -14,9 +14,9 @@ export function votesCounted(summary: ReplicaSummary): Progress | null {
     height.locked?.round === round.round
       ? (['PC', 'precommits'] as const)
       : (['PV', 'prevotes'] as const);
-  const count = `${round[kind].split(value).length - 1} of ${detail.quorum}`;
+  const count = round[kind].split(value).length - 1;
   return {
-    brief: `${letters} ${count}`,
-    text: `height ${height.n}, round ${round.round}: ${kind} ${count}`,
+    brief: `${letters} ${count}/${detail.quorum}`,
+    text: `height ${height.n}, round ${round.round}: ${kind} ${count} of ${detail.quorum}`,
   };
 }

@@ -83,7 +83,7 @@ const refusals: Readonly<Record<NonNullable<RoundSummary['refusal']>, string>> =
   'wrong-digest': 'refuses: wrong digest',
 };
 
-const rowsMax = 6;
+const rowsMax = 4;
 const nameCharactersMax = 6;
 
 const isUsed = ({ rounds }: HeightSummary): boolean =>
@@ -125,10 +125,10 @@ export function tableOf(seats: readonly Seat[]): Table | null {
   });
 
   const numbers = new Set(own.flatMap((one) => one?.rounds.map(({ round }) => round) ?? []));
-  const shown = [...numbers].sort((a, b) => a - b).slice(-rowsMax);
+  const inOrder = [...numbers].sort((a, b) => a - b);
   /** By place: the value of its last precommit in the rows so far. */
   const locks: Vote[] = [];
-  const rows = shown.map((round): Row => {
+  const rows = inOrder.map((round): Row => {
     const seen = own.map((one) => one?.rounds.find((other) => other.round === round));
     /** Asks the replica at `place` first, then the others. */
     const known = <T>(place: number, read: (at: number) => T | null | undefined): T | null =>
@@ -153,7 +153,7 @@ export function tableOf(seats: readonly Seat[]): Table | null {
       (value) => cells.filter(({ precommit }) => precommit === value).length,
     );
     const isDecided = columns.some(({ decided }) => decided?.round === round);
-    const isOpen = round === shown.at(-1) && !columns.some(({ decided }) => decided);
+    const isOpen = round === inOrder.at(-1) && !columns.some(({ decided }) => decided);
     const outcome = isDecided ? 'decided' : isOpen ? 'open' : 'no decision';
     return {
       round,
@@ -165,13 +165,21 @@ export function tableOf(seats: readonly Seat[]): Table | null {
     };
   });
 
-  const table = { height, quorum: detail.quorum, columns, rows, values: [...values.values()] };
+  const table = {
+    height,
+    quorum: detail.quorum,
+    columns,
+    rows: rows.slice(-rowsMax),
+    values: [...values.values()],
+  };
   const contest = contestOf(columns, rows.at(-1));
   return { ...table, contest, text: textOf({ ...table, contest }) };
 }
 
 /** By digest, in the order in which they were proposed. */
 function valuesOf(heights: readonly HeightSummary[]): Map<string, Value> {
+  // The ring has the colour of the height, which must not look like a value.
+  const first = heights[0]?.n ?? 0;
   const proposed = heights
     .flatMap(({ rounds, values }) =>
       rounds.flatMap(({ round, proposal }) =>
@@ -199,7 +207,7 @@ function valuesOf(heights: readonly HeightSummary[]): Map<string, Value> {
       const commands = text === null ? 'commands unknown' : text || 'no command';
       return [
         digest,
-        { name: isPlain ? word : letter, letter, text: commands, colour: eraColour(i, 0) },
+        { name: isPlain ? word : letter, letter, text: commands, colour: eraColour(first + i, 0) },
       ];
     }),
   );
@@ -215,7 +223,7 @@ function cellOf(
     const isProven = (own?.proposal?.validRound ?? null) !== null;
     return {
       ...votes,
-      remark: isProven ? 'the proof opens its lock' : 'against its lock',
+      remark: isProven ? 'proof opens lock' : 'against its lock',
       isStressed: true,
     };
   }

@@ -135,12 +135,13 @@ const rows: readonly Row[] = [
   {
     title: 'Messages to recover',
     about:
-      'until that stop ends; only kinds that were not sent before the fault: the median, then each run',
+      'until the longest stop ends; only kinds that were not sent before the fault: the median, then each run',
     cell: (_, runs) => medianOf(runs.map((run) => messages(run, run.extra))),
   },
   {
     title: 'Messages for a command in a stream',
-    about: 'before the fault: one reaches the leader after each round trip; without heartbeats',
+    about:
+      'before the fault: one reaches the leader after each round trip, and some may share a batch; without heartbeats',
     cell: (run) => messages(run, run.streamed),
   },
   {

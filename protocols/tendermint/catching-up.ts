@@ -105,7 +105,7 @@ export function sendStatus(
   const { current, stable } = tm.state;
   const { n: height, round, rounds, valid } = current;
   const hasProposal = Boolean(rounds.get(round)?.proposal);
-  const place = { height, round, hasProposal, validRound: valid?.round ?? null };
+  const place = { height, round, hasProposal, lacksFrom: valid ? valid.round + 1 : 0 };
   send(tm, to, { type: 'STATUS', ...place, stable: stable.n, reply: purpose === 'reply' });
 }
 
@@ -125,7 +125,7 @@ export function onStatus(tm: Tendermint, from: ReplicaId, status: Status): void 
   }
   if (status.height === current.n) relay(tm, from, status);
   else if (status.height < current.n)
-    relay(tm, from, { round: 0, hasProposal: false, validRound: null });
+    relay(tm, from, { round: 0, hasProposal: false, lacksFrom: 0 });
   if (!status.reply) sendStatus(tm, [from], 'reply');
 }
 
@@ -133,14 +133,14 @@ export function onStatus(tm: Tendermint, from: ReplicaId, status: Status): void 
 function relay(
   tm: Tendermint,
   to: ReplicaId,
-  theirs: Pick<Status, 'round' | 'hasProposal' | 'validRound'>,
+  theirs: Pick<Status, 'round' | 'hasProposal' | 'lacksFrom'>,
 ): void {
   const { n, round, entry, valid, rounds, batches } = tm.state.current;
   const pass = (statements: Height['entry']): void => {
     if (statements.length > 0) send(tm, [to], { type: 'RELAY', statements });
   };
   if (theirs.round < round) pass(entry);
-  if (valid && valid.round > (theirs.validRound ?? -1)) pass(valid.prevotes);
+  if (valid && valid.round >= theirs.lacksFrom) pass(valid.prevotes);
   const held = rounds.get(round);
   if (!held || theirs.round > round) return;
   const { proposal: statement, prevotes, precommits } = held;

@@ -67,7 +67,8 @@ export interface Status {
   readonly height: number;
   readonly round: number;
   readonly hasProposal: boolean;
-  readonly validRound: number | null;
+  /** It lacks the proofs from this round on: one more than the round of its valid value, 0 without one. */
+  readonly lacksFrom: number;
   readonly stable: number;
   /** This is an answer to a STATUS, so it gets no STATUS back. */
   readonly reply: boolean;
@@ -128,7 +129,7 @@ export const messageSchema: v.GenericSchema<unknown, TendermintMessage> = v.vari
     type: v.literal('STATUS'),
     ...place,
     hasProposal: v.boolean(),
-    validRound,
+    lacksFrom: integerSchema,
     stable: integerSchema,
     reply: v.boolean(),
   }),

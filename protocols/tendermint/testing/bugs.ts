@@ -76,7 +76,7 @@ export const bugs: readonly TendermintBug[] = [
     { lockAfterNil: () => null },
     lockOpens,
   ),
-  unsafe(['quorum-of-2f', 'TMS11', '2f equal votes count as a quorum.'], {
+  unsafe(['quorum-too-small', 'TMS11', '2f equal votes count as a quorum.'], {
     quorum: (setting) => quorumOf(setting) - 1,
   }),
   unsafe(

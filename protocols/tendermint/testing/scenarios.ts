@@ -73,7 +73,7 @@ export const scenarios: readonly Scenario[] = [
       after(
         14,
         'S4 refuses',
-        'No: its lock is newer, so “soup” may have been decided since. Here it was not. The other three prevote “pizza”, this new proof moves the lock of S4, and all decide.',
+        'No: its lock is newer, so “soup” may have been decided since. Here it was not. The other three prevote “pizza”, this new proof moves the lock of S4, and all decide it. “soup” follows in height 2.',
       ),
     ),
   },

@@ -28,7 +28,7 @@ const status: Status = {
   height: 1,
   round: 0,
   hasProposal: false,
-  validRound: null,
+  lacksFrom: 0,
   stable: 0,
   reply: true,
 };

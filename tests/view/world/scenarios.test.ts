@@ -175,7 +175,7 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['soup | leads 1: soup | pizza | soup', /^S4 locks on “put lunch=soup”/],
     ['- | - | leads 1: pizza | soup', /S3 proposes “put lunch=pizza” .* with a proof from round 0/],
     [
-      'pizza! | leads 2: pizza! soup! | pizza! | pizza!',
+      'pizza! soup! | pizza! soup! | leads 3: pizza! soup! | pizza! soup!',
       /^S4 prevotes nil in round 2 .* its lock of round 1 is newer/,
     ],
   ],

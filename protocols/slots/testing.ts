@@ -84,13 +84,13 @@ function excessOf({
   requests,
   snapshots,
 }: Readonly<SlotState>): string | null {
-  const { voters, window, checkpointEvery } = setting;
+  const { voters, checkpointEvery } = setting;
   if (past.length > 2) return `${past.length} stretches of the past`;
   if (checkpoints.size > voters.length) return `${checkpoints.size} signers of checkpoints`;
   if (requests.size > limits.requestsWaitingMax) return `${requests.size} requests`;
-  if (snapshots.size > window / checkpointEvery) return `${snapshots.size} snapshots`;
+  if (snapshots.size > setting.window / checkpointEvery) return `${snapshots.size} snapshots`;
   for (const { size } of checkpoints.values()) {
-    if (size > (window + limits.slotsInWindowMax) / checkpointEvery + 1)
+    if (size > (setting.window + limits.slotsInWindowMax) / checkpointEvery + 1)
       return `${size} checkpoints`;
   }
   return null;

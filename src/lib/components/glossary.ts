@@ -183,7 +183,7 @@ export const glossary: readonly Word[] = [
   word(
     'precommit, precommitted',
     'locked-in',
-    'A precommit is the second vote of a round. A quorum of precommits for one value decides it.',
+    'A precommit is the second vote of a round: a quorum of them for one value decides it.',
   ),
   word('nil', 'locked-in', 'Nil is a vote for nothing: it lets a round end without a decision.'),
   word('block', 'is-it-final', 'A block holds some commands and names the block before it.'),

@@ -106,13 +106,11 @@ export function tableOf(seats: readonly Seat[]): Table | null {
   );
   const own = seated.map((seat) => heightsOf(seat).find(({ n }) => n === height));
   const values = valuesOf(own.filter((one) => one !== undefined));
-  const valueAt = (of: HeightSummary | undefined, letter: string | undefined) =>
-    values.get(of?.values.find((value) => value.letter === letter)?.digest ?? '');
 
   const columns = seated.map((seat, place): Column => {
     const held = (key: 'locked' | 'valid' | 'decided'): Held | null => {
       const lock = own[place]?.[key];
-      const value = valueAt(own[place], lock?.value);
+      const value = valueAt(values, own[place], lock?.value);
       return lock && value ? { value, round: lock.round } : null;
     };
     const hasDecided = (seat.summary?.commitIndex ?? 0) >= height;
@@ -124,11 +122,39 @@ export function tableOf(seats: readonly Seat[]): Table | null {
     };
   });
 
+  const rows = rowsOf(height, columns, own, values);
+  const table = {
+    height,
+    quorum: detail.quorum,
+    columns,
+    rows: rows.slice(-rowsMax),
+    values: [...values.values()],
+  };
+  const contest = contestOf(columns, rows.at(-1));
+  return { ...table, contest, text: textOf({ ...table, contest }) };
+}
+
+function valueAt(
+  values: ReadonlyMap<string, Value>,
+  of: HeightSummary | undefined,
+  letter: string | undefined,
+): Value | undefined {
+  return values.get(of?.values.find((value) => value.letter === letter)?.digest ?? '');
+}
+
+/** @param own for each column, what its replica reports of the height */
+function rowsOf(
+  height: number,
+  columns: readonly Column[],
+  own: readonly (HeightSummary | undefined)[],
+  values: ReadonlyMap<string, Value>,
+): Row[] {
+  const voters = columns.map(({ seat }) => seat.id);
   const numbers = new Set(own.flatMap((one) => one?.rounds.map(({ round }) => round) ?? []));
   const inOrder = [...numbers].sort((a, b) => a - b);
   /** By place: the value of its last precommit in the rows so far. */
   const locks: Vote[] = [];
-  const rows = inOrder.map((round): Row => {
+  return inOrder.map((round): Row => {
     const seen = own.map((one) => one?.rounds.find((other) => other.round === round));
     /** Asks the replica at `place` first, then the others. */
     const known = <T>(place: number, read: (at: number) => T | null | undefined): T | null =>
@@ -136,14 +162,14 @@ export function tableOf(seats: readonly Seat[]): Table | null {
     const voteOf = (place: number, kind: 'prevotes' | 'precommits'): Vote =>
       known<Value | 'nil'>(place, (at) => {
         const mark = seen[at]?.[kind][place];
-        return mark === marks.nil ? 'nil' : valueAt(own[at], mark);
+        return mark === marks.nil ? 'nil' : valueAt(values, own[at], mark);
       });
     const proposer = voters.indexOf(proposerOf(height, round, { voters }));
     const proposal = known(proposer, (at) => {
-      const value = valueAt(own[at], seen[at]?.proposal?.value);
+      const value = valueAt(values, own[at], seen[at]?.proposal?.value);
       return value && { value, validRound: seen[at]?.proposal?.validRound ?? null };
     });
-    const cells = seated.map((_, place) => {
+    const cells = columns.map((_, place) => {
       const votes = { prevote: voteOf(place, 'prevotes'), precommit: voteOf(place, 'precommits') };
       const cell = cellOf(votes, locks[place] ?? null, seen[place]);
       if (votes.precommit && votes.precommit !== 'nil') locks[place] = votes.precommit;
@@ -157,23 +183,13 @@ export function tableOf(seats: readonly Seat[]): Table | null {
     const outcome = isDecided ? 'decided' : isOpen ? 'open' : 'no decision';
     return {
       round,
-      proposer: seated[proposer]?.name ?? '',
+      proposer: columns[proposer]?.seat.name ?? '',
       proposal,
       cells,
       precommits: Math.max(0, ...counts),
       outcome,
     };
   });
-
-  const table = {
-    height,
-    quorum: detail.quorum,
-    columns,
-    rows: rows.slice(-rowsMax),
-    values: [...values.values()],
-  };
-  const contest = contestOf(columns, rows.at(-1));
-  return { ...table, contest, text: textOf({ ...table, contest }) };
 }
 
 /** By digest, in the order in which they were proposed. */

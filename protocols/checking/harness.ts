@@ -54,9 +54,17 @@ export interface TestHarness<M, S, N> {
   /** Lies that do more damage together: every liar uses all lies of one list. */
   readonly plots: readonly (readonly string[])[];
   /** How many of `n` replicas may lie; 0 for a protocol that tolerates only crashes. */
-  liarsTolerated(n: number): number;
+  liarsTolerated(n: number, on?: readonly string[]): number;
   /** How many of `n` machines may fail for good while the others make progress. */
-  faultsTolerated(n: number): number;
+  faultsTolerated(n: number, on?: readonly string[]): number;
+  /**
+   * What it assumes about delays. `partially synchronous`: progress needs a time with short delays. `asynchronous`:
+   * nothing. `synchronous`: safety needs that no message between correct replicas is lost or later than `delayBoundOf`;
+   * a replica that has ever crashed is not correct.
+   */
+  readonly timing: 'partially synchronous' | 'asynchronous' | 'synchronous';
+  /** If it ends only with probability 1: an instance takes more phases than this in less than one of 10^9 cases. */
+  phasesMax?(n: number, on: readonly string[]): number;
   /** Whether a crash erases a replica's state when the switches `on` are on. It then counts as failed until it has recovered. */
   forgets(on: readonly string[]): boolean;
   /**
@@ -80,10 +88,11 @@ export interface TestHarness<M, S, N> {
  * - `leader`: a replica became leader
  * - `snapshotTaken`, `snapshotInstalled`: a snapshot of its own state, or one from another replica
  * - `membership`: the change in the entry at `index` is committed; several replicas may report it
+ * - `decision`: the instance with the number `index` is decided; the same
  */
 export type Milestone =
   | { readonly type: 'leader' | 'snapshotTaken' | 'snapshotInstalled' }
-  | { readonly type: 'membership'; readonly index: number };
+  | { readonly type: 'membership' | 'decision'; readonly index: number };
 
 /** The harness of `protocol`. Defaults for what `its` leaves out: no liars, and equal state machines (K1). */
 export function harnessOf<M, S, N>(
@@ -102,7 +111,8 @@ export function harnessOf<M, S, N>(
     cards: [],
     plots: [],
     liarsTolerated: () => 0,
-    faultsTolerated: (n) => n - protocol.quorum(n),
+    faultsTolerated: (n, on) => n - protocol.quorum(n, on),
+    timing: 'partially synchronous',
     forgets: () => false,
     convergence: 'all',
     createChecker: equalStates,

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { commandSchema, readModes, replicaIdSchema } from '../contract/client.ts';
 import { behaviourSchema } from './behaviour.ts';
+import { bitSchema } from '../contract/instances.ts';
 import { limits } from '../contract/limits.ts';
 import { serviceSnapshotSchema } from '../contract/service.ts';
 import { paceSchema } from '../contract/timing.ts';
@@ -33,6 +34,8 @@ export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
  * - `query`: the client reads `key` outside the log, in mode `index` by default
  * - `vanish`: the client is gone for good, and a new one takes its place (F21)
  * - `transfer`, `membership`: the person at a machine transfers leadership, or changes who votes (F19)
+ * - `propose`, `toss`: the person at a machine gives its input for its open instance, or flips the coin that it waits for
+ * - `flips`: the next flips of the machine give these values; later ones come from the seed again
  * - `crash`: the memory is lost; a write in progress is lost, torn, or just completed (F11, F15)
  * - `restart`: the machine starts with what is on its disk (F11)
  * - `lose`: the disk is lost or damaged. The replica forgot its promises, so it must stay away (F16, F17)
@@ -52,6 +55,8 @@ export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
  * - `freeze`, `unfreeze`: in between, all clocks stand still and packets between machines wait; disks still write
  * - `deliver`, `drop`, `repeat`: one packet on its way arrives now, is lost, or gets a copy. It is the `nth` from one
  *   machine to the other, counted from 0 in the order of sending
+ * - `pick`: one message on its way arrives now, or is lost: the oldest from one machine to the other that has all the
+ *   fields of `where`, at any depth. The rest of its packet stays on its way
  * - `hold`, `release`: in between, that packet does not arrive by itself
  * - `deliverAll`: during a freeze, packets that are not held arrive until the next step, and so do the answers
  * - `dropAll`: all packets between machines that are not held are lost
@@ -76,6 +81,9 @@ export const stepSchema = v.variant('type', [
     read: v.optional(v.picklist(readModes)),
   }),
   v.strictObject({ type: v.literal('vanish'), at, client: count }),
+  v.strictObject({ type: v.literal('propose'), at, machine, value: bitSchema }),
+  v.strictObject({ type: v.literal('toss'), at, machine }),
+  v.strictObject({ type: v.literal('flips'), at, machine, values: v.array(count) }),
   v.strictObject({ type: v.literal('transfer'), at, machine, to: machine }),
   v.strictObject({
     type: v.literal('membership'),
@@ -136,6 +144,14 @@ export const stepSchema = v.variant('type', [
     from: machine,
     to: machine,
     nth: count,
+  }),
+  v.strictObject({
+    type: v.literal('pick'),
+    at,
+    from: machine,
+    to: machine,
+    where: v.record(v.string(), v.unknown()),
+    fate: v.picklist(['deliver', 'drop']),
   }),
   v.strictObject({ type: v.literal('ring'), at, machine, timer: v.string() }),
   v.strictObject({ type: v.literal('retry'), at, client: count }),

@@ -42,6 +42,8 @@ export interface CountSorter<M> {
 }
 
 export interface Counts<M> {
+  /** Set if chance decides how long a decision takes. Then everything here counts per phase or round instead. */
+  readonly per?: 'phase' | 'round';
   /** Kinds that make up decisions, in the order they are sent. A round has n − 1 messages of the first kind. */
   readonly kinds: readonly CountedKind[];
   /** Kinds that belong to no decision, and retransmissions. */

@@ -135,6 +135,8 @@ const filled = (words: Words, fill: (words: string) => string): Words => words &
 
 /** What a person asked of a replica. */
 export const operation = oneOf({
+  propose: 'take an input',
+  toss: 'flip a coin',
   transferLeadership: 'transfer leadership',
   changeMembership: 'change who votes',
 } satisfies Record<Operation['type'], string>);

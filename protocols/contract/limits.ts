@@ -87,6 +87,8 @@ export const limits = {
   blocksPerCheckpoint: 512,
   /** HotStuff blocks in one answer: each has a certificate that must be checked. */
   blocksPerMessageMax: 64,
+  /** Past instances whose results a replica without a log keeps, in memory and on its disk. */
+  instancesKept: 8,
   /** One message as JSON text: limits parsing, which happens before a schema can check anything. */
   messageBytesMax: 1_048_576,
   /** Messages in one envelope, between two flushes of one sender. */

@@ -8,6 +8,7 @@ import type { EventTable, LeaderRequest, Turn } from './events.ts';
 import type { Accountability } from '../kit/evidence.ts';
 import type { Service } from './service.ts';
 import type { ReplicaId } from './ids.ts';
+import type { Instances } from './instances.ts';
 import type { Operation, Replica } from './replica.ts';
 import type { MessageSummary, ReplicaSummary } from './summary.ts';
 import type { Switch } from './switches.ts';
@@ -72,6 +73,8 @@ export interface Protocol<M, S, N> {
   /** Set if the protocol has several forms: people choose the protocol first, then the form. */
   readonly form?: Form;
   readonly terms: Terms;
+  /** Set if it decides single values and keeps no log. */
+  readonly instances?: Instances;
   /** Version of the rules and the message format, part of the genesis. */
   readonly version: number;
   readonly message: GenericSchema<unknown, M>;
@@ -91,10 +94,11 @@ export interface Protocol<M, S, N> {
   readonly signed: boolean;
   /** How its signed statements can convict their signers; `null` if nothing is signed. */
   readonly accountability: Accountability | null;
+  /** With all switches off; see `votersMinOf`. */
   readonly votersMin: number;
   readonly votersMax: number;
-  /** How many of `n` voters are needed to make progress. */
-  quorum(n: number): number;
+  /** How many of `n` voters are needed to make progress when the switches `on` are on. */
+  quorum(n: number, on?: readonly string[]): number;
   /** Optimisations and other options that an epoch may turn on. */
   readonly switches: readonly Switch[];
   /** Whether its replicas add aggregate signature shares when the switches `on` are on; absent: they never do. */

@@ -5,6 +5,7 @@
 import type { AggregateAnswer, AggregateJob } from '../kit/aggregate.ts';
 import type { ClientMessage, ClientReply, Command, Result } from './client.ts';
 import type { ClientId, ReplicaId } from './ids.ts';
+import type { Bit } from './instances.ts';
 
 /** Milliseconds of the host's own clock: an integer, never negative. */
 export type Ticks = number;
@@ -28,6 +29,10 @@ export type Write =
 
 /** What the person at a replica asks it to do. A replica that cannot do it reports that in a note. */
 export type Operation =
+  /** The replica's own input, in a protocol without a log. */
+  | { readonly type: 'propose'; readonly instance: number; readonly value: Bit }
+  /** The person flips the coin that the replica waits for. */
+  | { readonly type: 'toss' }
   | { readonly type: 'transferLeadership'; readonly to: ReplicaId }
   | {
       readonly type: 'changeMembership';
@@ -56,8 +61,22 @@ export type Event<M> =
   | { readonly type: 'answer'; readonly answer: Answer };
 
 /** Work that a core must hand to its host. */
-export type Job = AggregateJob;
-export type Answer = AggregateAnswer;
+export type Job = KeyJob | Flip;
+export type Answer = KeyAnswer | Flipped;
+
+/** Work that needs keys. */
+export type KeyJob = AggregateJob;
+export type KeyAnswer = AggregateAnswer;
+
+/** Asks for a private random integer from 0 to `below` - 1. `below` is at most 2^32. */
+export interface Flip {
+  readonly type: 'flip';
+  readonly below: number;
+}
+export interface Flipped {
+  readonly type: 'flipped';
+  readonly value: number;
+}
 
 /** What a core wants the host to do, performed strictly in this order. */
 export type Effect<M, N> =

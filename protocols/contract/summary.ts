@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from './client.ts';
 import { digestSchema } from '../kit/digest.ts';
+import { instancesSummarySchema } from './instances.ts';
 import { limits } from './limits.ts';
 
 /** Deeply read-only data. */
@@ -34,6 +35,9 @@ export const entrySchema = v.strictObject({
 });
 /** One entry of a log. */
 export type EntrySummary = Frozen<v.InferOutput<typeof entrySchema>>;
+
+export type InstancesSummary = Frozen<v.InferOutput<typeof instancesSummarySchema>>;
+export type InstanceSummary = InstancesSummary['past'][number];
 
 const common = {
   role: v.picklist(['follower', 'candidate', 'leader', 'stopped']),
@@ -65,6 +69,8 @@ const common = {
    * For protocols with forensics: the last executed slot, with a digest of it and all before. Equal on honest replicas.
    */
   executed: v.exactOptional(v.strictObject({ n: integerSchema, history: digestSchema })),
+  /** For protocols without a log. */
+  instances: v.exactOptional(instancesSummarySchema),
 };
 const commonSchema = v.strictObject(common);
 

@@ -10,6 +10,17 @@ export interface Switch {
   readonly costs: string;
   /** The switches that cannot be on together with this one. They must name this one too. Absent: none. */
   readonly excludes?: readonly string[];
+  /** The fewest voters with this switch on, if that is more than the protocol needs. */
+  readonly votersMin?: number;
+}
+
+/** The fewest voters of `protocol` when the switches `on` are on. */
+export function votersMinOf(
+  protocol: { readonly votersMin: number; readonly switches: readonly Switch[] },
+  on: readonly string[],
+): number {
+  const active = protocol.switches.filter(({ name }) => on.includes(name));
+  return Math.max(protocol.votersMin, ...active.map(({ votersMin = 0 }) => votersMin));
 }
 
 /** `on` with the switch `name` turned on or off. Turning it on turns off the switches that it excludes. */

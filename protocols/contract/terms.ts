@@ -89,9 +89,10 @@ export interface Terms {
   readonly withoutLeader: (withinMs: number) => string;
   /** The timeouts of a pace, in words. */
   readonly pace: (timing: Timing) => string;
-  readonly size: (n: number) => SizeView;
+  /** `on`: the switches that are on. */
+  readonly size: (n: number, on?: readonly string[]) => SizeView;
   /** How many more of `n` voters may fail when `alive` are left; never below 0. */
-  readonly spare: (alive: number, n: number) => number;
+  readonly spare: (alive: number, n: number, on?: readonly string[]) => number;
   /** What that many replicas may do: `fail`. */
   readonly may: string;
   /** For the legend. */

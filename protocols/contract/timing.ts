@@ -50,6 +50,10 @@ export function timingProblem(timing: Timing): string | null {
   return null;
 }
 
+/** Δ: a synchronous protocol assumes that a message is written, sent and read within this time. */
+export const delayBoundOf = ({ flightTicks, electionTicksMin }: Timing): Ticks =>
+  flightTicks + Math.ceil(electionTicksMin / 3);
+
 /** A pace based on the measured round trips between the devices. */
 export interface MeasuredPace {
   /** The slowest round trip between two devices, in whole ms, within [1, {@link tripMsMax}]. */

@@ -298,6 +298,7 @@ function count(hotStuff: HotStuff, vote: Signed<Vote>): void {
 
 /** If shares were false, the other votes may still be a quorum, now or with the next vote. */
 export function onAnswer(hotStuff: HotStuff, answer: Answer): void {
+  if (answer.type !== 'aggregate' && answer.type !== 'falseShares') return;
   const { state } = hotStuff;
   if (state.stopped !== null) return;
   // A core asks its host about votes only.

@@ -284,7 +284,7 @@ export type OperationRefusal = ReasonOf<RaftNote, 'operationRefused'>;
 
 // Which Raft notes report the progress of a request to the leader.
 
-type Turns = Readonly<Record<Operation['type'], Partial<Record<RaftNote['note'], Turn>>>>;
+type Turns = Readonly<Partial<Record<Operation['type'], Partial<Record<RaftNote['note'], Turn>>>>>;
 
 /** The leader notes this. */
 const byLeader: Turns = {
@@ -319,10 +319,10 @@ export function turnOf(
   from: ReplicaId,
   { of, operation }: LeaderRequest,
 ): Turn | null {
-  const told = byLeader[operation.type][note.note];
+  const told = byLeader[operation.type]?.[note.note];
   // The entry that makes newcomers learners is committed before the change itself.
   const isBeginning =
     note.note === 'membershipChanged' && note.promoted.length + note.removed.length === 0;
   if (told) return isBeginning ? 'goes on' : told;
-  return (from === of && byAsked[operation.type][note.note]) || null;
+  return (from === of && byAsked[operation.type]?.[note.note]) || null;
 }

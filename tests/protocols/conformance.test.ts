@@ -5,9 +5,10 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { Effect, Event } from '#protocols/contract/replica.ts';
 import { clientReplySchema } from '#protocols/contract/client.ts';
+import { instancesSummarySchema } from '#protocols/contract/instances.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { Service } from '#protocols/contract/service.ts';
-import { withSwitch } from '#protocols/contract/switches.ts';
+import { votersMinOf, withSwitch } from '#protocols/contract/switches.ts';
 import { profiles } from '#protocols/contract/timing.ts';
 import { harnessOf } from './fixtures/harnesses.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
@@ -46,6 +47,17 @@ function eventsOf({ message, request, timers }: Inputs): fc.Arbitrary<Event<unkn
         voters: fc.array(fc.nat(5).map(r), { maxLength: 5 }),
         learners: fc.array(fc.nat(5).map(r), { maxLength: 2 }),
       }),
+    }),
+    fc.record({
+      type: fc.constant('operate' as const),
+      operation: fc.oneof(
+        fc.record({
+          type: fc.constant('propose' as const),
+          instance: fc.constantFrom(0, 1, 1, 1, 2, limits.integerMax),
+          value: fc.constantFrom(0 as const, 1 as const),
+        }),
+        fc.constant({ type: 'toss' as const }),
+      ),
     }),
     fc.record({ type: fc.constant('wake' as const), elapsedTicks: fc.nat(2_000) }),
     fc.record({
@@ -89,15 +101,15 @@ function holds(
 }
 
 /**
- * Steps a new replica through `events`, in every other run with many switches on. Messages to itself return at once.
+ * Steps a new replica through `events`, in every other run with many switches on. Messages to itself and flips return at once.
  */
 function play(name: ProtocolName, events: readonly Event<unknown>[]) {
   const protocol = harnessOf(name).protocol;
   const service = new Service();
-  const voters = roster(Math.max(3, protocol.votersMin));
   const offered = protocol.switches;
   const all = offered.reduce<string[]>((on, one) => withSwitch(on, one.name, true, offered), []);
   const switches = events.length % 2 === 0 ? [] : all;
+  const voters = roster(Math.max(3, votersMinOf(protocol, switches)));
   const context = { self: r(0), voters, timing: profiles.fast, service, switches };
   const replica = protocol.create(context);
   const effects: Effect<unknown, unknown>[] = [];
@@ -108,6 +120,10 @@ function play(name: ProtocolName, events: readonly Event<unknown>[]) {
       for (const effect of replica.step(next)) {
         const sent = effect.type === 'send' ? signIn(r(0), effect.message) : null;
         effects.push(effect.type === 'send' ? { ...effect, message: sent } : effect);
+        if (effect.type === 'ask' && effect.job.type === 'flip') {
+          const value = effects.length % effect.job.below;
+          due.push({ type: 'answer', answer: { type: 'flipped', value } });
+        }
         if (effect.type !== 'send' || !effect.to.includes(r(0))) continue;
         due.push({ type: 'receive', from: r(0), message: sent });
       }
@@ -136,6 +152,8 @@ describe.each(protocolNames)('%s', (name) => {
         }
       }
       expect(() => JSON.stringify(summary)).not.toThrow();
+      if (protocol.instances) v.parse(instancesSummarySchema, summary.instances);
+      else expect(summary.instances).toBeUndefined();
     });
   });
 

@@ -41,8 +41,8 @@ export interface Environment<M, N> {
    * Calls `Host.alarm` once, at `at` or as soon as possible after it. Replaces the previous alarm. `null`: no alarm.
    */
   setAlarm(at: Ticks | null): void;
-  /** Uniform over the 32-bit unsigned integers; seeded in the simulator. */
-  random(): number;
+  /** Uniform over the 32-bit unsigned integers; seeded in the simulator, where a script can fix a flip. */
+  random(use?: 'flip'): number;
   /** Milliseconds since 1970, for the trace only. */
   wallClock(): number;
   send(outgoing: Outgoing<M>): void;

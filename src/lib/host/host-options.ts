@@ -1,6 +1,6 @@
 /** The options of a host, and its counters. */
 import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Answer, Job, Ticks } from '#protocols/contract/replica.ts';
+import type { KeyAnswer, KeyJob, Ticks } from '#protocols/contract/replica.ts';
 import type { Signed } from '#protocols/kit/signed.ts';
 import type { Eventually, Signer } from './crypto/signer.ts';
 
@@ -15,7 +15,7 @@ export interface HostOptions {
   /** The key of `self`; `null` in a protocol whose replicas sign nothing. */
   readonly signer: Signer | null;
   /** Runs the jobs that the core requests. */
-  readonly answer?: (job: Job) => Eventually<Answer>;
+  readonly answer?: (job: KeyJob) => Eventually<KeyAnswer>;
   /**
    * Gets every statement of this replica when it leaves. A statement that a crash stopped does not count: after the
    * restart, the replica may say something else. `null`: nobody listens.

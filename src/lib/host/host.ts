@@ -241,7 +241,7 @@ export class Host<M, S, N> {
         this.#departures.reply(effect.to, effect.reply);
         return effect;
       case 'ask':
-        ask(this.#options, effect.job, (answer) => this.receive({ type: 'answer', answer }));
+        ask(this.#options, this.#environment, effect.job, (answer) => this.receive(answer));
         return effect;
       case 'apply':
       case 'restore':

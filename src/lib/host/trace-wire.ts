@@ -11,6 +11,7 @@ import {
   replicaIdSchema,
   resultSchema,
 } from '#protocols/contract/client.ts';
+import { bitSchema } from '#protocols/contract/instances.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import {
   idsSchema,
@@ -52,6 +53,8 @@ const causeSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('operate'),
     operation: v.variant('type', [
+      v.strictObject({ type: v.literal('propose'), instance: integerSchema, value: bitSchema }),
+      v.strictObject({ type: v.literal('toss') }),
       v.strictObject({ type: v.literal('transferLeadership'), to: replicaIdSchema }),
       v.strictObject({
         type: v.literal('changeMembership'),
@@ -60,7 +63,10 @@ const causeSchema = v.variant('type', [
       }),
     ]),
   }),
-  v.strictObject({ type: v.literal('answer'), found: v.picklist(['aggregate', 'falseShares']) }),
+  v.strictObject({
+    type: v.literal('answer'),
+    found: v.picklist(['aggregate', 'falseShares', 'flipped']),
+  }),
 ]);
 
 const effectSchema = <N>(note: v.GenericSchema<unknown, N>) =>
@@ -179,7 +185,7 @@ function showCause<M, S, N>(
 }
 
 function copyOf(operation: Operation): Extract<ShownCause, { type: 'operate' }>['operation'] {
-  if (operation.type === 'transferLeadership') return operation;
+  if (operation.type !== 'changeMembership') return operation;
   return { ...operation, voters: [...operation.voters], learners: [...operation.learners] };
 }
 

@@ -1,6 +1,7 @@
 /** The bug lab: simulates a planted bug until a checker finds it. */
 import type { Violation } from '#protocols/checking/checker.ts';
 import type { AnyHarness, Bug } from '#protocols/checking/harness.ts';
+import { votersMinOf } from '#protocols/contract/switches.ts';
 import { runScript, runSeed, type Outcome } from './run.ts';
 
 export interface Hunt {
@@ -48,7 +49,8 @@ export function hunt(options: HuntOptions): Hunt {
   const timeForChance = isChanceAll ? secondsMax : secondsMax * chancePart;
   while (seeds < seedsMax && clock() - begun < timeForChance) {
     const seed = 1 + ((firstSeed - 1 + seeds++) % seedsMax);
-    const nodes = sizes[seed % sizes.length] as number;
+    const size = sizes[seed % sizes.length] as number;
+    const nodes = Math.max(size, bug.switches ? votersMinOf(harness.protocol, bug.switches) : 0);
     // Liars expose some bugs and hide others. So every second round has liars, if the protocol tolerates them.
     const liars = Math.floor(seed / sizes.length) % 2 === 0 ? 0 : 'tolerated';
     const outcome = runSeed(

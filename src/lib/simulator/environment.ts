@@ -14,6 +14,8 @@ export interface Surroundings {
   readonly disk: SimulatedDisk;
   /** For the timers. */
   readonly random: Random;
+  /** Draws the next flip. */
+  readonly flip: () => number;
   /** The delay of everything on this machine (F13). */
   readonly lateness: () => Ticks;
   readonly send: (outgoing: Outgoing<unknown>) => void;
@@ -56,8 +58,8 @@ export class SimulatorEnvironment implements Environment<unknown, unknown> {
     return this.#world.queue.now;
   }
 
-  random(): number {
-    return this.#world.random.next();
+  random(use?: 'flip'): number {
+    return use === 'flip' ? this.#world.flip() : this.#world.random.next();
   }
 
   setAlarm(at: Ticks | null): void {

@@ -30,7 +30,9 @@ export interface MachineContext {
   readonly queue: EventQueue;
   readonly clock: SkewedClock;
   readonly disk: SimulatedDisk;
+  /** For the timers, and for the flips. */
   readonly random: Random;
+  readonly flips: Random;
   /** Creates a new replica with `service`. */
   readonly create: (service: Service) => Replica<unknown, unknown, unknown>;
   readonly send: (outgoing: Outgoing<unknown>) => void;
@@ -58,6 +60,8 @@ export class Machine {
   /** Its disk is lost, and with it its identity. */
   lost = false;
   paused = false;
+  /** The values of its next flips, as a script has fixed them. */
+  fixedFlips: number[] = [];
   readonly #context: MachineContext;
   #life: Life | null = null;
   #lives: number;
@@ -88,8 +92,9 @@ export class Machine {
       this.#context;
     const service = new Service();
     const replica = create(service);
+    const flip = () => this.fixedFlips.shift() ?? this.#context.flips.next();
     const environment = new SimulatorEnvironment(
-      { ...this.#context, lateness: () => this.#lateTicks },
+      { ...this.#context, flip, lateness: () => this.#lateTicks },
       () => host.alarm(),
     );
     const stallTicks = timing.electionTicksMin;

@@ -2,19 +2,12 @@
  * A packet network between numbered endpoints. Each packet has its own delay. Each path has its own random generator,
  * so traffic on one path does not change another.
  */
-import type { ClientMessage, ClientReply } from '#protocols/contract/client.ts';
 import type { PathFaults, Step, World } from '#protocols/checking/schedule.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
-import type { Envelope } from '#lib/host/environment.ts';
 import type { FaultCounts } from './faults/counts.ts';
+import { pickFrom, type Packet, type Transit } from './packets.ts';
 import type { EventQueue } from './queue.ts';
 import { Random } from './random.ts';
-
-export type Packet =
-  | { readonly type: 'envelope'; readonly envelope: Envelope<unknown> }
-  | { readonly type: 'requests'; readonly requests: readonly ClientMessage[] }
-  /** Replies to one client. A later client in its place must not receive them. */
-  | { readonly type: 'replies'; readonly to: string; readonly replies: readonly ClientReply[] };
 
 export type NetworkOptions = World['network'];
 
@@ -38,19 +31,6 @@ interface Path {
   readonly transit: Transit[];
   /** The latest arrival so far. A packet that arrives earlier has overtaken another. */
   lastArrival: number;
-}
-
-/** A packet on its way. It never changes: another object with the same `id` replaces it. */
-export interface Transit {
-  readonly id: number;
-  readonly from: number;
-  readonly to: number;
-  readonly packet: Packet;
-  readonly sentAt: Ticks;
-  /** How long its way takes, and when it ends unless the packet has to wait. */
-  readonly ticks: Ticks;
-  readonly dueAt: Ticks;
-  readonly isHeld: boolean;
 }
 
 /** A reordered packet is up to this late, as in a room. */
@@ -189,6 +169,17 @@ export class Network {
     else if (type === 'drop') this.#remove(one);
     else if (type === 'deliver') this.#land(path, one);
     else this.#replace(one, { isHeld: type === 'hold' });
+  }
+
+  /** Decides what happens to one message, if it is on its way. */
+  pick({ from, to, where, fate }: Extract<Step, { type: 'pick' }>): void {
+    const [path] = this.#between([from], [to]);
+    const found = path && pickFrom(path.transit, where);
+    if (!found) return;
+    const { one, picked, rest } = found;
+    if (rest) this.#replace(one, { packet: rest });
+    else this.#remove(one);
+    if (fate === 'deliver' && !path.cut) this.#context.deliver({ ...one, packet: picked });
   }
 
   filter(filter: Filter): void {

@@ -4,6 +4,7 @@ import type { Script, Step } from '#protocols/checking/schedule.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
 import { Convergence } from './checks/convergence.ts';
 import { Forensics } from './checks/forensics.ts';
+import { Termination } from './checks/termination.ts';
 import type { Source } from './faults/healing.ts';
 import { Simulation, type SimulationOptions } from './simulation.ts';
 
@@ -45,7 +46,7 @@ export class Playback {
   readonly forensics: Forensics | null = null;
   readonly source: Source;
   /** Set from a `heal` until the core has come to rest, or has failed to. */
-  convergence: Convergence | null = null;
+  convergence: Convergence | Termination | null = null;
 
   constructor(options: PlaybackOptions, sourceFor: (simulation: Simulation) => Source) {
     const rules = options.hasForensics ? options.harness.protocol.accountability : null;
@@ -75,7 +76,11 @@ export class Playback {
       step = source.take();
       if (!step) return null;
       simulation.inject(step);
-      if (step.type === 'heal') this.convergence = new Convergence(simulation, step);
+      if (step.type === 'heal') {
+        this.convergence = simulation.options.harness.protocol.instances
+          ? new Termination(simulation, step.core)
+          : new Convergence(simulation, step);
+      }
     } else simulation.runNext();
     const rest = simulation.watch.violation ? null : this.convergence?.look();
     if (rest !== 'waiting') this.convergence = null;

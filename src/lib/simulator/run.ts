@@ -15,6 +15,7 @@ import {
   busy,
   drawSwarm,
   recoverable,
+  synchronous,
   without,
   withoutNewcomers,
   withSwitches,
@@ -59,6 +60,7 @@ export interface Outcome {
   readonly snapshotsInstalled: number;
   /** Committed membership changes. */
   readonly memberships: number;
+  /** Executed entries, or decided instances. */
   readonly commits: number;
   readonly requests: number;
   /** Local reads that were stale: some client had already seen a newer state. */
@@ -77,26 +79,38 @@ export interface Outcome {
 export function runSeed(options: RunOptions, told: SeedOptions): Outcome {
   const { seed, nodes, mode, eventsMax, outsiders = 'meddling', liars: count = 0 } = told;
   const { harness } = options;
-  const { liars, turns } = drawConspiracy(harness, { seed, nodes, count });
   const swarm = swarmFor(harness, told);
-  const faultsMax = harness.faultsTolerated(nodes);
+  const { switches } = swarm.world;
+  const { liars, turns } = drawConspiracy(harness, { seed, nodes, count, switches });
+  const faultsMax = harness.faultsTolerated(nodes, switches);
   const mayLose = Math.max(0, faultsMax - liars.length);
   const names = harness.messageNames;
   const { convergence } = harness;
   // A replica that recovers needs a majority of the others, so none of them may stay away.
-  const forgets = harness.forgets(swarm.world.switches);
+  const forgets = harness.forgets(switches);
+  const isSynchronous = harness.timing === 'synchronous';
   const healing = {
     outsiders,
-    faultsMax: forgets ? 0 : faultsMax,
+    faultsMax: forgets || isSynchronous ? 0 : faultsMax,
     convergence,
     liars,
     isBusy: mode === 'busy',
   };
   const sourceFor = (simulation: Simulation) => {
+    // In the synchronous model, a machine that has crashed once counts as faulty for the whole run.
+    const faulty = new Set(liars);
+    const mayFail = (machine: number) =>
+      (faulty.has(machine) || faulty.size < faultsMax) && faulty.add(machine).has(machine);
+    const wantsInput = (machine: number) =>
+      simulation.summary(machine)?.instances?.open.wantsInput === true;
     const view = {
+      ...(harness.protocol.instances && { wantsInput }),
       leader: () => simulation.leader(),
       mayAsk: (client: number) => simulation.clients.mayAsk(client),
-      mayCrash: (machine: number) => !forgets || withoutMemory(simulation, machine) <= faultsMax,
+      mayCrash: (machine: number) =>
+        isSynchronous
+          ? mayFail(machine)
+          : !forgets || withoutMemory(simulation, machine) <= faultsMax,
     };
     const chaos = new Chaos(swarm, view, { names, faultsMax: forgets ? 0 : mayLose, turns });
     return mode === 'safety' ? chaos : new Healing(chaos, swarm.world, healing);
@@ -113,18 +127,25 @@ function withoutMemory(simulation: Simulation, machine: number): number {
   return summaries.filter((summary) => !summary || summary.isRecovering).length;
 }
 
-/** With too many liars, a protocol with signatures guarantees nothing. Then we only check who is convicted. */
+/** With too many liars, a protocol with signatures guarantees nothing. Then we only check who is convicted.
+ * Without a log there are no certificates that show a fork, so the checkers stay on.
+ */
 function optionsFor(options: RunOptions, world: World, steps: readonly Step[]): PlaybackOptions {
   const { harness } = options;
   const liars = new Set(steps.flatMap((step) => (step.type === 'turn' ? step.machine : [])));
   const hasForensics = harness.protocol.accountability !== null && liars.size > 0;
-  const isBeyond = hasForensics && liars.size > harness.liarsTolerated(world.nodes);
-  return { checkers: isBeyond ? 'off' : 'on', ...options, world, hasForensics };
+  const isBeyond = hasForensics && liars.size > harness.liarsTolerated(world.nodes, world.switches);
+  return {
+    checkers: isBeyond && !harness.protocol.instances ? 'off' : 'on',
+    ...options,
+    world,
+    hasForensics,
+  };
 }
 
 /** Removes faults and orders that the protocol does not support. */
 function swarmFor(
-  { protocol: { operations } }: AnyHarness,
+  { protocol: { operations, instances }, timing }: AnyHarness,
   { seed, nodes, mode, outsiders, switches = [] }: SeedOptions,
 ): Swarm {
   const drawn = drawSwarm(seed, nodes);
@@ -133,6 +154,8 @@ function swarmFor(
   if (!operations.includes('changeMembership')) {
     swarm = withoutNewcomers(without(swarm, 'membership'));
   }
+  if (instances) swarm = without(without(swarm, 'vanish'), 'flood');
+  if (timing === 'synchronous') swarm = synchronous(swarm);
   // Only the placement decides which machines are gone for good.
   if (outsiders === 'crashed') swarm = without(swarm, 'lose');
   return mode === 'safety' ? swarm : recoverable(swarm);
@@ -169,7 +192,8 @@ function play(
   if (typeof history === 'object') violation = history;
   const forensics = recordOf(playback.forensics);
   violation =
-    (forensics && injusticeOf(forensics, liars.size, harness.liarsTolerated(world.nodes))) ??
+    (forensics &&
+      injusticeOf(forensics, liars.size, harness.liarsTolerated(world.nodes, world.switches))) ??
     violation;
   return {
     violation,
@@ -183,7 +207,7 @@ function play(
     snapshotsTaken: watch.snapshotsTaken,
     snapshotsInstalled: watch.snapshotsInstalled,
     memberships: watch.memberships,
-    commits: watch.applied.length,
+    commits: watch.applied.length + watch.decided.size,
     requests: clients.history.length,
     staleReads: judged ? staleReads(clients.history) : 0,
     historyOpen: history === 'open',

@@ -2,7 +2,7 @@
 import { gunzipSync, gzipSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
 import { scriptSchema, type Script } from '#protocols/checking/schedule.ts';
-import { switchesProblem } from '#protocols/contract/switches.ts';
+import { switchesProblem, votersMinOf } from '#protocols/contract/switches.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 
 /** The length of the longest link, and of its script as JSON, in bytes. */
@@ -63,7 +63,8 @@ function valueIn(code: string): unknown {
 export function scriptProblem({ protocol: name, world, steps }: Script): string | null {
   const known = protocolNames.find((protocol) => protocol === name);
   if (known === undefined) return `there is no protocol "${name}".`;
-  const { title, votersMin, votersMax, operations, switches } = protocolNamed(known);
+  const { title, votersMax, operations, switches } = protocolNamed(known);
+  const votersMin = votersMinOf(protocolNamed(known), world.switches);
   const { nodes, newcomers } = world;
   if (nodes < votersMin || nodes > votersMax) {
     return `a cluster of ${title} has ${votersMin} to ${votersMax} machines, not ${nodes}.`;

@@ -20,7 +20,8 @@ import { SimulatedDisk } from './disk.ts';
 import { inject } from './faults/inject.ts';
 import { Liars, type Lied } from './faults/liars.ts';
 import { Machine, replicaNumbered } from './machine.ts';
-import { Network, type Transit } from './network.ts';
+import { Network } from './network.ts';
+import type { Transit } from './packets.ts';
 import { continued, RealSignatures } from './past.ts';
 import { EventQueue } from './queue.ts';
 import { Random } from './random.ts';
@@ -58,7 +59,7 @@ export class Simulation {
   readonly timing: Timing;
   /** Number of events so far: delivered packets, alarms, finished writes, injected steps. */
   events = 0;
-  readonly #options: SimulationOptions;
+  readonly options: SimulationOptions;
   readonly #replicas: readonly ReplicaId[];
   /** `null` in a protocol without signatures. */
   readonly #keys: SymbolicKeys | null;
@@ -66,7 +67,7 @@ export class Simulation {
   readonly #wire: WireCheck;
 
   constructor(options: SimulationOptions) {
-    this.#options = options;
+    this.options = options;
     const { harness, world } = options;
     const { seed, nodes, clients: count, network, past } = world;
     const timing = (this.timing = timingOf(world.pace ?? 'fast'));
@@ -114,7 +115,7 @@ export class Simulation {
       count,
       replicas,
       repliesNeeded: protocol.repliesNeeded(nodes, world.switches),
-      quorum: protocol.quorum(nodes),
+      quorum: protocol.quorum(nodes, world.switches),
       retryTicks: timing.clientRetryTicks,
       repeatPerMille: world.clientRepeatPerMille,
       reads: protocol.reads(world.switches),
@@ -129,16 +130,7 @@ export class Simulation {
 
   /** Checkers follow a cluster from its start, so they cannot judge one that continues a room. */
   get isChecked(): boolean {
-    return this.#options.checkers !== 'off' && !this.#options.world.past;
-  }
-
-  /** Which replicas of a healed core must follow one leader. */
-  get convergence(): AnyHarness['convergence'] {
-    return this.#options.harness.convergence;
-  }
-
-  get quorum(): number {
-    return this.#options.harness.protocol.quorum(this.machines.length);
+    return this.options.checkers !== 'off' && !this.options.world.past;
   }
 
   /** The context for verifying this world's signatures; `null` without signatures. */
@@ -148,7 +140,7 @@ export class Simulation {
     const isSigned = (statement: Signed): boolean => keys.verify(statement);
     const falseShares: VerificationContext['falseShares'] = (statements) =>
       falseSharesAmong(keys.aggregates, statements);
-    const { switches } = this.#options.world;
+    const { switches } = this.options.world;
     return { domain: this.#domain, voters: this.#replicas, switches, isSigned, falseShares };
   }
 
@@ -174,7 +166,7 @@ export class Simulation {
   /** The summary that screens show of machine `i`; `null` while it is down. */
   summary(i: number): ReplicaSummary | null {
     const state = this.machines[i]?.state ?? null;
-    return state === null ? null : this.#options.harness.protocol.summarize(state);
+    return state === null ? null : this.options.harness.protocol.summarize(state);
   }
 
   /** The machine that leads the newest known term; -1 for none. */
@@ -205,7 +197,7 @@ export class Simulation {
   readonly idOf = (i: number): ReplicaId => this.#replicas[i] ?? replicaNumbered(i);
 
   #createMachine(i: number, disk: SimulatedDisk): Machine {
-    const { harness, world, bug = null, trace = null, hears } = this.#options;
+    const { harness, world, bug = null, trace = null, hears } = this.options;
     const { seed, past, snapshots, switches } = world;
     const { timing } = this;
     const life = past?.lives[i];
@@ -223,6 +215,7 @@ export class Simulation {
       clock,
       disk,
       random: new Random(seed, `timers/${i}`),
+      flips: new Random(seed, `flips/${i}`),
       create: (service) => {
         const born = { self, voters, timing, switches };
         if (past?.base) service.restore(past.base);
@@ -250,7 +243,7 @@ export class Simulation {
   #send(from: number, outgoing: Outgoing<unknown>): void {
     const self = this.idOf(from);
     this.watch.released(self, outgoing);
-    const { nodes } = this.#options.world;
+    const { nodes } = this.options.world;
     const lies = this.liars.has(self);
     const wire = this.#wire;
     for (const { to, envelope } of outgoing.messages) {
@@ -275,7 +268,7 @@ export class Simulation {
 
   #deliver(transit: Transit): boolean {
     const { from, to, packet } = transit;
-    this.#options.arrived?.(transit);
+    this.options.arrived?.(transit);
     const machine = this.machines[to];
     switch (packet.type) {
       case 'envelope': {
@@ -284,11 +277,11 @@ export class Simulation {
         return machine?.receive(self, { type: 'envelope', from: self, envelope }) ?? false;
       }
       case 'requests': {
-        const member = this.clients.memberOf(from - this.#options.world.nodes);
+        const member = this.clients.memberOf(from - this.options.world.nodes);
         return machine?.receive(member, packet) ?? false;
       }
       case 'replies': {
-        const seat = to - this.#options.world.nodes;
+        const seat = to - this.options.world.nodes;
         return this.clients.hear(seat, this.idOf(from), packet.to, packet.replies);
       }
     }

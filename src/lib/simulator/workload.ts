@@ -7,6 +7,8 @@ import type { Random } from './random.ts';
 const keyCount = 4;
 /** One of this many reads outside the log is local, and may be stale. */
 const localEvery = 4;
+/** The mean delay of an input. */
+const inputsApart = 5;
 
 export class Workload {
   readonly random: Random;
@@ -32,6 +34,16 @@ export class Workload {
       return { type: 'query', at, client, key, read };
     }
     return { type: 'request', at, client, command: this.#command(kind, key) };
+  }
+
+  /** Inputs for all `nodes` machines soon after `at`: equal ones in a third of the cases. */
+  drawInputs(at: Ticks, nodes: number): Extract<Step, { type: 'propose' }>[] {
+    const { random } = this;
+    const onesPerMille = random.pick([0, 500, 500, 500, 500, 1_000]);
+    return Array.from({ length: nodes }, (_, machine) => {
+      const value = random.chance(onesPerMille) ? 1 : 0;
+      return { type: 'propose', at: at + random.exponential(inputsApart), machine, value };
+    });
   }
 
   #command(kind: number, key: string): Command {

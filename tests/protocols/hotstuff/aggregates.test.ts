@@ -32,7 +32,11 @@ const born = () => new Bench({ self: r(2), options });
 const carry = (bench: Bench, statement: Signed<Vote>) =>
   bench.receive({ type: 'VOTE', statement }, statement.signer);
 const asked = (effects: readonly HotStuffEffect[]) =>
-  effects.flatMap((e) => (e.type === 'ask' ? [e.job.shares.map(({ signer }) => signer)] : []));
+  effects.flatMap((e) =>
+    e.type === 'ask' && e.job.type === 'aggregate'
+      ? [e.job.shares.map(({ signer }) => signer)]
+      : [],
+  );
 
 describe('a quorum of votes with shares', () => {
   test('is combined by the host, once, and becomes a certificate when the host answers', () => {

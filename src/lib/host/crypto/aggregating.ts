@@ -2,7 +2,7 @@
 import { bitmapOf, type Aggregate, type AggregateAnswer } from '#protocols/kit/aggregate.ts';
 import { canonical } from '#protocols/kit/encoding.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import type { Answer, Job, Json } from '#protocols/contract/replica.ts';
+import type { KeyAnswer, KeyJob, Json } from '#protocols/contract/replica.ts';
 import type { Signed } from '#protocols/kit/signed.ts';
 import { isLater, type Aggregates } from './signer.ts';
 
@@ -70,7 +70,7 @@ export function answering(
   { answer }: Aggregates,
   refused: (statement: Signed) => void,
 ): Aggregates['answer'] {
-  const look = ({ shares }: Job, given: Answer): Answer => {
+  const look = ({ shares }: KeyJob, given: KeyAnswer): KeyAnswer => {
     if (given.type === 'falseShares') {
       shares.filter(({ signer }) => given.signers.includes(signer)).forEach(refused);
     }

@@ -2,7 +2,7 @@
 import type { ClientRequest, SignedRequest } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Aggregate } from '#protocols/kit/aggregate.ts';
-import type { Answer, Job } from '#protocols/contract/replica.ts';
+import type { KeyAnswer, KeyJob } from '#protocols/contract/replica.ts';
 import type { Signed, Statement } from '#protocols/kit/signed.ts';
 
 /** A value at once in the simulator, a promise in a tab. */
@@ -39,7 +39,7 @@ export interface Aggregates {
   /** Whether exactly the named members signed this body together. */
   verify(aggregate: Aggregate): Eventually<boolean>;
   /** Runs a job that the core requests. */
-  answer(job: Job): Eventually<Answer>;
+  answer(job: KeyJob): Eventually<KeyAnswer>;
 }
 
 export function isLater<T>(value: Eventually<T>): value is Promise<T> {

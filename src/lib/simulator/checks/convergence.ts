@@ -88,7 +88,9 @@ export class Convergence {
 
   /** The leader, and what is still missing. Replicas outside the leader's configuration do not count. */
   #look(): { leader: string; missing: string | null } {
-    const { machines, convergence, quorum, liars, idOf } = this.#simulation;
+    const { machines, options, liars, idOf } = this.#simulation;
+    const { convergence, protocol } = options.harness;
+    const quorum = protocol.quorum(machines.length, options.world.switches);
     const all = machines.map((_, i) => this.#simulation.summary(i));
     const summaries = this.#core.flatMap((i) => all[i] ?? []);
     const honest = all.filter((_, i) => !liars.has(idOf(i)));

@@ -17,6 +17,8 @@ export class Watch {
   readonly applied: Applied[] = [];
   /** The first violation. Later ones mean nothing. */
   violation: Violation | null = null;
+  /** The decided instances, in a protocol without a log. */
+  readonly decided = new Set<number>();
   steps = 0;
   leaders = 0;
   snapshotsTaken = 0;
@@ -107,6 +109,9 @@ export class Watch {
         return;
       case 'snapshotInstalled':
         this.snapshotsInstalled++;
+        return;
+      case 'decision':
+        this.decided.add(milestone.index);
         return;
       case 'membership':
         this.#memberships.add(milestone.index);

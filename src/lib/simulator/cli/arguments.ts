@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { AnyHarness, Bug, Variant } from '#protocols/checking/harness.ts';
 import type { Script } from '#protocols/checking/schedule.ts';
-import { switchesProblem } from '#protocols/contract/switches.ts';
+import { switchesProblem, votersMinOf } from '#protocols/contract/switches.ts';
 import { defaultProtocol, protocolNamed, protocolNames } from '#protocols/registry.ts';
 import type { Plan } from '../campaign.ts';
 import { BadArguments, integer, oneOf, parsed, range, type Told } from './command-line.ts';
@@ -78,8 +78,9 @@ function playedBy(told: SimulateOptions): SimulateArguments['played'] {
 
 function planOf(harness: AnyHarness, told: SimulateOptions): Plan {
   const { protocol, liarsTolerated } = harness;
-  const { votersMin, votersMax } = protocol;
-  const nodes = (told.nodes ?? '5')
+  const switches = told.switches === undefined ? [] : switchesNamed(harness, told.switches);
+  const [votersMin, votersMax] = [votersMinOf(protocol, switches), protocol.votersMax];
+  const nodes = (told.nodes ?? `${Math.max(5, votersMin)}`)
     .split(',')
     .map((part) => integer('--nodes', part, votersMin, votersMax));
   if (new Set(nodes).size < nodes.length) throw new BadArguments('--nodes names a size twice.');
@@ -91,7 +92,7 @@ function planOf(harness: AnyHarness, told: SimulateOptions): Plan {
       `--liars ${liars}: at least one of ${smallest} machines must be honest.`,
     );
   }
-  const tolerated = liarsTolerated(smallest);
+  const tolerated = liarsTolerated(smallest, switches);
   const isBeyond = liars !== 'tolerated' && liars > tolerated;
   const mode = told.mode === undefined ? null : oneOf('--mode', told.mode, modes);
   if (isBeyond && mode !== null && mode !== 'safety') {
@@ -109,7 +110,7 @@ function planOf(harness: AnyHarness, told: SimulateOptions): Plan {
     seeds: range('--seeds', told.seeds ?? '1..100'),
     eventsMax: integer('--events', told.events ?? '20000', 1, 1e9),
     liars,
-    switches: told.switches === undefined ? [] : switchesNamed(harness, told.switches),
+    switches,
   };
 }
 

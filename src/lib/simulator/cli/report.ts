@@ -1,4 +1,5 @@
 /** Reports of a campaign: text for people, and JSON. */
+import type { AnyHarness } from '#protocols/checking/harness.ts';
 import type { SimulateArguments } from './arguments.ts';
 import { modeOf } from '../campaign.ts';
 import { faultTitles, type FaultId } from '../faults/counts.ts';
@@ -27,6 +28,9 @@ export function figuresOf(
     bug: bug?.name ?? null,
     ...(played ? { script: played.file } : plan),
     checkers,
+    models: summaries.map(({ nodes }) =>
+      modelOf(harness, nodes, played?.script.world.switches ?? plan.switches),
+    ),
     events,
     eventsPerSecond: Math.round(events / wall),
     eventsPerProcessorSecond: Math.round(events / cpu),
@@ -57,7 +61,8 @@ export function reportOf(
     `${figures.events} events in ${figures.wallSeconds.toFixed(1)} s: ` +
       `${figures.eventsPerSecond} a second, ${figures.eventsPerProcessorSecond} a second of processor time`,
     `${figures.simulatedSeconds.toFixed(0)} s simulated: ${figures.timesRealTime} times real time`,
-    ...summaries.map(sizeLine),
+    ...figures.models.map((model) => `  model: ${model}`),
+    ...summaries.map(protocol.instances ? instancesLine : sizeLine),
     ...faultLines(summaries),
     ...summaries.flatMap(forensicLines),
     ...summaries
@@ -67,6 +72,26 @@ export function reportOf(
   ];
   return lines.join('\n');
 }
+
+const timingWords: Readonly<Record<AnyHarness['timing'], string>> = {
+  'partially synchronous': 'safe under any delay and loss, live once delays are short',
+  asynchronous: 'safe and live under any delay; lost messages are repeated',
+  synchronous: 'no message between correct replicas is lost or late; a crash counts for good',
+};
+
+/** The faults and delays under which the protocol keeps its promises. */
+function modelOf(harness: AnyHarness, n: number, on: readonly string[]): string {
+  const { timing } = harness;
+  const [faults, liars] = [harness.faultsTolerated(n, on), harness.liarsTolerated(n, on)];
+  const how = liars > 0 ? 'crash or lie' : 'crash, none may lie';
+  const disk = harness.forgets(on) ? 'a crash erases the state' : 'disks survive crashes';
+  const phases = harness.phasesMax?.(n, on);
+  const luck = phases ? `; ends with probability 1, judged after ${phases} phases` : '';
+  return `${faults} of ${n} may ${how}; ${disk}; ${timing} (${timingWords[timing]})${luck}`;
+}
+
+const instancesLine = ({ nodes, runs, events, replicaSteps, commits }: Summary): string =>
+  `  ${nodes} nodes: ${runs} runs, ${events} events, ${replicaSteps} steps of replicas, ${commits} instances decided`;
 
 function sizeLine(summary: Summary): string {
   const { nodes, runs, events, replicaSteps, leaders, commits, requests } = summary;

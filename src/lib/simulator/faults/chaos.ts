@@ -10,7 +10,9 @@ export interface View {
   /** The leader's machine number; -1 for none. */
   leader(): number;
   mayAsk(client: number): boolean;
-  /** Without disks, too many crashes at once would stop the cluster for good. */
+  /** Absent in a protocol with a log: its clients send commands instead. */
+  readonly wantsInput?: (machine: number) => boolean;
+  /** Whether the protocol's fault model allows this crash. */
   mayCrash?(machine: number): boolean;
 }
 
@@ -93,8 +95,15 @@ export class Chaos {
     const at = now + 1 + this.#workload.random.exponential(this.#swarm.requestEvery);
     this.#plan(at, () => {
       this.#planRequest(at);
-      const step = this.#workload.draw(at);
-      return this.#view.mayAsk(step.client) ? step : null;
+      const { wantsInput } = this.#view;
+      if (!wantsInput) {
+        const step = this.#workload.draw(at);
+        return this.#view.mayAsk(step.client) ? step : null;
+      }
+      for (const step of this.#workload.drawInputs(at, this.#swarm.world.nodes)) {
+        this.#plan(step.at, () => (wantsInput(step.machine) ? step : null));
+      }
+      return null;
     });
   }
 

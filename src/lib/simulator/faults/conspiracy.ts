@@ -34,17 +34,18 @@ interface Counts {
   readonly nodes: number;
   /** Number of liars; `tolerated`: a random number that the protocol tolerates. */
   readonly count: number | 'tolerated';
+  readonly switches?: readonly string[];
 }
 
 export function drawConspiracy(
   { behaviours, plots, liarsTolerated }: AnyHarness,
-  { seed, nodes, count }: Counts,
+  { seed, nodes, count, switches }: Counts,
 ): Conspiracy {
   const random = new Random(seed, 'conspiracy');
   const all = Array.from({ length: nodes }, (_, i) => i);
   // In half of the runs, the first leader is a liar.
   const order = random.chance(500) ? [0, ...random.shuffle(all.slice(1))] : random.shuffle(all);
-  const most = liarsTolerated(nodes);
+  const most = liarsTolerated(nodes, switches);
   const liars = order.slice(0, count === 'tolerated' ? random.between(0, most) : count);
   const honest = order.slice(liars.length);
   const isBeyond = liars.length > most;

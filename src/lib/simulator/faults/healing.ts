@@ -105,7 +105,7 @@ export class Healing implements Source {
     const all = Array.from({ length: this.#nodes }, (_, i) => i);
     const { lost } = this.#storm;
     const whole = random.shuffle(all.filter((i) => !lost.has(i) && !this.#liars.includes(i)));
-    const least = this.#isBusy ? whole.length : this.#nodes - this.#faultsMax;
+    const least = Math.min(whole.length, this.#nodes - (this.#isBusy ? 0 : this.#faultsMax));
     const core =
       this.#outsiders === 'crashed'
         ? without(whole, this.#faultsMax - this.#liars.length, this.#seed)

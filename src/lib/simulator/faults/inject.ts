@@ -19,6 +19,14 @@ export function inject(simulation: Simulation, step: Step): void {
       return clients.query(step.client, step.key, step.read ?? 'index');
     case 'vanish':
       return clients.vanish(step.client);
+    case 'propose': {
+      const instance = simulation.summary(step.machine)?.instances?.open.instance ?? 0;
+      return operate(simulation, step.machine, { type: 'propose', instance, value: step.value });
+    }
+    case 'toss':
+      return operate(simulation, step.machine, { type: 'toss' });
+    case 'pick':
+      return network.pick(step);
     case 'transfer':
       return operate(simulation, step.machine, {
         type: 'transferLeadership',
@@ -68,9 +76,9 @@ export function inject(simulation: Simulation, step: Step): void {
   }
 }
 
-type OnMachine = Extract<
-  Step,
-  { type: 'crash' | 'restart' | 'lose' | 'pause' | 'wake' | 'slow' | 'jump' | 'drift' | 'ring' }
+type OnMachine = Exclude<
+  Extract<Step, { machine: number }>,
+  { type: 'propose' | 'toss' | 'transfer' | 'membership' | 'turn' | 'link' }
 >;
 
 function onMachine({ machines, watch, counts }: Simulation, step: OnMachine): void {
@@ -100,6 +108,9 @@ function onMachine({ machines, watch, counts }: Simulation, step: OnMachine): vo
     case 'jump':
       counts.F14++;
       return machine.jump(step.ticks);
+    case 'flips':
+      machine.fixedFlips = [...step.values];
+      return;
     case 'ring':
       return machine.ring(step.timer);
     case 'drift':

@@ -85,6 +85,25 @@ export function withSwitches({ world, ...swarm }: Swarm, switches: readonly stri
   return { ...swarm, world: { ...world, switches: [...switches] } };
 }
 
+/**
+ * The same swarm within the synchronous model: no packet is lost, and network and disks together stay within
+ * `delayBoundOf` of the fast profile, 100 ticks. The only faults are crashes.
+ */
+export function synchronous({ world, ...swarm }: Swarm): Swarm {
+  const { network, disk } = world;
+  const timely: World = {
+    ...world,
+    network: {
+      ...calmNetwork,
+      delayMin: Math.min(25, network.delayMin),
+      repeatPerMille: network.repeatPerMille,
+    },
+    disk: { ...disk, delayMin: Math.min(3, disk.delayMin), delayMean: Math.min(1, disk.delayMean) },
+  };
+  const others = troubles.filter((trouble) => trouble !== 'crash');
+  return others.reduce(without, { ...swarm, world: timely });
+}
+
 /** Draws from the ranges of TigerBeetle's VOPR, scaled to the fast profile. */
 export function drawSwarm(seed: number, nodes: number): Swarm {
   const random = new Random(seed, 'swarm');

@@ -77,6 +77,8 @@ export function sending(client: number, command: ClientCommand): Action {
 
 export function operating(frame: Frame, machine: number, operation: Operation): Action {
   const place = (id: ReplicaId): number => placeOf(frame, id);
+  if (operation.type === 'propose') return { type: 'propose', machine, value: operation.value };
+  if (operation.type === 'toss') return { type: 'toss', machine };
   if (operation.type === 'transferLeadership')
     return { type: 'transfer', machine, to: place(operation.to) };
   const { voters, learners } = operation;

@@ -11,7 +11,7 @@ import type { RunningTimer } from '../../host/timers.ts';
 import type { TraceEvent } from '../../host/trace.ts';
 import type { Fork } from '../../simulator/checks/forensics.ts';
 import type { Machine } from '../../simulator/machine.ts';
-import type { Transit } from '../../simulator/network.ts';
+import type { Transit } from '../../simulator/packets.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
 import { StorePublisher } from '../../tab/replica/store-publisher.ts';
 import { liesShownMax, type LieShown } from '../../tab/worker-messages.ts';

@@ -5,7 +5,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { shownMessage } from '../../host/shown-message.ts';
 import type { Genesis } from '../../room/epoch/genesis.ts';
 import { Membership } from '../../room/membership.ts';
-import type { Transit } from '../../simulator/network.ts';
+import type { Transit } from '../../simulator/packets.ts';
 import type { Cast } from '../forensics-types.ts';
 import { liarMark } from '../pictures.ts';
 import { convictionOf } from '../story/verdicts.ts';

@@ -13,7 +13,7 @@ import { sumOf } from '../../host/tally.ts';
 import type { TraceEvent } from '../../host/trace.ts';
 import { tookIn, type RecordedStep } from '../../replay/recorded-step.ts';
 import type { Genesis } from '../../room/epoch/genesis.ts';
-import type { Transit } from '../../simulator/network.ts';
+import type { Transit } from '../../simulator/packets.ts';
 import { playbackOf, type Playback } from '../../simulator/playback.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
 import { shownLie } from '../../tab/replica/lying.ts';

@@ -28,6 +28,9 @@ const sentences: Readonly<Record<Action['type'], readonly [Tone | null, string]>
   query: ['plain', '{client} reads {key}'],
   retry: ['plain', '{client} asks again'],
   vanish: ['fault', '{client} is replaced by a new one'],
+  propose: [null, '{machine} starts with {value}'],
+  toss: [null, '{machine} flips its coin'],
+  flips: [null, 'The script fixes the next flips of {machine}'],
   transfer: [null, '{machine} hands over to {to}'],
   membership: [null, '{machine} changes the voters to {voters}'],
   crash: ['fault', '{machine} crashes'],
@@ -52,6 +55,7 @@ const sentences: Readonly<Record<Action['type'], readonly [Tone | null, string]>
   deliverAll: [null, 'The messages and their answers arrive'],
   dropAll: ['plain', 'The messages on their way are lost'],
   deliver: [null, '{to} gets {nth} from {from}'],
+  pick: [null, 'A message from {from} to {to} {fate}'],
   drop: ['plain', 'The network loses {nth} from {from} to {to}'],
   repeat: ['plain', 'The network repeats {nth} from {from} to {to}'],
   hold: ['plain', 'The network holds {nth} from {from} to {to}'],
@@ -82,6 +86,10 @@ function specialWords(step: Action, script: Script): Readonly<Record<string, str
   switch (step.type) {
     case 'request':
       return { command: describeCommand(step.command) };
+    case 'propose':
+      return { value: protocolOf(script).instances?.values[step.value] ?? '' };
+    case 'pick':
+      return { fate: step.fate === 'deliver' ? 'arrives' : 'is lost' };
     case 'drift':
       return { millionths: `${Math.round(100 + step.millionths / 10_000)}` };
     case 'turn':

@@ -1,0 +1,59 @@
+/** The packets of the simulated network, and how a schedule finds one message in them. */
+import type { Step } from '#protocols/checking/schedule.ts';
+import type { ClientMessage, ClientReply } from '#protocols/contract/client.ts';
+import type { Ticks } from '#protocols/contract/replica.ts';
+import type { Envelope } from '#lib/host/environment.ts';
+
+export type Packet =
+  | { readonly type: 'envelope'; readonly envelope: Envelope<unknown> }
+  | { readonly type: 'requests'; readonly requests: readonly ClientMessage[] }
+  /** Replies to one client. A later client in its place must not receive them. */
+  | { readonly type: 'replies'; readonly to: string; readonly replies: readonly ClientReply[] };
+
+/** A packet on its way. It never changes: another object with the same `id` replaces it. */
+export interface Transit {
+  readonly id: number;
+  readonly from: number;
+  readonly to: number;
+  readonly packet: Packet;
+  readonly sentAt: Ticks;
+  /** How long its way takes, and when it ends unless the packet has to wait. */
+  readonly ticks: Ticks;
+  readonly dueAt: Ticks;
+  readonly isHeld: boolean;
+}
+
+type Where = Extract<Step, { type: 'pick' }>['where'];
+
+/** Whether `value`, or an object inside it, has this field with this content. */
+function has(value: unknown, field: string, content: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return Object.entries(value).some(
+    ([name, inner]) =>
+      (name === field && JSON.stringify(inner) === JSON.stringify(content)) ||
+      has(inner, field, content),
+  );
+}
+
+/** The oldest matching message as a packet of its own, the packet that it is in, and what is left of that one. */
+export function pickFrom(
+  transit: readonly Transit[],
+  where: Where,
+): { readonly one: Transit; readonly picked: Packet; readonly rest: Packet | null } | null {
+  const matches = (message: unknown): boolean =>
+    Object.entries(where).every(([field, content]) => has(message, field, content));
+  for (const one of transit) {
+    if (one.packet.type !== 'envelope') continue;
+    const { envelope } = one.packet;
+    const place = envelope.messages.findIndex(matches);
+    if (place < 0) continue;
+    const packetOf = (messages: readonly unknown[]): Packet => ({
+      type: 'envelope',
+      envelope: { ...envelope, messages },
+    });
+    const others = envelope.messages.toSpliced(place, 1);
+    const rest = others.length > 0 ? packetOf(others) : null;
+    return { one, picked: packetOf([envelope.messages[place]]), rest };
+  }
+  return null;
+}

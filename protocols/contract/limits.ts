@@ -65,6 +65,8 @@ export const limits = {
   pieceCharactersMax: 131_072,
   /** Slots between PBFT's stable checkpoint and its high water mark (L): the most that one view change may list. */
   slotsInWindowMax: 32,
+  /** Rounds of a binary agreement that a replica keeps beyond its own. It asks again for the messages of later ones. */
+  roundsAheadMax: 16,
   /** Votes and proposals that a watch keeps of one signer: a flood displaces only the signer's own. */
   statementsWatchedMax: 1_024,
   /** View changes and new views that a watch keeps of one signer: each may list a window of certificates. */

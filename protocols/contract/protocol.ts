@@ -99,6 +99,8 @@ export interface Protocol<M, S, N> {
   readonly switches: readonly Switch[];
   /** Whether its replicas add aggregate signature shares when the switches `on` are on; absent: they never do. */
   sharing?(on: readonly string[]): boolean;
+  /** Whether its replicas need threshold keys (`kit/threshold.ts`). The tab that starts an epoch deals them. */
+  readonly isDealt?: true;
   /** How many matching replies of distinct replicas a client waits for when the switches `on` are on. */
   repliesNeeded(n: number, on: readonly string[]): number;
   /** The ways to answer a `get` without a command in the log when the switches `on` are on. */

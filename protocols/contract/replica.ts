@@ -3,6 +3,7 @@
  * event; the host owns all clocks, disks, links and random numbers.
  */
 import type { AggregateAnswer, AggregateJob } from '../kit/aggregate.ts';
+import type { ThresholdAnswer, ThresholdJob } from '../kit/threshold.ts';
 import type { ClientMessage, ClientReply, Command, Result } from './client.ts';
 import type { ClientId, ReplicaId } from './ids.ts';
 
@@ -56,8 +57,8 @@ export type Event<M> =
   | { readonly type: 'answer'; readonly answer: Answer };
 
 /** Work that a core must hand to its host. */
-export type Job = AggregateJob;
-export type Answer = AggregateAnswer;
+export type Job = AggregateJob | ThresholdJob;
+export type Answer = AggregateAnswer | ThresholdAnswer;
 
 /** What a core wants the host to do, performed strictly in this order. */
 export type Effect<M, N> =

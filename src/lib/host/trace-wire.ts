@@ -60,7 +60,7 @@ const causeSchema = v.variant('type', [
       }),
     ]),
   }),
-  v.strictObject({ type: v.literal('answer'), found: v.picklist(['aggregate', 'falseShares']) }),
+  v.strictObject({ type: v.literal('answer'), found: textSchema(16) }),
 ]);
 
 const effectSchema = <N>(note: v.GenericSchema<unknown, N>) =>

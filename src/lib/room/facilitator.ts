@@ -6,6 +6,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { switchesProblem, withSwitch } from '#protocols/contract/switches.ts';
 import type { PaceChoice } from '#protocols/contract/timing.ts';
 import type { Succession } from '#signaling/messages.ts';
+import { deal } from '../host/crypto/threshold-bls.ts';
 import { signGenesis, stepOf, type Charter, type Sides } from './charter.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import {
@@ -188,6 +189,9 @@ export class Facilitator {
         roster: isSharing(plan.protocol, plan.switches)
           ? [...plan.seats]
           : plan.seats.map(({ id, publicKey, name }) => ({ id, publicKey, name })),
+        ...(protocols[plan.protocol].isDealt && {
+          deal: deal(plan.seats.map(({ publicKey }) => publicKey)),
+        }),
         carried,
         bug: plan.bug,
         switches: [...plan.switches],

@@ -6,7 +6,7 @@ import type { Signed, Standing } from '#protocols/kit/signed.ts';
 import { Service } from '#protocols/contract/service.ts';
 import type { Timing } from '#protocols/contract/timing.ts';
 import type { Arrival, Outgoing } from '#lib/host/environment.ts';
-import { answering } from '#lib/host/crypto/aggregating.ts';
+import { answering } from '#lib/host/crypto/asking.ts';
 import { Host } from '#lib/host/host.ts';
 import { Intake } from '#lib/host/intake.ts';
 import type { Signer, Verifier } from '#lib/host/crypto/signer.ts';
@@ -95,7 +95,6 @@ export class Machine {
     const stallTicks = timing.electionTicksMin;
     const incarnation = ++this.#lives;
     const signer = keys?.signer ?? null;
-    const aggregates = keys?.verifier.aggregates;
     const host = new Host(replica, environment, {
       self,
       voters: roster,
@@ -103,9 +102,7 @@ export class Machine {
       incarnation,
       stallTicks,
       signer,
-      ...(aggregates
-        ? { answer: answering(aggregates, (statement) => hears?.(statement, 'falseShare')) }
-        : {}),
+      ...(keys && { answer: answering(keys.verifier, (share) => hears?.(share, 'falseShare')) }),
       watch: hears && ((statement) => hears(statement, 'verified')),
       turnEnded: () => intake.turnEnded(),
     });

@@ -6,7 +6,7 @@
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { PastLife } from '#protocols/checking/schedule.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import type { Effect, Event, Json, Replica } from '#protocols/contract/replica.ts';
+import type { Answer, Effect, Event, Json, Replica } from '#protocols/contract/replica.ts';
 import { canonical } from '#protocols/kit/encoding.ts';
 import { notYetSigned, type Signed, type Statement } from '#protocols/kit/signed.ts';
 import { claimsIn, type Claims } from '#lib/host/crypto/claims.ts';
@@ -26,11 +26,19 @@ function acceptedIn({ inputs }: PastLife): Claims {
   return { ...claims, statements };
 }
 
+const isOpening = (answer: Answer) => answer.type === 'coin' || answer.type === 'decrypted';
+
 export class RealSignatures {
   readonly #valid = new Set<string>();
   readonly #shares = new Map<string, string>();
+  readonly #opened = new Map<string, Answer>();
 
   constructor(lives: readonly PastLife[]) {
+    for (const input of lives.flatMap(({ inputs }) => inputs)) {
+      const event = 'event' in input ? (input.event as Event<unknown>) : null;
+      if (event?.type !== 'answer' || !isOpening(event.answer)) continue;
+      this.#opened.set(textOf(event.answer.body), event.answer);
+    }
     const all = lives.flatMap((life) => [acceptedIn(life), claimsIn(life.sent)]);
     for (const { statements, requests, aggregates } of all) {
       for (const one of [...statements, ...requests, ...aggregates]) this.#valid.add(textOf(one));
@@ -43,6 +51,11 @@ export class RealSignatures {
   /** Whether exactly this statement, request or aggregate was accepted in the room. */
   has(signed: object): boolean {
     return this.#valid.has(textOf(signed));
+  }
+
+  /** The same coin or batch as a replica has opened it in the room. A batch that nobody had opened is lost. */
+  openedLike(answer: Answer): Answer | undefined {
+    return isOpening(answer) ? this.#opened.get(textOf(answer.body)) : undefined;
   }
 
   shareOf(signer: MemberId, body: Statement): string | undefined {

@@ -1,7 +1,7 @@
 /** Simulated aggregate signatures: a share is a number from a keyed hash, and an aggregate is a sum of shares. */
-import { isBitmap, namedBy, type Aggregate } from '#protocols/kit/aggregate.ts';
+import { isBitmap, namedBy, type Aggregate, type AggregateJob } from '#protocols/kit/aggregate.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import type { Answer, Job } from '#protocols/contract/replica.ts';
+import type { Answer } from '#protocols/contract/replica.ts';
 import type { Statement } from '#protocols/kit/signed.ts';
 import { putTogether, type AggregateScheme } from '#lib/host/crypto/aggregating.ts';
 import type { Aggregates } from '#lib/host/crypto/signer.ts';
@@ -55,7 +55,7 @@ export class SymbolicAggregates implements Aggregates, AggregateScheme {
 
   readonly isGood = this.verify;
 
-  readonly answer = ({ shares }: Job): Answer => putTogether(this, shares);
+  readonly answer = ({ shares }: AggregateJob): Answer => putTogether(this, shares);
 
   isShare(): boolean {
     return true;

@@ -18,6 +18,7 @@ import type { Signer, Verifier } from '#lib/host/crypto/signer.ts';
 import type { RealSignatures } from './past.ts';
 import { Random } from './random.ts';
 import { shareFrom, shows, SymbolicAggregates } from './symbolic-aggregates.ts';
+import { SymbolicThreshold } from './symbolic-threshold.ts';
 
 /** A statement as its signer made it, with the keys of its world. */
 class SymbolicStatement<B extends Statement> implements Signed<B> {
@@ -62,12 +63,16 @@ class SymbolicRequest implements SignedRequest {
   }
 }
 
+/** Holds the threshold keys. No member has this id. */
+const dealer = 'dealer' as MemberId;
+
 /** All keys of one simulated cluster. Each signer has one of them. */
 export class SymbolicKeys implements Verifier {
   readonly #seed: number;
   readonly #domain: string;
   readonly #voters: ReadonlySet<MemberId>;
   readonly aggregates: SymbolicAggregates;
+  readonly threshold: SymbolicThreshold;
   /** 32 bits for each member. */
   readonly #keys = new Map<MemberId, number>();
   readonly #real: RealSignatures | undefined;
@@ -84,6 +89,9 @@ export class SymbolicKeys implements Verifier {
     this.#domain = domainText(domain);
     this.#voters = new Set(voters);
     this.aggregates = new SymbolicAggregates(voters, this.#share.bind(this), real);
+    const signatureOf = (body: Statement) => this.#signature(dealer, body as unknown as Json);
+    const secrets = { shareOf: this.#share.bind(this), signatureOf };
+    this.threshold = new SymbolicThreshold(voters, secrets, real);
   }
 
   signerOf(self: MemberId): Signer {

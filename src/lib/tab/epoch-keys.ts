@@ -5,7 +5,10 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { aggregatesOf, BlsScheme, shareHolder } from '../host/crypto/bls.ts';
 import { browserSubtle, createVerify } from '../host/crypto/ed25519.ts';
 import { createEpochSigner, EpochVerifier, keyHolder } from '../host/crypto/signatures.ts';
-import type { Signer } from '../host/crypto/signer.ts';
+import type { Signer, Threshold } from '../host/crypto/signer.ts';
+import { dealtTo, ThresholdBls } from '../host/crypto/threshold-bls.ts';
+import { runThreshold } from '../host/crypto/threshold.ts';
+import { inTurn } from '../host/turns.ts';
 import type { EpochSetting } from './worker-messages.ts';
 
 /** The domain that every signature of the epoch covers. */
@@ -25,18 +28,25 @@ export interface SignerOptions {
 /** Signs as `self`. */
 export async function signerFor(options: SignerOptions): Promise<Signer> {
   const { self, secretKey, epoch, verifier = null } = options;
+  const { deal, voters, shareKeys } = epoch;
   const holder = await keyHolder(self, secretKey);
-  const shares = epoch.shareKeys.length > 0 ? { share: shareHolder(secretKey).share } : {};
-  return createEpochSigner({ ...holder, ...shares }, domainOf(epoch), verifier);
+  const own = shareKeys.length > 0 ? shareHolder(secretKey).share : undefined;
+  const share = deal ? dealtTo(deal, voters.indexOf(self), secretKey) : own;
+  return createEpochSigner({ ...holder, ...(share && { share }) }, domainOf(epoch), verifier);
 }
 
 /** The keys need no check here: the roster's ids were checked against them when the genesis came. */
 export function verifierFor(epoch: EpochSetting): EpochVerifier {
   const keys = new Map(epoch.voters.map((voter, i) => [voter, epoch.keys[i] as string]));
-  const { voters, shareKeys } = epoch;
+  const { voters, shareKeys, deal } = epoch;
   const domain = domainOf(epoch);
   const verify = createVerify(browserSubtle());
+  if (deal) {
+    const scheme = new ThresholdBls(domain, voters, deal);
+    const threshold: Threshold = { answer: (job) => inTurn(() => runThreshold(scheme, job)) };
+    return new EpochVerifier(domain, keys, verify, { threshold });
+  }
   if (shareKeys.length === 0) return new EpochVerifier(domain, keys, verify);
   const aggregates = aggregatesOf(new BlsScheme(domain, voters, shareKeys));
-  return new EpochVerifier(domain, keys, verify, aggregates);
+  return new EpochVerifier(domain, keys, verify, { aggregates });
 }

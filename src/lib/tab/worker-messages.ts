@@ -17,6 +17,7 @@ import type { ServiceSnapshot } from '#protocols/contract/service.ts';
 import type { Timing } from '#protocols/contract/timing.ts';
 import type { Section } from '../mesh/transport.ts';
 import type { HistoryPage } from './client/client-history.ts';
+import type { Deal } from '../host/crypto/threshold-bls.ts';
 import type { LoadOptions } from './client/load.ts';
 import type { HandStep, Waiting } from './replica/waiting.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
@@ -35,6 +36,8 @@ export interface EpochSetting {
   readonly keys: readonly string[];
   /** Their keys for signature shares, 192 hex digits each; empty in protocols without shares. */
   readonly shareKeys: readonly string[];
+  /** Only in protocols with threshold keys. */
+  readonly deal?: Deal;
   readonly timing: Timing;
   /** The planted bug of its replicas, from the protocol's harness; `null`: none. */
   readonly bug: string | null;

@@ -110,7 +110,7 @@ export class SymbolicCluster<M, S, N> implements Subject {
     const { self } = node;
     for (const effect of node.replica.step(event)) {
       if (effect.type === 'reply' && node === this.#nodes[0]) this.#answered++;
-      if (effect.type === 'ask') {
+      if (effect.type === 'ask' && effect.job.type === 'aggregate') {
         this.#step(node, { type: 'answer', answer: this.#keys.aggregates.answer(effect.job) });
       }
       if (effect.type !== 'send') continue;

@@ -2,9 +2,8 @@
 import { bitmapOf, type Aggregate, type AggregateAnswer } from '#protocols/kit/aggregate.ts';
 import { canonical } from '#protocols/kit/encoding.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import type { Answer, Job, Json } from '#protocols/contract/replica.ts';
+import type { Json } from '#protocols/contract/replica.ts';
 import type { Signed } from '#protocols/kit/signed.ts';
-import { isLater, type Aggregates } from './signer.ts';
 
 /** BLS in a tab, sums of a keyed hash in the simulator. A sum with one false share must be false. */
 export interface AggregateScheme {
@@ -59,26 +58,6 @@ function aggregateOf(scheme: AggregateScheme, shares: readonly Signed[]): Aggreg
     body: first.body,
     signers,
     aggregate: scheme.add(shares.map(({ share = '' }) => share)),
-  };
-}
-
-/**
- * Does the jobs that a core requests. `refused` first gets every statement with a false share. The statement's
- * signature covers the share, so it convicts the signer.
- */
-export function answering(
-  { answer }: Aggregates,
-  refused: (statement: Signed) => void,
-): Aggregates['answer'] {
-  const look = ({ shares }: Job, given: Answer): Answer => {
-    if (given.type === 'falseShares') {
-      shares.filter(({ signer }) => given.signers.includes(signer)).forEach(refused);
-    }
-    return given;
-  };
-  return (job) => {
-    const given = answer(job);
-    return isLater(given) ? given.then((later) => look(job, later)) : look(job, given);
   };
 }
 

@@ -1,7 +1,8 @@
 /** Runs the jobs that a core requests, such as checks that need keys. */
 import type { Answer, Job } from '#protocols/contract/replica.ts';
+import type { Signed } from '#protocols/kit/signed.ts';
 import type { HostOptions } from '../host-options.ts';
-import { isLater } from './signer.ts';
+import { isLater, type Eventually, type Verifier } from './signer.ts';
 
 /** @param tell gets the answer, at once or later; a crash in between loses it. */
 export function ask(
@@ -14,4 +15,30 @@ export function ask(
   // Outside the promise, which would swallow the core's exceptions.
   if (isLater(given)) void given.then((later) => queueMicrotask(() => tell(later)));
   else tell(given);
+}
+
+/**
+ * Runs jobs with the keys of an epoch. `refused` first gets every statement with a false share. The statement's
+ * signature covers the share, so it convicts the signer.
+ */
+export function answering(
+  verifier: Verifier,
+  refused: (statement: Signed) => void,
+): (job: Job) => Eventually<Answer> {
+  const { aggregates, threshold } = verifier;
+  const look = (job: Job, given: Answer): Eventually<Answer> => {
+    if (given.type === 'falseShares' && 'shares' in job) {
+      for (const share of job.shares) if (given.signers.includes(share.signer)) refused(share);
+    }
+    if (given.type !== 'decrypted') return given;
+    // No intake has seen these requests.
+    const checks = given.batch.map((request) => verifier.verifyRequest(request));
+    const judge = (good: readonly unknown[]) => (good.every(Boolean) ? given : { ...given, batch: [] });
+    return checks.some(isLater) ? Promise.all(checks).then(judge) : judge(checks);
+  };
+  return (job) => {
+    const given = job.type === 'aggregate' ? aggregates?.answer(job) : threshold?.answer(job);
+    if (!given) throw new Error(`this epoch has no keys for the job ${job.type}`);
+    return isLater(given) ? given.then((later) => look(job, later)) : look(job, given);
+  };
 }

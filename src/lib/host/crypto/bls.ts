@@ -33,6 +33,9 @@ const sumsMax = 256;
 /** Cached decoded shares: each share is first checked, and then added. */
 const decodedMax = 64;
 
+/** The point that all shares of `text` are multiples of. */
+export const hashedForShare = (text: string): Share => bls.hash(utf8ToBytes(text), shareTag);
+
 /** A member that signs with shares. */
 export interface ShareHolder {
   /** 192 lowercase hex digits. */
@@ -123,7 +126,7 @@ export class BlsScheme implements AggregateScheme {
       if (!isBitmap(signers, this.voters)) return false;
       const text = shareText(this.#domain, body);
       if (this.#good.has(String(signers), aggregate, text)) return true;
-      const message = bls.hash(utf8ToBytes(text), shareTag);
+      const message = hashedForShare(text);
       const isGood = bls.verify(SharePoint.fromHex(aggregate), message, this.#sumOf(signers));
       if (isGood) this.#good.add(String(signers), aggregate, text);
       return isGood;

@@ -12,11 +12,11 @@ import {
   signedText,
   type Signed,
   type SigningDomain,
+  type Statement,
 } from '#protocols/kit/signed.ts';
 import { browserSubtle, createSign, type Sign, type Verify } from './ed25519.ts';
-import type { ShareHolder } from './bls.ts';
 import { RecentSignatures } from './recent-signatures.ts';
-import type { Aggregates, Eventually, Signer, Verifier } from './signer.ts';
+import type { Aggregates, Eventually, Signer, Threshold, Verifier } from './signer.ts';
 import { inTurn } from '../turns.ts';
 
 export interface KeyHolder {
@@ -24,7 +24,7 @@ export interface KeyHolder {
   readonly publicKey: Uint8Array;
   readonly sign: Sign;
   /** Only in protocols with signature shares. */
-  readonly share?: ShareHolder['share'];
+  readonly share?: (text: string, body: Statement) => string;
 }
 
 /** @param secretKey the 32-byte seed of the Ed25519 key of `self` */
@@ -48,7 +48,7 @@ export function createEpochSigner(
   return {
     self,
     sign: async (body, asked) => {
-      const share = asked === notYetSigned ? shareOf?.(shareText(domain, body)) : asked;
+      const share = asked === notYetSigned ? shareOf?.(shareText(domain, body), body) : asked;
       const text = signedText(domain, body, share);
       const signature = await signatureOf(text);
       verifier?.remember({ key, signature, text });
@@ -81,6 +81,7 @@ interface ClientKey {
 /** Verifies by the roster: all `keys` are acceptable, and each member's id derives from its key. */
 export class EpochVerifier implements Verifier {
   declare readonly aggregates?: Aggregates;
+  declare readonly threshold?: Threshold;
   readonly #domain: SigningDomain;
   readonly #keys: ReadonlyMap<MemberId, string>;
   readonly #verify: Verify;
@@ -94,9 +95,9 @@ export class EpochVerifier implements Verifier {
     domain: SigningDomain,
     keys: ReadonlyMap<MemberId, string>,
     verify: Verify,
-    aggregates?: Aggregates,
+    shares: Pick<Verifier, 'aggregates' | 'threshold'> = {},
   ) {
-    if (aggregates) this.aggregates = aggregates;
+    Object.assign(this, shares);
     this.#domain = domain;
     this.#keys = keys;
     this.#verify = verify;

@@ -1,9 +1,10 @@
 /** The host's interface for signatures: Ed25519 in a tab, a cheap keyed hash in the simulator. */
 import type { ClientRequest, SignedRequest } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import type { Aggregate } from '#protocols/kit/aggregate.ts';
-import type { Answer, Job } from '#protocols/contract/replica.ts';
+import type { Aggregate, AggregateJob } from '#protocols/kit/aggregate.ts';
+import type { Answer } from '#protocols/contract/replica.ts';
 import type { Signed, Statement } from '#protocols/kit/signed.ts';
+import type { ThresholdJob } from '#protocols/kit/threshold.ts';
 
 /** A value at once in the simulator, a promise in a tab. */
 export type Eventually<T> = T | Promise<T>;
@@ -30,6 +31,13 @@ export interface Verifier {
   verifyRequest(request: SignedRequest): Eventually<boolean>;
   /** Absent if the protocol has no signature shares: every aggregate is then invalid. */
   readonly aggregates?: Aggregates;
+  /** Absent if no keys were dealt. */
+  readonly threshold?: Threshold;
+}
+
+/** Knows the public threshold keys. */
+export interface Threshold {
+  answer(job: ThresholdJob): Eventually<Answer>;
 }
 
 /** Knows the keys for signature shares. */
@@ -39,7 +47,7 @@ export interface Aggregates {
   /** Whether exactly the named members signed this body together. */
   verify(aggregate: Aggregate): Eventually<boolean>;
   /** Runs a job that the core requests. */
-  answer(job: Job): Eventually<Answer>;
+  answer(job: AggregateJob): Eventually<Answer>;
 }
 
 export function isLater<T>(value: Eventually<T>): value is Promise<T> {

@@ -6,6 +6,7 @@ import type { VerificationContext } from '#protocols/kit/evidence.ts';
 import { signedText, type Signed, type SigningDomain } from '#protocols/kit/signed.ts';
 import { falseSharesAmong } from '../../host/crypto/aggregating.ts';
 import { BlsScheme } from '../../host/crypto/bls.ts';
+import { ThresholdBls } from '../../host/crypto/threshold-bls.ts';
 import { genesisDigest, settingOf, type Genesis } from '../epoch/genesis.ts';
 
 /** What is needed to verify an epoch. Each signature is checked once, and only with noble (ZIP215). */
@@ -15,12 +16,13 @@ export function verificationContextOf(genesis: Genesis): VerificationContext {
   const keys = new Map(roster.map(({ id, publicKey }) => [id, hexToBytes(publicKey)]));
   const voters = roster.map(({ id }) => id);
   const scheme = schemeOf(genesis, domain);
+  const dealt = genesis.deal && new ThresholdBls(domain, voters, genesis.deal);
   const known = new Map<string, boolean>();
   return {
     domain,
     voters,
     switches,
-    falseShares: (statements) => falseSharesAmong(scheme, statements),
+    falseShares: (statements) => dealt?.falseShares(statements) ?? falseSharesAmong(scheme, statements),
     isSigned(statement: Signed) {
       const { body, signer, signature, share } = statement;
       const key = keys.get(signer);

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { canonical } from '#protocols/kit/encoding.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { digestSchema, sha256Hex } from '#protocols/kit/digest.ts';
+import { sharesNeeded } from '#protocols/kit/threshold.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { switchesProblem } from '#protocols/contract/switches.ts';
 import { paceSchema, timingOf } from '#protocols/contract/timing.ts';
@@ -28,6 +29,17 @@ export const switchesSchema = v.pipe(
 export function isSharing(protocol: ProtocolName, switches: readonly string[]): boolean {
   return protocolNamed(protocol).sharing?.(switches) ?? false;
 }
+
+const hexSchema = (digits: number) => v.pipe(v.string(), v.length(digits), v.regex(/^[0-9a-f]*$/));
+const perSeat = (digits: number) =>
+  v.pipe(v.array(hexSchema(digits)), v.maxLength(limits.votersMax));
+
+/** The threshold keys: see `Deal` in `host/crypto/threshold-bls.ts`. Each seat checks its own part. */
+const dealSchema = v.strictObject({
+  commitments: v.strictObject({ COIN: perSeat(192), DECRYPT: perSeat(192) }),
+  dealerKey: publicKeySchema,
+  sealed: perSeat(160),
+});
 
 export const genesisSchema = v.pipe(
   v.strictObject({
@@ -56,6 +68,8 @@ export const genesisSchema = v.pipe(
         'a seat twice',
       ),
     ),
+    /** Present exactly if the protocol needs threshold keys. */
+    deal: v.exactOptional(dealSchema),
     /** The end of the previous epoch, where this one continues; `null`: it starts empty. */
     carried: v.nullable(
       v.strictObject({ cluster: digestSchema, index: integerSchema, state: digestSchema }),
@@ -77,6 +91,11 @@ export const genesisSchema = v.pipe(
       roster.every(({ shareKey }) => (shareKey !== undefined) === isSharing(protocol, switches)),
     'BLS keys where none are used, or none where they are',
   ),
+  v.check(({ protocol, roster: { length: n }, deal }) => {
+    if (!protocolNamed(protocol).isDealt) return deal === undefined;
+    const isOfDegreeF = ({ length }: string[]) => length === sharesNeeded(n);
+    return deal?.sealed.length === n && Object.values(deal.commitments).every(isOfDegreeF);
+  }, 'threshold keys that do not fit the protocol or the roster'),
 );
 export type Genesis = v.InferOutput<typeof genesisSchema>;
 export type RosterSeat = Genesis['roster'][number];
@@ -100,6 +119,7 @@ export function settingOf(genesis: Genesis): EpochSetting {
     voters: genesis.roster.map(({ id }) => id),
     keys: genesis.roster.map(({ publicKey }) => publicKey),
     shareKeys: genesis.roster.flatMap(({ shareKey }) => shareKey?.key ?? []),
+    ...(genesis.deal && { deal: genesis.deal }),
     timing: timingOf(genesis.profile),
     bug: genesis.bug,
     switches: genesis.switches,

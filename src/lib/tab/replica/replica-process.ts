@@ -7,7 +7,7 @@ import { Service } from '#protocols/contract/service.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { GenericSchema } from 'valibot';
-import { answering } from '../../host/crypto/aggregating.ts';
+import { answering } from '../../host/crypto/asking.ts';
 import { Envelopes } from '../../host/envelopes.ts';
 import { Gate } from '../../host/gate.ts';
 import { Host } from '../../host/host.ts';
@@ -138,9 +138,7 @@ export class ReplicaProcess {
       incarnation,
       stallTicks: epoch.timing.electionTicksMin,
       signer,
-      ...(verifier?.aggregates && pool
-        ? { answer: answering(verifier.aggregates, pool.shareRefused) }
-        : {}),
+      ...(verifier && { answer: answering(verifier, (share) => void pool?.shareRefused(share)) }),
       watch: hears?.signed ?? null,
       intervalEnds: () => feed.follow(),
       turnEnded: () => intake.turnEnded(),

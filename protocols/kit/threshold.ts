@@ -8,6 +8,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '../contract/client.ts';
+import type { Bit } from '../contract/instances.ts';
 import { limits } from '../contract/limits.ts';
 import { faultsTolerated } from '../contract/quorum.ts';
 import { shareSchema } from './aggregate.ts';
@@ -41,7 +42,7 @@ export type ThresholdJob =
 
 /** If the shares of a job do not give the signature, the answer is `falseShares`, as for an aggregate. */
 export type ThresholdAnswer =
-  | { readonly type: 'coin'; readonly body: CoinName; readonly coin: 0 | 1 }
+  | { readonly type: 'coin'; readonly body: CoinName; readonly coin: Bit }
   | { readonly type: 'encrypted'; readonly body: Label; readonly ciphertext: string }
   /** The host has verified the clients' signatures. `batch` is empty if it does not open, parse or verify. */
   | { readonly type: 'decrypted'; readonly body: Label; readonly batch: Batch };
@@ -61,8 +62,10 @@ function withShare<B extends Statement>(
   return v.strictObject({ ...signed, share: shareSchema });
 }
 
+export const roundSchema = v.pipe(integerSchema, v.minValue(1));
+
 export const coinShareSchema = withShare<CoinName>(
-  v.strictObject({ kind: v.literal('COIN'), instance: integerSchema, round: integerSchema }),
+  v.strictObject({ kind: v.literal('COIN'), instance: integerSchema, round: roundSchema }),
 );
 
 export const decryptionShareSchema = withShare<Label>(

@@ -3,7 +3,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { clientId } from '#protocols/contract/ids.ts';
-import type { Answer, Job } from '#protocols/contract/replica.ts';
+import type { KeyAnswer, KeyJob } from '#protocols/contract/replica.ts';
 import { notYetSigned, type Signed, type Statement } from '#protocols/kit/signed.ts';
 import { ciphertextSchema, type CoinName, type Label } from '#protocols/kit/threshold.ts';
 import { answering } from '#lib/host/crypto/asking.ts';
@@ -17,7 +17,11 @@ import { domainOf, signerFor, verifierFor } from '#lib/tab/epoch-keys.ts';
 
 const people = [1, 2, 3, 4].map((seed) => identityOf(new Uint8Array(32).fill(seed)));
 const voters = people.map(({ id }) => id);
-const roster = people.map(({ id, publicKey }) => ({ id, publicKey: bytesToHex(publicKey), name: 'x' }));
+const roster = people.map(({ id, publicKey }) => ({
+  id,
+  publicKey: bytesToHex(publicKey),
+  name: 'x',
+}));
 const dealt = deal(roster.map(({ publicKey }) => publicKey));
 const genesis: Genesis = {
   ...{ version: 1, room: 'ABC234', epoch: 1, protocol: 'pbft', protocolVersion: 1, roster },
@@ -37,7 +41,8 @@ describe.each<[string, Verifier, Signer[]]>([
   ['symbolic', symbolic, voters.map((id) => symbolic.signerOf(id))],
 ])('%s', (_, verifier, signers) => {
   const refused: Signed[] = [];
-  const run = async (job: Job): Promise<Answer> => answering(verifier, (one) => refused.push(one))(job);
+  const run = async (job: KeyJob): Promise<KeyAnswer> =>
+    answering(verifier, (one) => refused.push(one))(job);
   const signer = (place: number) => signers[place] as Signer;
   const sharesOf = <B extends Statement>(body: B, ...places: number[]) =>
     Promise.all(places.map((place) => signer(place).sign(body, notYetSigned)));
@@ -46,7 +51,7 @@ describe.each<[string, Verifier, Signer[]]>([
       ...{ client: clientId(signer(0).self, '00000001'), seq: 1, ackedBelow: 1 },
       command: { op: 'put', key: 'lunch', value: 'soupe à l’oignon' },
     });
-  const encrypted = async (job: Omit<Extract<Job, { type: 'encrypt' }>, 'type'>) => {
+  const encrypted = async (job: Omit<Extract<KeyJob, { type: 'encrypt' }>, 'type'>) => {
     const answer = await run({ type: 'encrypt', ...job });
     return v.parse(ciphertextSchema, answer.type === 'encrypted' && answer.ciphertext);
   };
@@ -82,7 +87,11 @@ describe.each<[string, Verifier, Signer[]]>([
     const batch = [await request()];
     const ciphertext = await encrypted({ body: label(0), batch });
     expect(ciphertext).not.toContain(bytesToHex(new TextEncoder().encode('lunch')));
-    expect(await opened(ciphertext, label(0), 1, 3)).toEqual({ type: 'decrypted', body: label(0), batch });
+    expect(await opened(ciphertext, label(0), 1, 3)).toEqual({
+      type: 'decrypted',
+      body: label(0),
+      batch,
+    });
     expect(await opened(ciphertext, label(0), 2, 0)).toMatchObject({ batch });
     expect(await opened(ciphertext, label(1), 1, 3)).toMatchObject({ batch: [] });
   });

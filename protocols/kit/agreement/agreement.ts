@@ -5,6 +5,7 @@
  */
 import * as v from 'valibot';
 import type { ReplicaId } from '../../contract/ids.ts';
+import type { Bit } from '../../contract/instances.ts';
 import { limits } from '../../contract/limits.ts';
 import type { Answer, DurableState, Effect, Json } from '../../contract/replica.ts';
 import { sayWithShare } from '../aggregate.ts';
@@ -15,7 +16,6 @@ import {
   bodySchema,
   type AgreementMessage,
   type AgreementStatement,
-  type Bit,
   type Decided,
 } from './messages.ts';
 import type { Rules } from './rules.ts';
@@ -50,7 +50,7 @@ export interface Round {
 export interface Agreement {
   /** Part of the name of its coins, so no two agreements of an epoch may share it. */
   readonly instance: number;
-  /** The last round in which it has sent a BVAL; 0 before its first. */
+  /** The last round in which it has sent a BVAL; 1 also before its first. */
   round: number;
   /** At most `limits.roundsAheadMax` beyond `round`. */
   readonly rounds: Map<number, Round>;
@@ -66,7 +66,7 @@ export interface Agreement {
 
 export function newAgreement(instance: number): Agreement {
   const nothing = { said: [], decided: null, isHalted: false };
-  return { instance, round: 0, rounds: new Map(), told: new Map(), ...nothing };
+  return { instance, round: 1, rounds: new Map(), told: new Map(), ...nothing };
 }
 
 /** Whether it has an estimate: its own input, or a value that it passed on before it had one. */
@@ -74,7 +74,7 @@ export const hasInput = ({ said }: Agreement): boolean => said.length > 0;
 
 /** CC1. Only the first input counts. */
 export function input(party: Party, agreement: Agreement, value: Bit): void {
-  if (!hasInput(agreement)) begin(party, agreement, 0, value);
+  if (!hasInput(agreement)) begin(party, agreement, 1, value);
 }
 
 /** Takes a verified message of this instance. It counts for its signer, whoever has brought it. */
@@ -198,7 +198,8 @@ function onDecided(party: Party, agreement: Agreement, signer: ReplicaId, body: 
     agreement.rounds.clear();
     return persist(party, agreement);
   }
-  for (const [number, round] of agreement.rounds) if (number > body.round) standIn(round, signer, body);
+  for (const [number, round] of agreement.rounds)
+    if (number > body.round) standIn(round, signer, body);
   for (const number of agreement.rounds.keys()) advance(party, agreement, number);
 }
 
@@ -279,7 +280,7 @@ export function recoverAgreements(durable: DurableState): Agreement[] | null {
     const instance = Number(key.slice(keyPrefix.length));
     const decided = said.find((body) => body.kind === 'DECIDED') ?? null;
     if (said.some((body) => body.instance !== instance) || (isHalted && !decided)) return null;
-    const round = Math.max(0, ...said.map((body) => (body.kind === 'BVAL' ? body.round : 0)));
+    const round = Math.max(1, ...said.map((body) => (body.kind === 'BVAL' ? body.round : 0)));
     agreements.push({ ...newAgreement(instance), round, said, decided, isHalted });
   }
   return agreements;

@@ -1,14 +1,7 @@
 /** What a binary agreement tells the screens. */
 import * as v from 'valibot';
-import {
-  event,
-  number,
-  oneOf,
-  replicas,
-  type Field,
-  type NoteOf,
-} from '../../contract/events.ts';
-import type { Bit } from './messages.ts';
+import { event, number, oneOf, replicas, type Field, type NoteOf } from '../../contract/events.ts';
+import type { Bit } from '../../contract/instances.ts';
 
 const bit: Field<Bit> = { schema: v.picklist([0, 1]), say: String };
 const bits: Field<readonly Bit[]> = {

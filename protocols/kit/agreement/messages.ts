@@ -1,15 +1,14 @@
 /** The messages of the binary agreement. Each is one signed statement, which names its instance and its round. */
 import * as v from 'valibot';
 import { integerSchema } from '../../contract/client.ts';
+import { bitSchema as bit, type Bit } from '../../contract/instances.ts';
 import { signedSchema, type Signed } from '../signed.ts';
-import { coinShareSchema, type CoinName } from '../threshold.ts';
-
-export type Bit = 0 | 1;
+import { coinShareSchema, roundSchema, type CoinName } from '../threshold.ts';
 
 interface InRound<Kind> {
   readonly kind: Kind;
   readonly instance: number;
-  /** From 0. */
+  /** From 1. */
   readonly round: number;
 }
 
@@ -42,7 +41,6 @@ export type AgreementMessage =
   | { readonly type: 'COIN'; readonly statement: Signed<CoinName> }
   | { readonly type: 'DECIDED'; readonly statement: Signed<Decided> };
 
-const bit = v.picklist([0, 1]);
 const values = v.pipe(
   v.array(bit),
   v.check((bits) => ['0', '1', '01'].includes(bits.join('')), 'no set of values'),
@@ -50,7 +48,7 @@ const values = v.pipe(
 const inRound = <const Kind extends string>(kind: Kind) => ({
   kind: v.literal(kind),
   instance: integerSchema,
-  round: integerSchema,
+  round: roundSchema,
 });
 const bval = v.strictObject({ ...inRound('BVAL'), value: bit });
 const aux = v.strictObject({ ...inRound('AUX'), value: bit });

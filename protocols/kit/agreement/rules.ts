@@ -4,7 +4,7 @@
  * `protocols/commoncoin/README.md`. Every count is a count of replicas. A test can replace a rule and see what breaks.
  */
 import { faultsTolerated } from '../../contract/quorum.ts';
-import type { Bit } from './messages.ts';
+import type { Bit } from '../../contract/instances.ts';
 
 export type Rules = typeof import('./rules.ts');
 
@@ -59,5 +59,5 @@ export function halts(decided: number, n: number): boolean {
 
 /** CC11, from hbbft: a known coin is safe and costs nothing. Only liveness needs a real one, so every third round has it. */
 export function fixedCoin(round: number): Bit | null {
-  return ([1, 0] as const)[round % 3] ?? null;
+  return ([1, 0] as const)[(round - 1) % 3] ?? null;
 }

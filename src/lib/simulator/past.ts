@@ -6,7 +6,14 @@
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { PastLife } from '#protocols/checking/schedule.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import type { Answer, Effect, Event, Json, Replica } from '#protocols/contract/replica.ts';
+import type {
+  Answer,
+  KeyAnswer,
+  Effect,
+  Event,
+  Json,
+  Replica,
+} from '#protocols/contract/replica.ts';
 import { canonical } from '#protocols/kit/encoding.ts';
 import { notYetSigned, type Signed, type Statement } from '#protocols/kit/signed.ts';
 import { claimsIn, type Claims } from '#lib/host/crypto/claims.ts';
@@ -31,7 +38,7 @@ const isOpening = (answer: Answer) => answer.type === 'coin' || answer.type === 
 export class RealSignatures {
   readonly #valid = new Set<string>();
   readonly #shares = new Map<string, string>();
-  readonly #opened = new Map<string, Answer>();
+  readonly #opened = new Map<string, KeyAnswer>();
 
   constructor(lives: readonly PastLife[]) {
     for (const input of lives.flatMap(({ inputs }) => inputs)) {
@@ -54,7 +61,7 @@ export class RealSignatures {
   }
 
   /** The same coin or batch as a replica has opened it in the room. A batch that nobody had opened is lost. */
-  openedLike(answer: Answer): Answer | undefined {
+  openedLike(answer: KeyAnswer): KeyAnswer | undefined {
     return isOpening(answer) ? this.#opened.get(textOf(answer.body)) : undefined;
   }
 

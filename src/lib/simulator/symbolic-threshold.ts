@@ -4,7 +4,7 @@
  */
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import type { Answer } from '#protocols/contract/replica.ts';
+import type { KeyAnswer } from '#protocols/contract/replica.ts';
 import type { Signed, Statement } from '#protocols/kit/signed.ts';
 import { sharesNeeded, type Label, type ThresholdJob } from '#protocols/kit/threshold.ts';
 import type { Threshold } from '#lib/host/crypto/signer.ts';
@@ -31,7 +31,7 @@ export class SymbolicThreshold implements Threshold, ThresholdScheme {
     this.#real = real;
   }
 
-  answer(job: ThresholdJob): Answer {
+  answer(job: ThresholdJob): KeyAnswer {
     const answer = runThreshold(this, job);
     return this.#real?.openedLike(answer) ?? answer;
   }

@@ -2,7 +2,7 @@
 import type { ClientRequest, SignedRequest } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Aggregate, AggregateJob } from '#protocols/kit/aggregate.ts';
-import type { Answer } from '#protocols/contract/replica.ts';
+import type { KeyAnswer } from '#protocols/contract/replica.ts';
 import type { Signed, Statement } from '#protocols/kit/signed.ts';
 import type { ThresholdJob } from '#protocols/kit/threshold.ts';
 
@@ -37,7 +37,7 @@ export interface Verifier {
 
 /** Knows the public threshold keys. */
 export interface Threshold {
-  answer(job: ThresholdJob): Eventually<Answer>;
+  answer(job: ThresholdJob): Eventually<KeyAnswer>;
 }
 
 /** Knows the keys for signature shares. */
@@ -47,7 +47,7 @@ export interface Aggregates {
   /** Whether exactly the named members signed this body together. */
   verify(aggregate: Aggregate): Eventually<boolean>;
   /** Runs a job that the core requests. */
-  answer(job: AggregateJob): Eventually<Answer>;
+  answer(job: AggregateJob): Eventually<KeyAnswer>;
 }
 
 export function isLater<T>(value: Eventually<T>): value is Promise<T> {

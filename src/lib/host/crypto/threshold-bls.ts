@@ -10,7 +10,12 @@ import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { shareText, type Signed, type SigningDomain, type Statement } from '#protocols/kit/signed.ts';
+import {
+  shareText,
+  type Signed,
+  type SigningDomain,
+  type Statement,
+} from '#protocols/kit/signed.ts';
 import { secretOf, sharesNeeded, type Label, type Secret } from '#protocols/kit/threshold.ts';
 import { falseSharesAmong } from './aggregating.ts';
 import { BlsScheme, hashedForShare } from './bls.ts';
@@ -90,7 +95,10 @@ export function dealtTo({ commitments, dealerKey, sealed }: Deal, place: number,
     const bytes = cipherOf(`deal/${place}`, shared).decrypt(hexToBytes(sealed[place] ?? ''));
     const parts = bySecret((_, i) => Fr.fromBytes(bytes.slice(i * Fr.BYTES, (i + 1) * Fr.BYTES)));
     for (const secret of secrets) {
-      const key = keyAt(commitments[secret].map((hex) => G2.Point.fromHex(hex)), place);
+      const key = keyAt(
+        commitments[secret].map((hex) => G2.Point.fromHex(hex)),
+        place,
+      );
       if (!G2.Point.BASE.multiply(parts[secret]).equals(key)) return null;
     }
     return parts;

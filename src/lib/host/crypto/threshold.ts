@@ -1,7 +1,7 @@
 /** Runs the jobs with threshold keys. Combines the shares first and verifies once; only then it looks at single shares. */
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/kit/digest.ts';
-import type { Answer } from '#protocols/contract/replica.ts';
+import type { KeyAnswer } from '#protocols/contract/replica.ts';
 import { batchSchema, type Batch } from '#protocols/kit/signed-batch.ts';
 import type { Signed, Statement } from '#protocols/kit/signed.ts';
 import type { CoinName, Label, ThresholdJob } from '#protocols/kit/threshold.ts';
@@ -18,7 +18,7 @@ export interface ThresholdScheme {
 }
 
 /** The clients' signatures in a decrypted batch are not verified yet. */
-export function runThreshold(scheme: ThresholdScheme, job: ThresholdJob): Answer {
+export function runThreshold(scheme: ThresholdScheme, job: ThresholdJob): KeyAnswer {
   if (job.type === 'encrypt') {
     const { body, batch } = job;
     return { type: 'encrypted', body, ciphertext: scheme.encrypt(body, JSON.stringify(batch)) };

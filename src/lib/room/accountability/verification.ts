@@ -22,7 +22,8 @@ export function verificationContextOf(genesis: Genesis): VerificationContext {
     domain,
     voters,
     switches,
-    falseShares: (statements) => dealt?.falseShares(statements) ?? falseSharesAmong(scheme, statements),
+    falseShares: (statements) =>
+      dealt?.falseShares(statements) ?? falseSharesAmong(scheme, statements),
     isSigned(statement: Signed) {
       const { body, signer, signature, share } = statement;
       const key = keys.get(signer);

@@ -3,6 +3,7 @@
  * event; the host owns all clocks, disks, links and random numbers.
  */
 import type { AggregateAnswer, AggregateJob } from '../kit/aggregate.ts';
+import type { ThresholdAnswer, ThresholdJob } from '../kit/threshold.ts';
 import type { ClientMessage, ClientReply, Command, Result } from './client.ts';
 import type { ClientId, ReplicaId } from './ids.ts';
 import type { Bit } from './instances.ts';
@@ -65,8 +66,8 @@ export type Job = KeyJob | Flip;
 export type Answer = KeyAnswer | Flipped;
 
 /** Work that needs keys. */
-export type KeyJob = AggregateJob;
-export type KeyAnswer = AggregateAnswer;
+export type KeyJob = AggregateJob | ThresholdJob;
+export type KeyAnswer = AggregateAnswer | ThresholdAnswer;
 
 /** Asks for a private random integer from 0 to `below` - 1. `below` is at most 2^32. */
 export interface Flip {

@@ -1,0 +1,67 @@
+/**
+ * What a replica keeps on its disk, beside the records of the slot layer and of its agreements: by slot and proposer,
+ * the batch that it has `echoed` and the digest that it has `readied`. So it says the same after a restart (HB-13). What
+ * it has heard is lost; the others repeat that.
+ */
+import { limits } from '../contract/limits.ts';
+import type { DurableState, Write } from '../contract/replica.ts';
+import { agreementKey, recoverAgreements } from '../kit/agreement/agreement.ts';
+import { damage, readAs, readBack } from '../kit/damage.ts';
+import { digestSchema } from '../kit/digest.ts';
+import { digits, put, readStored, type Stored } from '../slots/durable.ts';
+import { loadStable } from '../slots/replica.ts';
+import { digestOfPayload, instanceOf, payloadSchema, positionOf } from './messages.ts';
+import type { Payload, Position } from './messages.ts';
+import { type Badger, slotAt } from './state.ts';
+
+export const slotPrefixes = ['echoed/', 'readied/'];
+
+export const keyOf = (what: 'echoed' | 'readied', { n, proposer }: Position): string =>
+  `${what}/${digits(n)}/${proposer}`;
+
+export const echoedWrite = (at: Position, payload: Payload): Write =>
+  put(keyOf('echoed', at), payload);
+
+export const readiedWrite = (at: Position, digest: string): Write =>
+  put(keyOf('readied', at), digest);
+
+/** Deletes the agreements of all slots up to `n`. */
+export function noAgreementsWrite(n: number): Write {
+  const to = agreementKey(instanceOf({ n, proposer: limits.votersMax }));
+  return { type: 'deleteRange', from: agreementKey(0), to };
+}
+
+type Recovered = { readonly ok: true; readonly stored: Stored };
+
+/** Puts what is on the disk into the state. */
+export function recover(
+  badger: Badger,
+  durable: DurableState,
+): Recovered | { readonly ok: false; readonly error: string } {
+  const at = ({ n, proposer }: Position) =>
+    Number.isSafeInteger(n) ? slotAt(badger.state, n).proposals[proposer] : undefined;
+  const damaged = (what: string) => ({ ok: false, error: damage(what) }) as const;
+  return readBack(() => {
+    const stored = readStored(durable);
+    if (!loadStable(badger, stored)) return damaged('stable');
+    for (const [key, value] of durable) {
+      const [what, n, proposer] = key.split('/');
+      if (what !== 'echoed' && what !== 'readied') continue;
+      const proposal = at({ n: Number(n), proposer: Number(proposer) });
+      if (!proposal) return damaged(key);
+      if (what === 'readied') proposal.readied = readAs(digestSchema, key, value);
+      else {
+        const payload = readAs(payloadSchema, key, value);
+        proposal.echoed = { digest: digestOfPayload(payload), payload };
+      }
+    }
+    const agreements = recoverAgreements(durable);
+    if (!agreements) return damaged('agreement');
+    for (const agreement of agreements) {
+      const proposal = at(positionOf(agreement.instance));
+      if (!proposal) return damaged('agreement');
+      proposal.agreement = agreement;
+    }
+    return { ok: true, stored } as const;
+  });
+}

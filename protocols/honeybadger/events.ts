@@ -1,0 +1,76 @@
+/** What a HoneyBadger replica tells the screens: what it did, and why it refused something. */
+import { count, event, eventTable, number, oneOf, optional } from '../contract/events.ts';
+import { type NoteOf, replica, replicas, text } from '../contract/events.ts';
+import { slotEvents } from '../slots/events.ts';
+import { reasons } from './reasons.ts';
+
+const events = {
+  /** `text`: the batch in short. An empty batch is not worth a line. */
+  proposed: event(
+    'plain',
+    { n: number, text: optional(text, null) },
+    '{who} proposes “{text}” for slot {n}',
+    { decision: ['n'], rule: 'HB-1' },
+  ),
+  batchRefused: event(
+    'warning',
+    {
+      from: replica,
+      n: number,
+      reason: oneOf({
+        'not-proposer': 'it is for the place of another replica',
+        'wrong-digest': 'its digest is of another batch',
+        'second-batch': 'it has proposed another one for that slot',
+      }),
+    },
+    '{who} does not echo the batch of {from} for slot {n}: {reason}',
+    { rule: 'HB-2' },
+  ),
+  batchFetched: event(
+    'plain',
+    { n: number, of: replica },
+    '{who} lacked the batch of {of} for slot {n}, and got it from a replica that echoed it',
+    { rule: 'HB-3', decision: ['n'] },
+  ),
+  subsetAgreed: event(
+    'plain',
+    { n: number, batches: number, without: replicas('') },
+    'The replicas agree on {batches} batches for slot {n}[, without waiting for {without}]',
+    { rule: 'HB-6', once: ['n'], decision: ['n'] },
+  ),
+  sharesRefused: event(
+    'warning',
+    {
+      n: number,
+      of: replicas(),
+      secret: oneOf({ coin: 'a coin', batch: 'the key of a batch' }),
+    },
+    '{who} finds a false share of {secret} in slot {n}, from {of}',
+    { rule: { coin: 'CC7', batch: 'HB-7' } },
+  ),
+  garbageIgnored: event(
+    'warning',
+    { n: number, of: replica },
+    'The batch of {of} for slot {n} holds no valid commands: all replicas count it as empty',
+    { rule: 'HB-7', once: ['n', 'of'] },
+  ),
+  repeatAsked: event(
+    'plain',
+    { n: number },
+    '{who} has made no progress in slot {n}[ for {waited}], and asks the others to repeat their messages',
+    { rule: 'HB-12', once: ['n'] },
+  ),
+  recovered: event(
+    'plain',
+    {
+      stable: count('the state after slot 1', 'the state after slot #', 'no checkpoint'),
+      slots: count('its votes in one slot', 'its votes in # slots', 'no votes'),
+    },
+    '{who} is back, with {stable} and {slots} on its disk',
+    { rule: 'HB-13' },
+  ),
+  ...slotEvents({ title: 'HoneyBadger', slot: 'slot', checkpoints: 'HB-11', transfer: 'HB-11' }),
+};
+
+export const badgerEvents = eventTable(events, reasons);
+export type BadgerNote = NoteOf<typeof events>;

@@ -1,0 +1,93 @@
+/** Evidence in the signed statements of HoneyBadger. */
+import * as v from 'valibot';
+import * as agreement from '../kit/agreement/evidence.ts';
+import { statementSchema as agreementSchema } from '../kit/agreement/messages.ts';
+import { shortDigest } from '../kit/digest.ts';
+import { StatementWatch, type WatchRules } from '../kit/evidence-watch.ts';
+import type { Accountability, EvidenceKind } from '../kit/evidence.ts';
+import { type Signed, signedSchema } from '../kit/signed.ts';
+import { decryptionShareSchema } from '../kit/threshold.ts';
+import { doubleCheckpoint } from '../slots/evidence.ts';
+import { checkpointSchema } from '../slots/messages.ts';
+import { type BadgerStatement, broadcastSchema } from './messages.ts';
+import type { BroadcastStatement, Position } from './messages.ts';
+import { detailOf } from './summary.ts';
+
+const isOfBroadcast = (body: BadgerStatement): body is BroadcastStatement =>
+  body.kind === 'VAL' || body.kind === 'ECHO' || body.kind === 'READY';
+
+const placeOf = ({ n, proposer }: Position): string => `batch ${proposer + 1} of slot ${n}`;
+
+/** An honest replica makes only one statement on each topic. */
+export function topicOf(body: BadgerStatement): string {
+  if (isOfBroadcast(body)) return `${body.kind} ${body.n} ${body.proposer}`;
+  if (body.kind === 'DECRYPT') return `${body.kind} ${body.instance} ${body.proposer}`;
+  return body.kind === 'CHECKPOINT' ? `${body.kind} ${body.n}` : agreement.topicOf(body);
+}
+
+/** Two statements of one broadcast with the same kind and different digests, or `null`. */
+function twoDigests(parts: readonly Signed<BadgerStatement>[]) {
+  const [a, b] = parts.map(({ body }) => body);
+  if (!a || !b || !isOfBroadcast(a) || !isOfBroadcast(b)) return null;
+  if (topicOf(a) !== topicOf(b) || a.digest === b.digest) return null;
+  return { ...a, both: `${shortDigest(a.digest)} and ${shortDigest(b.digest)}` };
+}
+
+/** HB-13: the own batch is durable before it leaves. */
+const twoBatches: EvidenceKind<BadgerStatement> = {
+  id: 'E1',
+  title: 'two batches for one slot',
+  convicts(parts) {
+    const two = twoDigests(parts);
+    return two?.kind === 'VAL' ? `proposed ${two.both} for slot ${two.n}` : null;
+  },
+};
+
+/** HB-2, HB-13: one ECHO and one READY. They may differ from each other. */
+const doubleVote: EvidenceKind<BadgerStatement> = {
+  ...agreement.doubleVote,
+  convicts(parts, verification) {
+    const two = twoDigests(parts);
+    if (!two) return agreement.doubleVote.convicts(parts, verification);
+    return two.kind === 'VAL' ? null : `sent ${two.kind} for ${two.both} as ${placeOf(two)}`;
+  },
+};
+
+const watchRules: WatchRules<BadgerStatement> = {
+  kinds: [twoBatches, doubleVote, doubleCheckpoint],
+  statementsIn: (statement) => [statement],
+  topicOf,
+  isLarge: () => false,
+  rivalsAmong: () => 'none',
+  areRivals: () => false,
+};
+
+const noCertificates = 'a slot of HoneyBadger has no certificate';
+
+export const accountability: Accountability<BadgerStatement> = {
+  statement: v.union([
+    broadcastSchema('VAL', 'ECHO', 'READY'),
+    agreementSchema,
+    decryptionShareSchema,
+    signedSchema(checkpointSchema),
+  ]),
+  kinds: [...watchRules.kinds, agreement.falseShare],
+  statementsIn: watchRules.statementsIn,
+  subjectOf(body) {
+    if (!isOfBroadcast(body)) return null;
+    const act = body.kind === 'VAL' ? 'proposal' : 'vote';
+    return { act, place: placeOf(body), digest: shortDigest(body.digest) };
+  },
+  proposalsIn(summary) {
+    const { n, proposals } = detailOf(summary) ?? { n: 0, proposals: [] };
+    return proposals.flatMap(({ digest, text, isReceived }, proposer) =>
+      text === null ? [] : { place: placeOf({ n, proposer }), digest, text, isReceived },
+    );
+  },
+  createWatch: (verification) => new StatementWatch(watchRules, verification),
+  decidedBy: () => null,
+  decisionOf: () => [],
+  certificateProblem: () => noCertificates,
+  conflictOf: () => null,
+  whoLied: () => ({ verdict: 'cannot tell', evidence: [], because: noCertificates }),
+};

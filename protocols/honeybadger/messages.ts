@@ -1,0 +1,116 @@
+/** The messages of HoneyBadger and their schemas. The paper's epoch is a slot here, and `n` is its number. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import { limits } from '../contract/limits.ts';
+import { agreementMessageSchemas } from '../kit/agreement/messages.ts';
+import type { AgreementMessage, AgreementStatement } from '../kit/agreement/messages.ts';
+import { digestSchema, sha256Hex } from '../kit/digest.ts';
+import { type Batch, batchSchema } from '../kit/signed-batch.ts';
+import { type Signed, signedSchema } from '../kit/signed.ts';
+import { ciphertextSchema, decryptionShareSchema, type Label } from '../kit/threshold.ts';
+import { type Checkpoint, digestOf, type SlotMessage } from '../slots/messages.ts';
+import { sequenceSchema, slotSchemas, voters } from '../slots/messages.ts';
+
+/** A batch as it travels: its ciphertext. An empty batch hides nothing, so it travels as it is. */
+export type Payload = string | Batch;
+
+export const isSealed = (payload: Payload): payload is string => typeof payload === 'string';
+
+export const digestOfPayload = (payload: Payload): string =>
+  isSealed(payload) ? sha256Hex(payload) : digestOf(payload);
+
+/** Names one reliable broadcast, and the agreement about it. */
+export interface Position {
+  readonly n: number;
+  /** A place in the roster. */
+  readonly proposer: number;
+}
+
+/** Agreement 302 is about the batch of place 2 in slot 3. */
+const instancesPerSlot = 100;
+export const instanceOf = ({ n, proposer }: Position): number => n * instancesPerSlot + proposer;
+export const positionOf = (instance: number): Position => ({
+  n: Math.floor(instance / instancesPerSlot),
+  proposer: instance % instancesPerSlot,
+});
+
+/** HB-2. VAL: the proposer sends this batch. ECHO: the signer has it. READY: no other one can be delivered. */
+export interface BroadcastStatement extends Position {
+  readonly kind: 'VAL' | 'ECHO' | 'READY';
+  readonly digest: string;
+}
+
+/** Everything that a replica signs. */
+export type BadgerStatement = BroadcastStatement | AgreementStatement | Label | Checkpoint;
+
+export type BroadcastMessage =
+  | {
+      readonly type: 'VAL';
+      readonly statement: Signed<BroadcastStatement>;
+      readonly payload: Payload;
+    }
+  | { readonly type: 'ECHO' | 'READY'; readonly statement: Signed<BroadcastStatement> };
+
+/** HB-3. Neither is signed: the digest proves the batch. */
+export type FetchBatch = Position & { readonly type: 'FETCH-BATCH'; readonly digest: string };
+export type Fetched = Position & { readonly type: 'BATCH'; readonly payload: Payload };
+
+/** HB-12: says what the sender waits for, so that the others repeat it. It is not signed, and counts for nothing. */
+export interface Status {
+  readonly type: 'STATUS';
+  readonly stable: number;
+  readonly executed: number;
+  /** The proposers whose batch it has not delivered in the slot after `executed`. */
+  readonly undelivered: readonly number[];
+  /** The agreements up to that slot in which it has not halted. */
+  readonly running: readonly number[];
+  /** Whether the receiver should answer with its own STATUS. */
+  readonly asksBack: boolean;
+}
+
+export type BadgerMessage =
+  | BroadcastMessage
+  | AgreementMessage
+  /** HB-7: a share for each encrypted batch of the common subset. */
+  | { readonly type: 'SHARES'; readonly shares: readonly Signed<Label>[] }
+  | FetchBatch
+  | Fetched
+  | Status
+  | SlotMessage;
+
+export const payloadSchema: v.GenericSchema<unknown, Payload> = v.union([
+  ciphertextSchema,
+  batchSchema,
+]);
+const position = { n: sequenceSchema, proposer: integerSchema };
+
+export const broadcastSchema = (...kinds: readonly BroadcastStatement['kind'][]) =>
+  signedSchema<BroadcastStatement>(
+    v.strictObject({ kind: v.picklist(kinds), ...position, digest: digestSchema }),
+  );
+
+export const messageSchema: v.GenericSchema<unknown, BadgerMessage> = v.variant('type', [
+  v.strictObject({
+    type: v.literal('VAL'),
+    statement: broadcastSchema('VAL'),
+    payload: payloadSchema,
+  }),
+  v.strictObject({ type: v.literal('ECHO'), statement: broadcastSchema('ECHO') }),
+  v.strictObject({ type: v.literal('READY'), statement: broadcastSchema('READY') }),
+  ...agreementMessageSchemas,
+  v.strictObject({ type: v.literal('SHARES'), shares: voters(decryptionShareSchema) }),
+  v.strictObject({ type: v.literal('FETCH-BATCH'), ...position, digest: digestSchema }),
+  v.strictObject({ type: v.literal('BATCH'), ...position, payload: payloadSchema }),
+  v.strictObject({
+    type: v.literal('STATUS'),
+    stable: integerSchema,
+    executed: integerSchema,
+    undelivered: voters(integerSchema),
+    running: v.pipe(
+      v.array(integerSchema),
+      v.maxLength(limits.slotsInWindowMax * limits.votersMax),
+    ),
+    asksBack: v.boolean(),
+  }),
+  ...slotSchemas,
+]);

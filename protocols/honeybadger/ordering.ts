@@ -1,0 +1,159 @@
+/** One slot from its start to its execution: the own batch, the common subset, and the decryption (HB-1, HB-4 to HB-10). */
+import type { SignedRequest } from '../contract/client.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import { input } from '../kit/agreement/agreement.ts';
+import { sayWithShare } from '../kit/aggregate.ts';
+import { type Batch, describeBatch, requestKey } from '../kit/signed-batch.ts';
+import type { Signed } from '../kit/signed.ts';
+import { type Label, sharesNeeded } from '../kit/threshold.ts';
+import { checkpointIfDue } from '../slots/checkpoints.ts';
+import { executeSlot } from '../slots/execution.ts';
+import { digestOf } from '../slots/messages.ts';
+import { broadcast } from './broadcast.ts';
+import { isSealed, type Payload, type Position } from './messages.ts';
+import { note, placeOf, proposalAt, proposerOf, send, slotAt } from './state.ts';
+import type { Badger, BadgerState, Proposal, Slot } from './state.ts';
+
+const labelOf = ({ n, proposer }: Position): Label => ({ kind: 'DECRYPT', instance: n, proposer });
+export const positionIn = ({ instance, proposer }: Label): Position => ({ n: instance, proposer });
+
+/** Called after every step. HB-10: begins the next slot if there is a reason, and prepares the own batch. */
+export function beginSlot(badger: Badger): void {
+  const { state, rules, effects } = badger;
+  const n = state.executed + 1;
+  if (!rules.hasWork(state) || !rules.isInWindow(n, state)) return;
+  const slot = slotAt(state, n);
+  if (slot.preparing !== null || slot.proposals[placeOf(state)]?.echoed !== null) return;
+  const waiting = [...state.requests.values()];
+  if (rules.fitsOneBatch(waiting, state.setting)) return seal(badger, slot, waiting);
+  slot.preparing = 'drawing';
+  effects.push({ type: 'ask', job: { type: 'flip', below: 2 ** 32 } });
+}
+
+/** HB-1, with the random number that the host has drawn. */
+export function onDrawn(badger: Badger, seed: number): void {
+  const { state, rules } = badger;
+  const slot = state.slots.get(state.executed + 1);
+  if (slot?.preparing !== 'drawing') return;
+  seal(badger, slot, rules.drawBatch([...state.requests.values()], seed, state.setting));
+}
+
+function seal(badger: Badger, slot: Slot, batch: Batch): void {
+  const { state, effects } = badger;
+  const own = { n: slot.n, proposer: placeOf(state) };
+  note(badger, { note: 'proposed', n: slot.n, text: describeBatch(batch) || null });
+  if (batch.length === 0 || !state.setting.encrypts) return propose(badger, own, batch);
+  slot.preparing = 'encrypting';
+  effects.push({ type: 'ask', job: { type: 'encrypt', body: labelOf(own), batch } });
+}
+
+/** The slot may have ended while the host encrypted. The requests then wait for the next one. */
+export function propose(badger: Badger, own: Position, payload: Payload): void {
+  const proposal = proposalAt(badger.state, own);
+  if (own.n > badger.state.executed && proposal?.echoed === null) {
+    broadcast(badger, proposal, payload);
+  }
+}
+
+/** HB-4 to HB-7: takes every step that the broadcasts and agreements of `slot` allow. */
+export function advanceSlot(badger: Badger, slot: Slot): void {
+  const { rules, party } = badger;
+  if (!slot.subset) {
+    for (const { agreement } of slot.delivered) input(party, agreement, 1);
+    if (rules.stopsWaiting(slot)) {
+      for (const { agreement } of slot.proposals) input(party, agreement, 0);
+    }
+    slot.subset = rules.subsetOf(slot);
+    if (slot.subset) noteSubset(badger, slot, slot.subset);
+  }
+  const due = rules.releasable(slot).filter(({ isReleased }) => !isReleased);
+  for (const proposal of due) proposal.isReleased = true;
+  sayShares(badger, due, badger.state.setting.voters);
+  for (const proposal of slot.subset ?? []) open(badger, proposal);
+}
+
+function noteSubset(badger: Badger, { n, proposals }: Slot, subset: readonly Proposal[]): void {
+  const without = proposals.filter((proposal) => !subset.includes(proposal));
+  const ids = without.map((proposal) => proposerOf(badger.state, proposal));
+  note(badger, { note: 'subsetAgreed', n, batches: subset.length, without: ids });
+}
+
+/** HB-7. A share is the same each time, so it needs no record on the disk. */
+export function sayShares(
+  badger: Badger,
+  proposals: readonly Proposal[],
+  to: readonly ReplicaId[],
+): void {
+  const shares = proposals.flatMap((proposal) => {
+    const held = proposal.delivered ?? proposal.echoed;
+    if (!proposal.isReleased || !held || !isSealed(held.payload)) return [];
+    const { self } = badger.state;
+    return proposal.shares.get(self) ?? sayWithShare(self, labelOf(proposal));
+  });
+  if (shares.length > 0) send(badger, to, { type: 'SHARES', shares });
+}
+
+export function onShare({ shares }: Proposal, share: Signed<Label>): void {
+  if (!shares.has(share.signer)) shares.set(share.signer, share);
+}
+
+/** HB-7: f + 1 shares open a batch. The host checks them, and the signatures of the clients inside. */
+function open({ state, effects }: Badger, proposal: Proposal): void {
+  const { delivered, opened } = proposal;
+  if (opened !== null || !delivered) return;
+  const { payload } = delivered;
+  if (!isSealed(payload)) {
+    proposal.opened = payload;
+    return;
+  }
+  const needed = sharesNeeded(state.setting.voters.length);
+  const shares = [...proposal.shares.values()].filter((share) => share !== null).slice(0, needed);
+  if (shares.length < needed) return;
+  proposal.opened = 'asked';
+  effects.push({ type: 'ask', job: { type: 'decrypt', shares, ciphertext: payload } });
+}
+
+/** An honest replica encrypts no empty batch. So an empty one did not open, or had a request that nobody made. */
+export function onDecrypted(badger: Badger, proposal: Proposal, batch: Batch): void {
+  proposal.opened = batch;
+  if (batch.length > 0) return;
+  note(badger, { note: 'garbageIgnored', n: proposal.n, of: proposerOf(badger.state, proposal) });
+}
+
+export function onFalseShares(badger: Badger, proposal: Proposal, of: readonly ReplicaId[]): void {
+  for (const signer of of) proposal.shares.set(signer, null);
+  proposal.opened = null;
+  note(badger, { note: 'sharesRefused', n: proposal.n, of, secret: 'batch' });
+}
+
+/** HB-8: executes the slots that follow `executed` and whose batches are all open. */
+export function executeReady(badger: Badger): void {
+  const { state, rules } = badger;
+  while (state.stopped === null) {
+    const slot = state.slots.get(state.executed + 1);
+    if (!slot?.subset || !rules.isInWindow(slot.n, state)) return;
+    const batches = rules.inOrder(slot).map(({ opened }) => opened);
+    if (!batches.every((batch) => typeof batch === 'object' && batch !== null)) return;
+    slot.executed = newAmong(badger, batches.flat());
+    executeSlot(badger, digestOf(slot.executed), slot.executed);
+    dropAnswered(badger, state);
+    checkpointIfDue(badger);
+  }
+}
+
+/** HB-8: each request once, and none that an earlier slot had. The client table is the same on all replicas. */
+function newAmong({ context }: Badger, requests: Batch): Batch {
+  const first = new Map<string, SignedRequest>();
+  for (const request of requests) {
+    const key = requestKey(request);
+    if (!first.has(key) && context.service.outcomeOf(request) === null) first.set(key, request);
+  }
+  return [...first.values()];
+}
+
+/** A request that its client has given up gets an outcome without being executed. It must not begin slot after slot. */
+function dropAnswered({ context }: Badger, { requests }: BadgerState): void {
+  for (const [key, request] of requests) {
+    if (context.service.outcomeOf(request) !== null) requests.delete(key);
+  }
+}

@@ -1,0 +1,92 @@
+/** HoneyBadgerBFT as the registry knows it. */
+import { signedRequestSchema } from '../contract/client.ts';
+import { limits } from '../contract/limits.ts';
+import type { Protocol } from '../contract/protocol.ts';
+import { faultsTolerated } from '../contract/quorum.ts';
+import { byzantineTerms, crashTerms, type Terms } from '../contract/terms.ts';
+import { seconds } from '../contract/words.ts';
+import { answersTimer } from '../kit/answers.ts';
+import { executedAbove } from '../slots/execution.ts';
+import { badgerEvents, type BadgerNote } from './events.ts';
+import { accountability } from './evidence.ts';
+import { type BadgerMessage, messageSchema } from './messages.ts';
+import { repeatTimer } from './repeating.ts';
+import { createReplica } from './replica.ts';
+import { inClear, realCoins } from './setting.ts';
+import type { BadgerState } from './state.ts';
+import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
+
+/** By message: its letters, and what its sender does. */
+const meanings: Readonly<Record<string, readonly [string, string]>> = {
+  VAL: ['V', 'proposes its batch'],
+  ECHO: ['E', 'has got a batch'],
+  READY: ['R', 'is ready to deliver a batch'],
+  BVAL: ['B', 'votes for or against a batch'],
+  AUX: ['A', 'has seen enough equal votes'],
+  CONF: ['CF', 'confirms which votes it has seen'],
+  COIN: ['C', 'gives its share of a coin'],
+  DECIDED: ['D', 'knows whether a batch is taken'],
+  SHARES: ['S', 'helps to decrypt the batches'],
+  CHECKPOINT: ['CP', 'signs its state after a slot'],
+};
+
+const terms: Terms = {
+  ...crashTerms,
+  ...byzantineTerms,
+  roles: { ...crashTerms.roles, follower: 'replica' },
+  ...{ era: 'slot', eras: 'slots', changes: 'Slots', change: 'slot', votedFor: null },
+  ...{ logs: 'Slots', log: 'slots', entry: 'slot', anEntry: 'a slot', entries: 'slots' },
+  ...{ done: 'executed', noop: 'no command', stillLeads: null, patience: [] },
+  nobodyLeads: 'Nobody leads: every replica proposes a batch for every slot.',
+  emptyLog: 'No slot is used yet. Write something, and watch the replicas agree.',
+  position: (index) => `command ${index}`,
+  executed: (index, command) => `Agreed and executed: ${command} (command ${index})`,
+  executedMany: (count, upTo) =>
+    `${count === 1 ? '1 command is' : `${count} commands are`} agreed and executed, up to ${upTo}`,
+  onDisk: 'the batches that it has echoed, and its votes',
+  withoutLeader: () => 'The others go on at once.',
+  pace: ({ electionTicksMin }) =>
+    `No timer decides anything. Lost messages are repeated after ${seconds(electionTicksMin / 2)} without progress.`,
+  letters: Object.entries(meanings).map(([message, [letters, does]]) => ({
+    ...{ message, letters, name: message.toLowerCase(), means: `its sender ${does}` },
+  })),
+  legend: {
+    leader: null,
+    candidate: null,
+    follower: 'Replica, with its slot. It waits for no leader, so it has no arc',
+  },
+  says: ({ name }) => (name === 'STATUS' ? 'asks you to repeat' : meanings[name]?.[1]),
+  timers: {
+    [repeatTimer]: { does: 'Ask for lost messages' },
+    [answersTimer]: { does: 'Reset the answer quota' },
+  },
+};
+
+export const honeyBadger: Protocol<BadgerMessage, BadgerState, BadgerNote> = {
+  name: 'honeybadger',
+  title: 'HoneyBadger',
+  promise: 'Up to f replicas may lie, and the network may be as slow as it likes. Nobody leads.',
+  terms,
+  version: 1,
+  message: messageSchema,
+  counts,
+  clientMessage: signedRequestSchema,
+  events: badgerEvents,
+  signed: true,
+  isDealt: true,
+  accountability,
+  // Fewer than four tolerate no liar.
+  votersMin: 4,
+  votersMax: limits.votersMax,
+  quorum: (n) => n - faultsTolerated(n),
+  switches: [realCoins, inClear],
+  repliesNeeded: (n) => faultsTolerated(n) + 1,
+  reads: () => [],
+  operations: [],
+  create: (context) => createReplica(context),
+  harness: async () => (await import('./testing/index.ts')).badgerHarness,
+  detail: detailSchema,
+  summarize,
+  executedAbove,
+  summarizeMessage,
+};

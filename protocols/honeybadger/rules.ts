@@ -1,0 +1,115 @@
+/**
+ * The rules of HoneyBadgerBFT as pure functions, to be read beside Miller, Xia, Croman, Shi and Song, "The Honey Badger
+ * of BFT Protocols" (2016), Figures 1, 2 and 4. HB numbers are those of the README. A test can replace a rule and see
+ * what breaks.
+ */
+import type { SignedRequest } from '../contract/client.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import { limits } from '../contract/limits.ts';
+import { byzantineQuorum, faultsTolerated } from '../contract/quorum.ts';
+import { sha256Hex } from '../kit/digest.ts';
+import { type Batch, bytesOfBatch, requestKey } from '../kit/signed-batch.ts';
+import type { Setting } from './setting.ts';
+import type { BadgerState, Proposal, Slot } from './state.ts';
+
+export * from '../kit/agreement/rules.ts';
+export * from '../slots/rules.ts';
+
+export type Rules = typeof import('./rules.ts');
+
+// The own batch.
+
+/** A ciphertext takes two digits for each byte, and must fit one message. The largest request is smaller than this. */
+const batchBytesMax = limits.messageBytesMax / 4;
+
+/** HB-1: whether all waiting requests fit one batch, so that there is nothing to draw. */
+export function fitsOneBatch(waiting: Batch, { requestsPerSlot, voters }: Setting): boolean {
+  const countMax = Math.ceil(requestsPerSlot / voters.length);
+  return waiting.length <= countMax && bytesOfBatch(waiting) <= batchBytesMax;
+}
+
+/**
+ * HB-1: ⌈B/n⌉ of the first B requests, in their order of arrival. Replicas that know the same requests draw different
+ * ones, so the network cannot tell whose batch has a request.
+ *
+ * @param seed a secret random number from the host
+ */
+export function drawBatch(waiting: Batch, seed: number, setting: Setting): Batch {
+  const lots = waiting
+    .slice(0, setting.requestsPerSlot)
+    .map((request) => ({ request, lot: sha256Hex(`${seed} ${requestKey(request)}`) }));
+  const drawn: SignedRequest[] = [];
+  for (const { request } of lots.toSorted((a, b) => (a.lot < b.lot ? -1 : 1))) {
+    if (!fitsOneBatch([...drawn, request], setting)) break;
+    drawn.push(request);
+  }
+  return lots.flatMap(({ request }) => (drawn.includes(request) ? request : []));
+}
+
+/** HB-10: a replica begins the next slot only for a request, or because another replica has begun. */
+export function hasWork({ requests, slots, executed }: BadgerState): boolean {
+  return requests.size > 0 || slots.has(executed + 1) || slots.has(executed + 2);
+}
+
+/** HB-10, K11: the others may be one slot ahead. A replica that is further behind asks for what it missed (HB-12). */
+export function keepsSlot(n: number, { slots, executed }: BadgerState): boolean {
+  return n <= executed + 2 || slots.has(n);
+}
+
+// Reliable broadcast (Bracha, 1987).
+
+/** The digest that at least `needed` replicas have named, or `null`. */
+export function namedBy(needed: number, votes: ReadonlyMap<ReplicaId, string>): string | null {
+  if (votes.size < needed) return null;
+  const counts = new Map<string, number>();
+  for (const digest of votes.values()) {
+    counts.set(digest, (counts.get(digest) ?? 0) + 1);
+    if (counts.get(digest) === needed) return digest;
+  }
+  return null;
+}
+
+/** HB-2: one ECHO for each broadcast. Two quorums share an honest replica, so only one batch gets a quorum. */
+export function mayEcho({ echoed }: Proposal): boolean {
+  return echoed === null;
+}
+
+/**
+ * HB-2: the digest to send READY for. One of f + 1 READY is honest, so some replica has seen the quorum of ECHO. This
+ * second way lets all deliver, although a liar has echoed only to some.
+ */
+export function readyFor({ echoes, readies }: Proposal, n: number): string | null {
+  return namedBy(byzantineQuorum(n), echoes) ?? namedBy(faultsTolerated(n) + 1, readies);
+}
+
+/** HB-2: the digest to deliver. f + 1 of 2f + 1 READY are honest, and make every honest replica send its own. */
+export function deliverable({ readies }: Proposal, n: number): string | null {
+  return namedBy(2 * faultsTolerated(n) + 1, readies);
+}
+
+// The common subset (Ben-Or, Kelmer and Rabin, 1994).
+
+/**
+ * HB-5: whether to vote against all batches that are not delivered yet. Delivered batches would not be enough: each
+ * replica may have delivered other ones, and then too few agreements output 1.
+ */
+export function stopsWaiting({ proposals }: Slot): boolean {
+  const taken = proposals.filter(({ agreement }) => agreement.decided?.value === 1);
+  return taken.length >= proposals.length - faultsTolerated(proposals.length);
+}
+
+/** HB-6: S, once all agreements have an output. An honest replica voted for each batch in S, so all will deliver it. */
+export function subsetOf({ proposals }: Slot): readonly Proposal[] | null {
+  if (proposals.some(({ agreement }) => agreement.decided === null)) return null;
+  return proposals.filter(({ agreement }) => agreement.decided?.value === 1);
+}
+
+/** HB-7: the batches that this replica helps to decrypt. S is fixed by then, so nobody can choose by their content. */
+export function releasable({ subset }: Slot): readonly Proposal[] {
+  return subset?.every(({ delivered }) => delivered !== null) ? subset : [];
+}
+
+/** HB-8: the batches of S execute in the order of their proposers' places, which is the same for all replicas. */
+export function inOrder({ subset }: Slot): readonly Proposal[] {
+  return subset ?? [];
+}

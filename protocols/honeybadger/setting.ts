@@ -1,0 +1,48 @@
+/** What all replicas of one cluster agree on beforehand. */
+import type { ReplicaId } from '../contract/ids.ts';
+import { limits } from '../contract/limits.ts';
+import type { Switch } from '../contract/switches.ts';
+import type { SlotSetting } from '../slots/setting.ts';
+
+export const realCoins: Switch = {
+  name: 'real-coins',
+  title: 'A real coin in every round',
+  gives: 'The agreements run as in the paper. Otherwise only every third round has a real coin.',
+  costs: 'A slot takes twice the messages, three times the delays, and a pairing check for each coin.',
+};
+
+export const inClear: Switch = {
+  name: 'no-encryption',
+  title: 'No encryption',
+  gives: 'Batches travel as they are: one message delay less, and nothing to decrypt.',
+  costs: 'The network can read the batches, and keep a command out by delaying its batch.',
+};
+
+export interface Setting extends SlotSetting {
+  /** B of HB-1: a replica draws its batch from this many of its oldest requests. */
+  readonly requestsPerSlot: number;
+  readonly encrypts: boolean;
+  /** CC11 */
+  readonly fixesCoins: boolean;
+}
+
+export type Options = Partial<Pick<Setting, 'checkpointEvery' | 'requestsPerSlot'>>;
+
+/** A replica that restarts repeats the slots after its stable checkpoint, so they are few. */
+const checkpointEveryMax = 8;
+
+export function settingOf(
+  voters: readonly ReplicaId[],
+  switches: readonly string[],
+  options: Options = {},
+): Setting {
+  const checkpointEvery = Math.min(options.checkpointEvery ?? Infinity, checkpointEveryMax);
+  return {
+    voters,
+    checkpointEvery,
+    window: 2 * checkpointEvery,
+    requestsPerSlot: options.requestsPerSlot ?? limits.requestsPerMessageMax,
+    encrypts: !switches.includes(inClear.name),
+    fixesCoins: !switches.includes(realCoins.name),
+  };
+}

@@ -1,0 +1,131 @@
+/** The state of one HoneyBadger replica, as plain data. Handlers change it; checkers and screens read it. */
+import type { ReplicaId } from '../contract/ids.ts';
+import type { Effect } from '../contract/replica.ts';
+import { type Agreement, newAgreement, type Party } from '../kit/agreement/agreement.ts';
+import type { Batch } from '../kit/signed-batch.ts';
+import type { Signed } from '../kit/signed.ts';
+import type { Label } from '../kit/threshold.ts';
+import { type Core, initialSlotState, type SlotState } from '../slots/state.ts';
+import type { BadgerNote } from './events.ts';
+import { type BadgerMessage, instanceOf, type Payload, type Position } from './messages.ts';
+import type { Rules } from './rules.ts';
+import type { Setting } from './setting.ts';
+
+export interface Held {
+  readonly digest: string;
+  readonly payload: Payload;
+}
+
+/** The batch of one proposer in one slot: its broadcast, the agreement about it, and its decryption. */
+export interface Proposal extends Position {
+  /** Durable. What this replica has echoed. For its own place: what it has proposed. */
+  echoed: Held | null;
+  /** Durable. The digest of its READY. */
+  readied: string | null;
+  /** The first digest of each signer. Its own count once they are durable (K4). */
+  readonly echoes: Map<ReplicaId, string>;
+  readonly readies: Map<ReplicaId, string>;
+  /** The replicas that it has asked for the batch (HB-3). */
+  readonly asked: Set<ReplicaId>;
+  /** The output of the broadcast. It never changes. */
+  delivered: Held | null;
+  agreement: Agreement;
+  /** Whether this replica has released its decryption share. */
+  isReleased: boolean;
+  /** The first share of each signer; `null`: it was false. */
+  readonly shares: Map<ReplicaId, Signed<Label> | null>;
+  /** Its requests; `asked` while the host decrypts. */
+  opened: Batch | 'asked' | null;
+}
+
+/** An epoch of the paper. */
+export interface Slot {
+  readonly n: number;
+  /** By place. */
+  readonly proposals: readonly Proposal[];
+  /** Those that are delivered, in the order of their delivery here. */
+  readonly delivered: Proposal[];
+  /** What the host does for this replica's own batch. */
+  preparing: 'drawing' | 'encrypting' | null;
+  /** S of HB-6, by place, once all agreements have an output. */
+  subset: readonly Proposal[] | null;
+  /** What was executed, in order. */
+  executed: Batch | null;
+}
+
+export interface BadgerState extends SlotState<never> {
+  readonly setting: Setting;
+  /** From the start of `past` up to two slots after `executed`, and those from the disk. Only those above h change. */
+  readonly slots: Map<number, Slot>;
+  /** For each other replica the last slot that it knows of, by its own word. A liar only loses help. */
+  readonly heard: Map<ReplicaId, number>;
+  /** For each other replica the last slot whose messages this replica has missed, by its word (HB-12). */
+  readonly missed: Map<ReplicaId, number>;
+  /** The progress when the timer of HB-12 was set; `null` if it does not run. */
+  watched: string | null;
+  /** How often in a row that timer ended without progress. */
+  idleRounds: number;
+}
+
+export type BadgerEffect = Effect<BadgerMessage, BadgerNote>;
+
+/** What the handlers of one replica share. */
+export interface Badger extends Core<never> {
+  readonly state: BadgerState;
+  readonly rules: Rules;
+  /** This replica, as its agreements see it. */
+  readonly party: Party;
+  /** Effects of the event that is being handled, in order. */
+  effects: BadgerEffect[];
+}
+
+export function initialState(self: ReplicaId, setting: Setting): BadgerState {
+  return {
+    ...initialSlotState<never>(self, setting),
+    ...{ setting, slots: new Map(), heard: new Map(), missed: new Map() },
+    ...{ watched: null, idleRounds: 0 },
+  };
+}
+
+/** Returns slot `n`, and creates it if it is missing. */
+export function slotAt({ slots, setting }: BadgerState, n: number): Slot {
+  const known = slots.get(n);
+  if (known) return known;
+  const proposals = setting.voters.map((_, proposer) => newProposal({ n, proposer }));
+  const slot = { n, proposals, delivered: [], preparing: null, subset: null, executed: null };
+  slots.set(n, slot);
+  return slot;
+}
+
+function newProposal(position: Position): Proposal {
+  return {
+    n: position.n,
+    proposer: position.proposer,
+    echoed: null,
+    readied: null,
+    echoes: new Map(),
+    readies: new Map(),
+    asked: new Set(),
+    delivered: null,
+    agreement: newAgreement(instanceOf(position)),
+    isReleased: false,
+    shares: new Map(),
+    opened: null,
+  };
+}
+
+export const proposalAt = ({ slots }: BadgerState, at: Position): Proposal | undefined =>
+  slots.get(at.n)?.proposals[at.proposer];
+
+export const proposerOf = ({ setting }: BadgerState, { proposer }: Position): ReplicaId =>
+  setting.voters[proposer] as ReplicaId;
+
+export const placeOf = ({ self, setting }: BadgerState): number => setting.voters.indexOf(self);
+
+export function note({ effects }: Badger, told: BadgerNote): void {
+  effects.push({ type: 'note', note: told });
+}
+
+export function send({ effects }: Badger, to: readonly ReplicaId[], message: BadgerMessage): void {
+  effects.push({ type: 'send', to, message });
+}

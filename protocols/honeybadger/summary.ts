@@ -1,0 +1,170 @@
+/** What screens show of HoneyBadger, and how its messages are counted. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import type { Counts, CountSorter, MessageCounts } from '../contract/counts.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import { commandTextSchema, logTailMax, shortDigestSchema } from '../contract/summary.ts';
+import type { EntrySummary, Frozen, MessageSummary, ReplicaSummary } from '../contract/summary.ts';
+import { shortDigest } from '../kit/digest.ts';
+import { describeBatch } from '../kit/signed-batch.ts';
+import { historyOf } from '../slots/execution.ts';
+import { voters } from '../slots/messages.ts';
+import { summarizeSlotMessage } from '../slots/summary.ts';
+import { type BadgerMessage, isSealed, positionOf } from './messages.ts';
+import type { BadgerState, Proposal } from './state.ts';
+
+const bit = v.nullable(v.picklist([0, 1]));
+
+const proposalSchema = v.strictObject({
+  /** Of the batch that the replica holds; empty if it has none. */
+  digest: shortDigestSchema,
+  /** Whether the proposer itself has sent that batch. */
+  isReceived: v.boolean(),
+  echoes: integerSchema,
+  readies: integerSchema,
+  isDelivered: v.boolean(),
+  /** The first vote of the replica in the agreement, its present round, and the output. */
+  input: bit,
+  round: integerSchema,
+  output: bit,
+  shares: integerSchema,
+  isSealed: v.boolean(),
+  /** The commands in short; `null` as long as the replica cannot read them. */
+  text: v.nullable(commandTextSchema),
+});
+export type ProposalSummary = Frozen<v.InferOutput<typeof proposalSchema>>;
+
+/** The slot that the replica works on, or else the last one. */
+export const detailSchema = v.strictObject({ n: integerSchema, proposals: voters(proposalSchema) });
+export type BadgerDetail = Frozen<v.InferOutput<typeof detailSchema>>;
+
+export const detailOf = ({ detail }: ReplicaSummary): BadgerDetail | null =>
+  (detail as BadgerDetail | undefined) ?? null;
+
+export function summarize(state: Readonly<BadgerState>): ReplicaSummary {
+  const { setting, stopped, executed, stable, slots } = state;
+  const slot = slots.get(executed + 1) ?? slots.get(executed);
+  const log: EntrySummary[] = [];
+  for (let n = Math.max(stable.n, executed - logTailMax) + 1; n <= executed; n++) {
+    const text = describeBatch(slots.get(n)?.executed ?? []);
+    log.push({ index: n, term: n, kind: text === '' ? 'noop' : 'command', text });
+  }
+  return {
+    role: stopped === null ? 'follower' : 'stopped',
+    term: slot?.n ?? executed,
+    ...{ leader: null, votedFor: null, votes: [], match: {} },
+    ...{ commitIndex: executed, lastIndex: executed, log, snapshotIndex: stable.n },
+    configuration: { voters: setting.voters, votersOld: [], learners: [] },
+    assumptionBroken: stopped,
+    executed: { n: executed, history: historyOf(state) },
+    ...(slot && { detail: { n: slot.n, proposals: slot.proposals.map(rowOf) } }),
+  };
+}
+
+/** How many replicas name the digest that most of them name. */
+function most(votes: ReadonlyMap<ReplicaId, string>): number {
+  return Math.max(0, ...[...Map.groupBy(votes.values(), String).values()].map((one) => one.length));
+}
+
+function rowOf(proposal: Proposal): ProposalSummary {
+  const { echoed, delivered, agreement, opened } = proposal;
+  const held = delivered ?? echoed;
+  const readable = held && !isSealed(held.payload) ? held.payload : opened;
+  const [first] = agreement.said;
+  return {
+    digest: shortDigest(held?.digest ?? ''),
+    isReceived: held !== null && held.digest === echoed?.digest,
+    echoes: most(proposal.echoes),
+    readies: most(proposal.readies),
+    isDelivered: delivered !== null,
+    input: first?.kind === 'BVAL' ? first.value : null,
+    round: agreement.round,
+    output: agreement.decided?.value ?? null,
+    shares: [...proposal.shares.values()].filter((share) => share !== null).length,
+    isSealed: held !== null && isSealed(held.payload),
+    text: readable === null || readable === 'asked' ? null : describeBatch(readable),
+  };
+}
+
+export function summarizeMessage(message: BadgerMessage): MessageSummary {
+  const { type: name } = message;
+  switch (message.type) {
+    case 'VAL':
+      return { name, term: message.statement.body.n, shape: 'request', heavy: true };
+    case 'ECHO':
+    case 'READY':
+      return { name, term: message.statement.body.n, shape: 'granted', heavy: true };
+    case 'BVAL':
+    case 'AUX':
+    case 'CONF':
+    case 'COIN':
+    case 'DECIDED': {
+      const { n } = positionOf(message.statement.body.instance);
+      return { name, term: n, shape: 'granted', heavy: true };
+    }
+    case 'SHARES':
+      return { name, term: message.shares[0]?.body.instance ?? null, shape: 'granted', heavy: true };
+    case 'BATCH':
+    case 'FETCH-BATCH':
+    case 'STATUS':
+      return { name, term: null, shape: 'request', heavy: name === 'BATCH' };
+    default:
+      return summarizeSlotMessage(message);
+  }
+}
+
+/**
+ * The messages of one slot between `n` replicas that are all up, if all batches arrive in time and one is encrypted.
+ *
+ * @param rounds of each agreement, on average
+ * @param coins how many of these rounds have a real coin
+ */
+export function messagesPerSlot(
+  n: number,
+  rounds: number,
+  coins: number,
+): MessageCounts<BadgerMessage> {
+  const [once, forEach] = [n * (n - 1), n * n * (n - 1)];
+  return {
+    ...{ VAL: once, ECHO: forEach, READY: forEach, BVAL: rounds * forEach, AUX: rounds * forEach },
+    ...(coins > 0 && { CONF: coins * forEach, COIN: coins * forEach }),
+    ...{ DECIDED: forEach, SHARES: once },
+  };
+}
+
+const kinds = Object.keys(messagesPerSlot(1, 1, 1));
+
+/** A replica says each statement once to all. It repeats one only in answer to a STATUS. */
+function sorter(): CountSorter<BadgerMessage> {
+  let isAsked = false;
+  return {
+    begin: (cause) => void (isAsked = cause?.message.type === 'STATUS'),
+    sort(_, { type }) {
+      if (kinds.includes(type)) return isAsked ? 'again' : type;
+      return type === 'CHECKPOINT' ? 'checkpoint' : 'help';
+    },
+  };
+}
+
+export const counts: Counts<BadgerMessage> = {
+  kinds: kinds.map((id) => ({ id, title: id })),
+  apart: [
+    { id: 'again', title: 'repeated after a loss' },
+    { id: 'checkpoint', title: 'checkpoints' },
+    { id: 'help', title: 'help to catch up' },
+  ],
+  formulas: [
+    {
+      title: 'with real coins, on average',
+      text: 'n(n − 1)(11n + 2)',
+      perDecision: (n) => messagesPerSlot(n, 2, 2),
+    },
+    {
+      title: 'if every batch is in time',
+      text: 'n(n − 1)(5n + 2)',
+      perDecision: (n) => messagesPerSlot(n, 1, 0),
+    },
+  ],
+  decided: ({ commitIndex }) => commitIndex,
+  sorter,
+};

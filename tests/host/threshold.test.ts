@@ -6,6 +6,7 @@ import { clientId } from '#protocols/contract/ids.ts';
 import type { KeyAnswer, KeyJob } from '#protocols/contract/replica.ts';
 import { notYetSigned, type Signed, type Statement } from '#protocols/kit/signed.ts';
 import { ciphertextSchema, type CoinName, type Label } from '#protocols/kit/threshold.ts';
+import { protocols } from '#protocols/registry.ts';
 import { answering } from '#lib/host/crypto/asking.ts';
 import type { Signer, Verifier } from '#lib/host/crypto/signer.ts';
 import { deal } from '#lib/host/crypto/threshold-bls.ts';
@@ -24,7 +25,7 @@ const roster = people.map(({ id, publicKey }) => ({
 }));
 const dealt = deal(roster.map(({ publicKey }) => publicKey));
 const genesis: Genesis = {
-  ...{ version: 1, room: 'ABC234', epoch: 1, protocol: 'pbft', protocolVersion: 1, roster },
+  ...{ version: 1, room: 'ABC234', epoch: 1, protocol: 'pbft', protocolVersion: protocols.pbft.version, roster },
   ...{ profile: 'fast', deal: dealt, carried: null, bug: null, switches: [], createdAt: 0 },
 };
 const epoch = settingOf(genesis);
@@ -59,7 +60,7 @@ describe.each<[string, Verifier, Signer[]]>([
     run({ type: 'decrypt', ciphertext, shares: await sharesOf(body, ...places) });
 
   test('[CC10] any f + 1 shares give the same coin', async () => {
-    for (const body of [0, 1, 2, 3].map(coin)) {
+    for (const body of [1, 2, 3, 4].map(coin)) {
       const first = await run({ type: 'coin', shares: await sharesOf(body, 0, 1) });
       expect(first).toMatchObject({ type: 'coin', body });
       expect(await run({ type: 'coin', shares: await sharesOf(body, 3, 2) })).toEqual(first);
@@ -68,17 +69,17 @@ describe.each<[string, Verifier, Signer[]]>([
 
   test('[CC7] f shares give no coin, not even if one comes twice', async () => {
     for (const places of [[0], [0, 0]]) {
-      const answer = await run({ type: 'coin', shares: await sharesOf(coin(0), ...places) });
-      expect(answer).toEqual({ type: 'falseShares', body: coin(0), signers: [] });
+      const answer = await run({ type: 'coin', shares: await sharesOf(coin(1), ...places) });
+      expect(answer).toEqual({ type: 'falseShares', body: coin(1), signers: [] });
     }
   });
 
   test('[CL3] the signers of false shares are named, and nobody else', async () => {
-    const [good, other] = [await sharesOf(coin(0), 0), await sharesOf(coin(1), 2)];
+    const [good, other] = [await sharesOf(coin(1), 0), await sharesOf(coin(2), 2)];
     for (const share of [other[0]?.share, 'f'.repeat(96)]) {
-      const bad = await signer(2).sign(coin(0), share);
+      const bad = await signer(2).sign(coin(1), share);
       const answer = await run({ type: 'coin', shares: [...good, bad] });
-      expect(answer).toEqual({ type: 'falseShares', body: coin(0), signers: [voters[2]] });
+      expect(answer).toEqual({ type: 'falseShares', body: coin(1), signers: [voters[2]] });
       expect(refused.splice(0)).toEqual([bad]);
     }
   });
@@ -111,7 +112,7 @@ test('[HB-9] coin and encryption have separate keys', () => {
 
 test('anybody with the genesis can tell a false share from a true one', async () => {
   const [ana, ben] = real as [Signer, Signer];
-  const good = await Promise.all([coin(0), label(0)].map((body) => ana.sign(body, notYetSigned)));
+  const good = await Promise.all([coin(1), label(0)].map((body) => ana.sign(body, notYetSigned)));
   const copied = await Promise.all(good.map(({ body, share }) => ben.sign(body, share)));
   expect(verificationContextOf(genesis).falseShares([...good, ...copied])).toEqual(copied);
 });
@@ -120,6 +121,6 @@ test('a seat makes no share from a part that is another’s, or that does not ma
   const { commitments } = deal(roster.map(({ publicKey }) => publicKey));
   for (const change of [{ sealed: dealt.sealed.toReversed() }, { commitments }]) {
     const [ana] = await signersOf(settingOf({ ...genesis, deal: { ...dealt, ...change } }));
-    await expect(ana?.sign(coin(0), notYetSigned)).rejects.toThrow('dealt it a false key');
+    await expect(ana?.sign(coin(1), notYetSigned)).rejects.toThrow('dealt it a false key');
   }
 });

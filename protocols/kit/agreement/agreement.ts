@@ -83,7 +83,7 @@ export function receive(party: Party, agreement: Agreement, message: AgreementMe
   if (agreement.isHalted || !party.voters.includes(signer)) return;
   if (body.kind === 'DECIDED') return onDecided(party, agreement, signer, body);
   if (body.round > agreement.round + limits.roundsAheadMax) return;
-  const round = roundOf(agreement, body.round);
+  const round = roundOf(party, agreement, body.round);
   if (body.kind === 'BVAL') round.bvals[body.value].add(signer);
   else if (body.kind === 'AUX') keepFirst(round.auxes, signer, [body.value]);
   else if (body.kind === 'CONF') keepFirst(round.confs, signer, body.values);
@@ -100,7 +100,7 @@ export function coinNameIn(answer: Answer): CoinName | null {
 /** CC7. Takes an answer about a coin of this instance. */
 export function onCoin(party: Party, agreement: Agreement, answer: Answer): void {
   const { instance, round: number } = agreement;
-  const round = agreement.rounds.get(number);
+  const round = agreement.isHalted ? null : agreement.rounds.get(number);
   if (coinNameIn(answer)?.round !== number || !round?.union || round.coin !== 'asked') return;
   if (answer.type === 'falseShares') {
     for (const signer of answer.signers) round.shares.set(signer, null);
@@ -128,7 +128,7 @@ function begin(party: Party, agreement: Agreement, round: number, value: Bit): v
 function advance(party: Party, agreement: Agreement, number: number): void {
   const { rules, voters, confirms } = party;
   const n = voters.length;
-  const round = roundOf(agreement, number);
+  const round = roundOf(party, agreement, number);
   const { bvals, bin } = round;
   const at = { instance: agreement.instance, round: number };
   const hasSaid = (kind: AgreementStatement['kind'], value?: Bit): boolean =>
@@ -156,10 +156,8 @@ function advance(party: Party, agreement: Agreement, number: number): void {
     if (confirms && !hasSaid('CONF')) state(party, agreement, { kind: 'CONF', ...at, values });
     round.union = confirms ? rules.unionOf(round.confs.values(), bin, n) : values;
     if (!round.union) return;
-    if (!hasSaid('COIN')) {
-      state(party, agreement, { kind: 'COIN', ...at });
-      note(party, { note: 'shareReleased', ...at, values: round.union });
-    }
+    note(party, { note: 'valuesFixed', ...at, values: round.union });
+    if (!hasSaid('COIN')) state(party, agreement, { kind: 'COIN', ...at });
   }
   if (round.coin !== null || isLastRound(agreement)) return;
   const shares = [...round.shares.values()].filter((share) => share !== null);
@@ -171,10 +169,10 @@ function advance(party: Party, agreement: Agreement, number: number): void {
 /** CC8: ends the present round. */
 function conclude(party: Party, agreement: Agreement, union: readonly Bit[], coin: Bit): void {
   const { instance, round } = agreement;
-  Object.assign(roundOf(agreement, round), { union, coin });
+  Object.assign(roundOf(party, agreement, round), { union, coin });
   const value = party.rules.nextEstimate(union, coin);
   if (party.rules.decides(union, coin)) {
-    decide(party, agreement, { kind: 'DECIDED', instance, round, value }, 'coin');
+    decide(party, agreement, { kind: 'DECIDED', instance, round, value });
   }
   if (!isLastRound(agreement)) begin(party, agreement, round + 1, value);
 }
@@ -190,31 +188,29 @@ function onDecided(party: Party, agreement: Agreement, signer: ReplicaId, body: 
   const alike = [...agreement.told.values()].filter(({ value }) => value === body.value);
   if (rules.believes(alike.length, voters.length)) {
     const round = Math.max(agreement.round, ...alike.map((one) => one.round));
-    decide(party, agreement, { ...body, round }, 'told');
+    decide(party, agreement, { ...body, round });
   }
   if (agreement.decided && rules.halts(alike.length, voters.length)) {
     agreement.isHalted = true;
     agreement.said = [agreement.decided];
-    agreement.rounds.clear();
     return persist(party, agreement);
   }
-  for (const [number, round] of agreement.rounds)
-    if (number > body.round) standIn(round, signer, body);
+  for (const [number, round] of agreement.rounds) {
+    if (rules.standsIn(body, number)) standIn(round, signer, body);
+  }
   for (const number of agreement.rounds.keys()) advance(party, agreement, number);
 }
 
-function decide(party: Party, agreement: Agreement, body: Decided, reason: 'coin' | 'told'): void {
+function decide(party: Party, agreement: Agreement, body: Decided): void {
   if (agreement.decided) return;
   agreement.decided = body;
   state(party, agreement, body);
-  const { instance, round } = agreement;
-  note(party, { note: 'agreed', instance, round, value: body.value, reason });
 }
 
 const isLastRound = ({ decided, round }: Agreement): boolean =>
   decided !== null && round >= decided.round;
 
-function roundOf({ rounds, told }: Agreement, number: number): Round {
+function roundOf({ rules }: Party, { rounds, told }: Agreement, number: number): Round {
   const known = rounds.get(number);
   if (known) return known;
   const round: Round = {
@@ -226,7 +222,7 @@ function roundOf({ rounds, told }: Agreement, number: number): Round {
     union: null,
     coin: null,
   };
-  for (const [signer, body] of told) if (number > body.round) standIn(round, signer, body);
+  for (const [signer, body] of told) if (rules.standsIn(body, number)) standIn(round, signer, body);
   rounds.set(number, round);
   return round;
 }

@@ -5,6 +5,7 @@
  */
 import { faultsTolerated } from '../../contract/quorum.ts';
 import type { Bit } from '../../contract/instances.ts';
+import type { Decided } from './messages.ts';
 
 export type Rules = typeof import('./rules.ts');
 
@@ -45,6 +46,11 @@ export function nextEstimate(union: readonly Bit[], coin: Bit): Bit {
 /** CC8: the others end this round with the same single value, or with both, and then take the coin. */
 export function decides(union: readonly Bit[], coin: Bit): boolean {
   return union.length === 1 && union[0] === coin;
+}
+
+/** CC9: a replica that has decided sends nothing in later rounds. The others count its DECIDED there instead. */
+export function standsIn(decided: Decided, round: number): boolean {
+  return round > decided.round;
 }
 
 /** CC9: one of f + 1 is honest. */

@@ -1,5 +1,6 @@
 /** The only place that names concrete protocols: one line each. */
 import { more } from '#more-protocols';
+import { benOr } from './benor/protocol.ts';
 import type { Form, Protocol } from './contract/protocol.ts';
 import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
 import { fastPaxos, multiPaxos, paxos } from './paxos/protocol.ts';
@@ -19,6 +20,7 @@ export const protocols = {
   hotstuff: hotStuff,
   jolteon,
   basichotstuff: basicHotStuff,
+  benor: benOr,
   ...more,
 } as const;
 

@@ -56,7 +56,7 @@ export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
  * - `deliver`, `drop`, `repeat`: one packet on its way arrives now, is lost, or gets a copy. It is the `nth` from one
  *   machine to the other, counted from 0 in the order of sending
  * - `pick`: one message on its way arrives now, or is lost: the oldest from one machine to the other that has all the
- *   fields of `where`, at any depth. The rest of its packet stays on its way
+ *   fields of `where`. Of nested fields with one name, the outermost counts. The rest of its packet stays on its way
  * - `hold`, `release`: in between, that packet does not arrive by itself
  * - `deliverAll`: during a freeze, packets that are not held arrive until the next step, and so do the answers
  * - `dropAll`: all packets between machines that are not held are lost

@@ -25,14 +25,19 @@ export interface Transit {
 
 type Where = Extract<Step, { type: 'pick' }>['where'];
 
-/** Whether `value`, or an object inside it, has this field with this content. */
-function has(value: unknown, field: string, content: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  return Object.entries(value).some(
-    ([name, inner]) =>
-      (name === field && JSON.stringify(inner) === JSON.stringify(content)) ||
-      has(inner, field, content),
+/** The content of the least deeply nested field of this name in `objects`. */
+function fieldOf(objects: readonly unknown[], name: string): unknown {
+  const fields = objects.flatMap((one) =>
+    typeof one === 'object' ? Object.entries(one ?? {}) : [],
   );
+  if (fields.length === 0) return undefined;
+  const found = fields.find(([key]) => key === name);
+  return found
+    ? found[1]
+    : fieldOf(
+        fields.map(([, inner]) => inner),
+        name,
+      );
 }
 
 /** The oldest matching message as a packet of its own, the packet that it is in, and what is left of that one. */
@@ -41,7 +46,9 @@ export function pickFrom(
   where: Where,
 ): { readonly one: Transit; readonly picked: Packet; readonly rest: Packet | null } | null {
   const matches = (message: unknown): boolean =>
-    Object.entries(where).every(([field, content]) => has(message, field, content));
+    Object.entries(where).every(
+      ([field, content]) => JSON.stringify(fieldOf([message], field)) === JSON.stringify(content),
+    );
   for (const one of transit) {
     if (one.packet.type !== 'envelope') continue;
     const { envelope } = one.packet;

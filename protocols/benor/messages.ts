@@ -1,0 +1,51 @@
+/** The messages of Ben-Or. The protocol needs no signatures; Synod adds them so that two-faced votes leave evidence. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import { bitSchema } from '../contract/instances.ts';
+import { signedSchema, type Signed } from '../kit/signed.ts';
+
+/** With more replicas, the flips agree so rarely that an instance takes hours. Eleven tolerate two liars. */
+export const votersMax = 11;
+
+const place = { instance: integerSchema, phase: integerSchema };
+const report = v.strictObject({ kind: v.literal('REPORT'), ...place, value: bitSchema });
+const proposal = v.strictObject({
+  kind: v.literal('PROPOSAL'),
+  ...place,
+  value: v.nullable(bitSchema),
+});
+const decided = v.strictObject({
+  kind: v.literal('DECIDED'),
+  instance: integerSchema,
+  value: bitSchema,
+});
+
+export type Vote = v.InferOutput<typeof report | typeof proposal>;
+export type BenOrStatement = Vote | v.InferOutput<typeof decided>;
+
+export const statementSchema = signedSchema(v.variant('kind', [report, proposal, decided]));
+
+/** BO10: the votes of others that led to this message. They count for nothing; they can only convict their signers. */
+const saw = v.pipe(v.array(statementSchema), v.maxLength(votersMax));
+
+export interface Said {
+  readonly type: BenOrStatement['kind'];
+  readonly statement: Signed<BenOrStatement>;
+  readonly saw: readonly Signed<BenOrStatement>[];
+}
+
+/** BO8: the sender is in this phase, or 0 without an input, and asks for what it may have missed. */
+export interface Status {
+  readonly type: 'STATUS';
+  readonly instance: number;
+  readonly phase: number;
+}
+
+export type BenOrMessage = Said | Status;
+
+export const messageSchema: v.GenericSchema<unknown, BenOrMessage> = v.variant('type', [
+  v.strictObject({ type: v.literal('REPORT'), statement: signedSchema(report), saw }),
+  v.strictObject({ type: v.literal('PROPOSAL'), statement: signedSchema(proposal), saw }),
+  v.strictObject({ type: v.literal('DECIDED'), statement: signedSchema(decided), saw }),
+  v.strictObject({ type: v.literal('STATUS'), ...place }),
+]);

@@ -1,0 +1,101 @@
+/** Ben-Or as the registry knows it. */
+import { signedRequestSchema } from '../contract/client.ts';
+import type { Protocol } from '../contract/protocol.ts';
+import { crashTerms, type SizeView, type Terms } from '../contract/terms.ts';
+import { seconds } from '../contract/words.ts';
+import { benOrEvents, type BenOrNote } from './events.ts';
+import { accountability } from './evidence.ts';
+import { messageSchema, votersMax, type BenOrMessage } from './messages.ts';
+import { createReplica } from './replica.ts';
+import { faultsOf, thresholdsOf } from './rules.ts';
+import { instances, modelOf, switches, timers } from './setting.ts';
+import type { BenOrState } from './state.ts';
+import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
+
+const quorum = (n: number, on?: readonly string[]): number => n - faultsOf(n, modelOf(on));
+
+function size(n: number, on?: readonly string[]): SizeView {
+  const model = modelOf(on);
+  const f = faultsOf(n, model);
+  const { wait, propose, decide } = thresholdsOf(n, f, model);
+  const lies =
+    model === 'crash'
+      ? 'Lies tolerated: none. The book prints these thresholds for liars too, but they hold only for crashes.'
+      : 'Liars need n = 5f + 1 and higher thresholds than the book prints.';
+  return {
+    figures: [
+      { symbol: 'n', value: n, meaning: n === 1 ? 'seat' : 'seats' },
+      { symbol: 'f', value: f, meaning: model === 'crash' ? 'may be down' : 'may fail or lie' },
+      { symbol: 'n − f', value: wait, meaning: 'are waited for' },
+    ],
+    text: `${propose} equal reports make a proposal, and ${decide} equal proposals a decision. ${lies}`,
+  };
+}
+
+const terms: Terms = {
+  ...crashTerms,
+  roles: { ...crashTerms.roles, follower: 'voter' },
+  era: 'phase',
+  eras: 'phases',
+  votedFor: null,
+  changes: 'Coins',
+  change: 'coin',
+  onDisk: 'its input and its votes',
+  pace: ({ heartbeatTicks }) =>
+    `No timeout decides anything. A replica asks for lost messages after ${seconds(3 * heartbeatTicks)}.`,
+  size,
+  spare: (alive, n, on) => Math.max(0, alive - quorum(n, on)),
+  letters: [
+    { message: 'REPORT', letters: 'R', name: 'report', means: 'the value that its sender wants' },
+    {
+      message: 'PROPOSAL',
+      letters: 'P',
+      name: 'proposal',
+      means: 'the value that a majority reported, or nothing',
+    },
+    { message: 'DECIDED', letters: 'D', name: 'decided', means: 'its sender has decided' },
+  ],
+  dots: [{ shape: 'request', heavy: false, means: 'Asks for lost messages' }],
+  legend: { leader: null, candidate: null, follower: 'A replica, with its phase' },
+  says: ({ name }) =>
+    ({
+      REPORT: 'reports its value',
+      PROPOSAL: 'sends its proposal',
+      DECIDED: 'has decided',
+      STATUS: 'asks for lost messages',
+    })[name],
+  patience: [],
+  timers: {
+    [timers.status]: { does: 'Ask for lost messages' },
+    [timers.toss]: { does: 'Flip the coin' },
+  },
+  countsCommands: false,
+};
+
+export const benOr: Protocol<BenOrMessage, BenOrState, BenOrNote> = {
+  name: 'benor',
+  title: 'Ben-Or',
+  promise: 'No leader and no timeout. If the replicas cannot agree, each flips its own coin.',
+  terms,
+  instances,
+  version: 1,
+  message: messageSchema,
+  counts,
+  clientMessage: signedRequestSchema,
+  events: benOrEvents,
+  signed: true,
+  accountability,
+  // Fewer than three tolerate no crash.
+  votersMin: 3,
+  votersMax,
+  quorum,
+  switches,
+  repliesNeeded: (n, on) => (modelOf(on) === 'crash' ? 1 : faultsOf(n, 'byzantine') + 1),
+  reads: () => [],
+  operations: ['propose', 'toss'],
+  create: (context) => createReplica(context),
+  harness: async () => (await import('./testing/index.ts')).benOrHarness,
+  detail: detailSchema,
+  summarize,
+  summarizeMessage,
+};

@@ -1,0 +1,149 @@
+/** One Ben-Or replica: hands each event to its handler, resumes after a crash, and repeats lost messages. */
+import type { ReplicaId } from '../contract/ids.ts';
+import type { Bit } from '../contract/instances.ts';
+import { limits } from '../contract/limits.ts';
+import type { ReplicaContext } from '../contract/protocol.ts';
+import type { DurableState, Event, Operation, Replica } from '../contract/replica.ts';
+import {
+  createSeries,
+  decisionsFrom,
+  hearDecision,
+  recoverSeries,
+  takeInput,
+} from '../instances/series.ts';
+import type { Signed } from '../kit/signed.ts';
+import type { BenOrNote } from './events.ts';
+import type { BenOrMessage, Status, Vote } from './messages.ts';
+import { honest, type Rules } from './rules.ts';
+import { instances, modelOf, timers } from './setting.ts';
+import { phaseOf, type BenOr, type BenOrState, type OwnVotes, type Statistics } from './state.ts';
+import {
+  armStatus,
+  armToss,
+  beginPhase,
+  onDecided,
+  onFlipped,
+  onVote,
+  othersOf,
+  send,
+  statisticsKey,
+  toss,
+} from './voting.ts';
+
+export type BenOrReplica = Replica<BenOrMessage, BenOrState, BenOrNote>;
+
+/** BO8: the phases whose votes one STATUS brings back (K11). */
+const phasesRepeated = 4;
+
+export function createReplica(context: ReplicaContext, rules: Rules = honest): BenOrReplica {
+  const n = context.voters.length;
+  const model = modelOf(context.switches);
+  const state: BenOrState = {
+    series: createSeries(context, instances),
+    model,
+    thresholds: rules.thresholdsOf(n, rules.faultsOf(n, model), model),
+    step: 'input',
+    own: [],
+    heard: new Map(),
+    hasFlipped: false,
+    statistics: { phases: 0, results: [] },
+  };
+  const benOr: BenOr = { state, rules, context, effects: [] };
+  return {
+    state,
+    step(event) {
+      benOr.effects = [];
+      handle(benOr, event);
+      return benOr.effects;
+    },
+  };
+}
+
+function handle(benOr: BenOr, event: Event<BenOrMessage>): void {
+  switch (event.type) {
+    case 'start':
+      return onStart(benOr, event.durable);
+    case 'receive':
+      return onReceive(benOr, event.from, event.message);
+    case 'operate':
+      return onOperate(benOr, event.operation);
+    case 'answer':
+      if (event.answer.type === 'flipped') onFlipped(benOr, event.answer.value as Bit);
+      return;
+    case 'timeout':
+      if (event.timer === timers.status) askForMissing(benOr);
+      if (event.timer === timers.toss) toss(benOr);
+      return;
+    case 'wake':
+      if (benOr.state.step === 'toss') armToss(benOr);
+      return askForMissing(benOr);
+    case 'request':
+    case 'unverified':
+  }
+}
+
+/** BO7. */
+function onStart(benOr: BenOr, durable: DurableState): void {
+  const { state, effects } = benOr;
+  const { series } = state;
+  const kept = recoverSeries(series, durable);
+  while (kept.has(`${phaseOf(state) + 1}`)) {
+    state.own.push(kept.get(`${phaseOf(state) + 1}`) as OwnVotes);
+  }
+  state.statistics = (durable.get(statisticsKey) as Statistics | undefined) ?? state.statistics;
+  const { instance, decision } = series.open;
+  if (decision !== null) hearDecision(series, series.self, { instance, value: decision });
+  const phase = phaseOf(state);
+  if (phase > 0) {
+    state.step = state.own.at(-1)?.length === 1 ? 'REPORT' : 'PROPOSAL';
+    effects.push({ type: 'note', note: { note: 'recovered', instance, phase } });
+    repeatVotes(benOr, series.voters, phase);
+  }
+  if (durable.size > 0) askForMissing(benOr);
+  else armStatus(benOr);
+}
+
+function onOperate(benOr: BenOr, operation: Operation): void {
+  if (operation.type === 'toss') toss(benOr);
+  if (operation.type !== 'propose') return;
+  if (takeInput(benOr.state.series, operation, benOr.effects)) beginPhase(benOr, operation.value);
+}
+
+function onReceive(benOr: BenOr, from: ReplicaId, message: BenOrMessage): void {
+  if (!benOr.state.series.voters.includes(from)) return;
+  if (message.type === 'STATUS') return onStatus(benOr, from, message);
+  const { signer, body } = message.statement;
+  // The instance after the last one must still be a number that a message may have.
+  if (signer !== from || body.instance >= limits.integerMax) return;
+  if (body.kind === 'DECIDED') onDecided(benOr, from, body);
+  else onVote(benOr, message.statement as Signed<Vote>);
+}
+
+/** BO8. */
+function askForMissing(benOr: BenOr): void {
+  const { state, effects } = benOr;
+  const { instance } = state.series.open;
+  const message = { type: 'STATUS', instance, phase: phaseOf(state) } as const;
+  effects.push({ type: 'send', to: othersOf(benOr), message });
+  armStatus(benOr);
+}
+
+/** BO8. */
+function onStatus(benOr: BenOr, from: ReplicaId, { instance, phase }: Status): void {
+  const { series } = benOr.state;
+  for (const decision of decisionsFrom(series, instance)) {
+    send(benOr, [from], { kind: 'DECIDED', ...decision });
+  }
+  if (instance === series.open.instance && phase > 0) repeatVotes(benOr, [from], phase);
+}
+
+function repeatVotes(benOr: BenOr, to: readonly ReplicaId[], first: number): void {
+  const { own, series } = benOr.state;
+  const { instance } = series.open;
+  own.slice(first - 1, first - 1 + phasesRepeated).forEach(([report, proposal], i) => {
+    const phase = first + i;
+    send(benOr, to, { kind: 'REPORT', instance, phase, value: report });
+    if (proposal === undefined) return;
+    send(benOr, to, { kind: 'PROPOSAL', instance, phase, value: proposal });
+  });
+}

@@ -1,0 +1,98 @@
+/**
+ * The rules of Ben-Or's protocol (PODC 1983) as pure functions. A phase has two steps. First every replica reports its
+ * value. Then it proposes the value that enough reports had, or none. Enough proposals decide a value, fewer make a
+ * replica adopt it, and without any it flips a coin.
+ */
+import type { Bit } from '../contract/instances.ts';
+import { crashesTolerated } from '../contract/quorum.ts';
+
+/** The paper's protocol A tolerates crashes, and its protocol B lies. */
+export type Model = 'crash' | 'byzantine';
+
+/** n ≥ 2f + 1 for crashes, n ≥ 5f + 1 for lies. */
+export const faultsOf = (n: number, model: Model): number =>
+  model === 'crash' ? crashesTolerated(n) : Math.floor((n - 1) / 5);
+
+/** How many distinct replicas each rule needs. */
+export interface Thresholds {
+  /** BO1, BO3: reports or proposals to wait for. More may never come. */
+  readonly wait: number;
+  /** BO2: equal reports for a proposal. Two such sets share an honest replica, so only one value is proposed. */
+  readonly propose: number;
+  /** BO3: equal proposals to adopt their value. One of them is honest. */
+  readonly adopt: number;
+  /** BO3: equal proposals to decide. Every other replica then hears enough of them to adopt. */
+  readonly decide: number;
+  /** BO6: announcements to believe a decision. One of them is honest. */
+  readonly believe: number;
+  /** BO6: announcements to leave the instance. Enough of them are honest to convince everybody. */
+  readonly halt: number;
+  /** BO9: announcements to skip to a later instance. The same holds. */
+  readonly skip: number;
+}
+
+export function thresholdsOf(n: number, f: number, model: Model): Thresholds {
+  const wait = n - f;
+  if (model === 'crash') {
+    const propose = Math.floor(n / 2) + 1;
+    return { wait, propose, adopt: 1, decide: f + 1, believe: 1, halt: 1, skip: 1 };
+  }
+  const most = Math.floor((n + f) / 2) + 1;
+  const announced = { believe: f + 1, halt: n - f, skip: 2 * f + 1 };
+  return { wait, propose: most, adopt: f + 1, decide: most, ...announced };
+}
+
+/** The more frequent value of `votes`, and how often it occurs. */
+function leading(votes: readonly (Bit | null)[]): { value: Bit; count: number } {
+  const zeros = votes.filter((vote) => vote === 0).length;
+  const ones = votes.filter((vote) => vote === 1).length;
+  return ones > zeros ? { value: 1, count: ones } : { value: 0, count: zeros };
+}
+
+/** BO2: the proposal after the first n − f reports; `null` stands for none. */
+export function proposalOf(reports: readonly (Bit | null)[], { propose }: Thresholds): Bit | null {
+  const { value, count } = leading(reports);
+  return count >= propose ? value : null;
+}
+
+export type Outcome =
+  | { readonly type: 'decide' | 'adopt'; readonly value: Bit }
+  | { readonly type: 'flip' };
+
+/** BO3: what follows from the first n − f proposals. */
+export function outcomeOf(proposals: readonly (Bit | null)[], thresholds: Thresholds): Outcome {
+  const { value, count } = leading(proposals);
+  if (count >= thresholds.decide) return { type: 'decide', value };
+  return count >= thresholds.adopt ? { type: 'adopt', value } : { type: 'flip' };
+}
+
+/** BO4: where the next value comes from if the proposals give none. `reports` begins with the replica's own. */
+export const nextValue = (_reports: readonly Bit[]): Bit | 'flip' => 'flip';
+
+/**
+ * BO4 without a coin: the replica takes the last report that it counted. This is as safe as a flip. But it is
+ * deterministic, so some order of messages never lets it decide (Fischer, Lynch and Paterson, 1985).
+ */
+export const nextValueWithoutCoin: typeof nextValue = (reports) => reports.at(-1) ?? 0;
+
+/** BO5: a replica keeps messages of at most this many later phases. */
+export const phasesAhead = 64;
+
+/** BO5: the phase for which a message of `phase` counts at a replica in phase `own`; `null`: it is dropped. */
+export const countsFor = (phase: number, own: number): number | null =>
+  phase >= own && phase <= own + phasesAhead ? phase : null;
+
+/** BO7: whether a vote is written to the disk before it is sent. */
+export const isDurable = (_kind: 'REPORT' | 'PROPOSAL'): boolean => true;
+
+/** The rules that a replica calls. Planted bugs and variants replace some of them. */
+export const honest = {
+  faultsOf,
+  thresholdsOf,
+  proposalOf,
+  outcomeOf,
+  nextValue,
+  countsFor,
+  isDurable,
+};
+export type Rules = typeof honest;

@@ -1,0 +1,31 @@
+/** What all replicas of an epoch share. */
+import type { Instances } from '../contract/instances.ts';
+import type { Switch } from '../contract/switches.ts';
+import type { Model } from './rules.ts';
+
+export const instances: Instances = { values: ['tea', 'soup'], inputs: 'all' };
+
+export const byzantineSwitch = 'byzantine';
+export const tossSwitch = 'toss-by-hand';
+
+export const switches: readonly Switch[] = [
+  {
+    name: byzantineSwitch,
+    title: 'Thresholds for liars',
+    gives:
+      'One replica of six may lie. The book promises this, but it prints the thresholds for crashes, which one liar breaks.',
+    costs: 'It needs n = 5f + 1 seats, so it tolerates fewer crashes.',
+    votersMin: 6,
+  },
+  {
+    name: tossSwitch,
+    title: 'Flip by hand',
+    gives: 'People flip their replica’s coin themselves.',
+    costs: 'A replica waits for its person. After the longest timeout, it flips by itself.',
+  },
+];
+
+export const modelOf = (on: readonly string[] = []): Model =>
+  on.includes(byzantineSwitch) ? 'byzantine' : 'crash';
+
+export const timers = { status: 'status', toss: 'toss' } as const;

@@ -1,0 +1,66 @@
+/** The state of one Ben-Or replica, as plain data. */
+import type { ReplicaId } from '../contract/ids.ts';
+import type { Bit } from '../contract/instances.ts';
+import type { ReplicaContext } from '../contract/protocol.ts';
+import type { Effect } from '../contract/replica.ts';
+import type { Series } from '../instances/series.ts';
+import type { Signed } from '../kit/signed.ts';
+import type { BenOrNote } from './events.ts';
+import type { BenOrMessage, Vote } from './messages.ts';
+import type { Model, Rules, Thresholds } from './rules.ts';
+
+/** What a replica waits for: its person's input, n − f votes of a kind, its person's flip, or the host's. */
+export const steps = ['input', 'REPORT', 'PROPOSAL', 'toss', 'flip'] as const;
+
+/** The first vote of each sender, in the order of arrival. */
+export type Tally = Map<ReplicaId, Signed<Vote>>;
+export type Tallies = Readonly<Record<Vote['kind'], Tally>>;
+
+/** A replica's own votes in one phase; the proposal is absent until it is made. */
+export type OwnVotes = readonly [report: Bit] | readonly [report: Bit, proposal: Bit | null];
+
+/** Decided instances that a replica remembers for the histogram. */
+export const resultsMax = 48;
+
+/** For screens only. */
+export type Statistics = {
+  /** The phases that the replica took part in, over all instances that it has left. */
+  readonly phases: number;
+  readonly results: readonly (readonly [instance: number, input: Bit | null, phase: number])[];
+};
+
+export interface BenOrState {
+  readonly series: Series;
+  readonly model: Model;
+  readonly thresholds: Thresholds;
+  step: (typeof steps)[number];
+  /** On the disk: its votes in the open instance, by phase from 1. The last one is the phase that it is in. */
+  own: OwnVotes[];
+  /** By instance and phase: the open instance and the next, up to `phasesAhead` phases of each. */
+  readonly heard: Map<number, Map<number, Tallies>>;
+  /** Whether its present value came from its coin. */
+  hasFlipped: boolean;
+  /** On the disk. */
+  statistics: Statistics;
+}
+
+/** What a handler works with. */
+export interface BenOr {
+  readonly state: BenOrState;
+  readonly rules: Rules;
+  readonly context: ReplicaContext;
+  effects: Effect<BenOrMessage, BenOrNote>[];
+}
+
+/** 0 until the replica has an input. */
+export const phaseOf = ({ own }: Readonly<BenOrState>): number => own.length;
+
+/** The votes of this kind that count in the present phase: the replica's own, and the first others up to n − f. */
+export function counted(state: Readonly<BenOrState>, kind: Vote['kind']): Signed<Vote>[] {
+  const { series, heard, thresholds } = state;
+  const tally = heard.get(series.open.instance)?.get(Math.max(1, phaseOf(state)))?.[kind];
+  if (!tally) return [];
+  const own = tally.get(series.self);
+  const others = [...tally.values()].filter((vote) => vote !== own).slice(0, thresholds.wait - 1);
+  return own ? [own, ...others] : others;
+}

@@ -1,0 +1,76 @@
+/** A Ben-Or replica and its messages as a screen shows them, and how its messages are counted. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import type { Counts } from '../contract/counts.ts';
+import { bitSchema } from '../contract/instances.ts';
+import type { Frozen, MessageSummary, ReplicaSummary } from '../contract/summary.ts';
+import { announcersOf, summarizeSeries } from '../instances/series.ts';
+import type { BenOrMessage } from './messages.ts';
+import { counted, phaseOf, resultsMax, steps, type BenOrState } from './state.ts';
+
+const resultSchema = v.strictTuple([integerSchema, v.nullable(bitSchema), integerSchema]);
+
+export const detailSchema = v.strictObject({
+  step: v.picklist(steps),
+  hasFlipped: v.boolean(),
+  phases: integerSchema,
+  results: v.pipe(v.array(resultSchema), v.maxLength(resultsMax)),
+});
+export type BenOrDetail = Frozen<v.InferOutput<typeof detailSchema>>;
+
+export const detailOf = ({ detail }: ReplicaSummary) => detail as BenOrDetail | undefined;
+
+export function summarize(state: Readonly<BenOrState>): ReplicaSummary {
+  const { series, step, hasFlipped, thresholds, statistics, own } = state;
+  const { instance, decision } = series.open;
+  const tallies = (['REPORT', 'PROPOSAL'] as const).map((name) => ({
+    name,
+    needed: thresholds.wait,
+    votes: counted(state, name).map(({ signer, body }) => ({ from: signer, value: body.value })),
+  }));
+  const answered =
+    decision === null
+      ? tallies.find(({ name }) => name === step)?.votes.map(({ from }) => from)
+      : announcersOf(series, { instance, value: decision });
+  const isMissing = (id: typeof series.self) => id !== series.self && !answered?.includes(id);
+  const waitsFor = answered ? series.voters.filter(isMissing) : [];
+  const value = own.at(-1)?.[0] ?? null;
+  return {
+    ...summarizeSeries(series, { phase: phaseOf(state), value, tallies, waitsFor }),
+    detail: { step, hasFlipped, ...statistics } satisfies BenOrDetail,
+  };
+}
+
+export function summarizeMessage(message: BenOrMessage): MessageSummary {
+  const { type: name } = message;
+  if (message.type === 'STATUS') return { name, term: null, shape: 'request', heavy: false };
+  const { body } = message.statement;
+  return { name, term: 'phase' in body ? body.phase : null, shape: 'request', heavy: true };
+}
+
+export const counts: Counts<BenOrMessage> = {
+  per: 'phase',
+  kinds: [
+    { id: 'REPORT', title: 'reports' },
+    { id: 'PROPOSAL', title: 'proposals' },
+  ],
+  apart: [
+    { id: 'DECIDED', title: 'announcements: n(n − 1) for each decision' },
+    { id: 'STATUS', title: 'questions for lost messages, with answers' },
+  ],
+  formulas: [
+    {
+      title: 'in each phase',
+      text: '2n(n − 1)',
+      perDecision: (n) => ({ REPORT: n * (n - 1), PROPOSAL: n * (n - 1) }),
+    },
+  ],
+  decided: (summary) => (detailOf(summary)?.phases ?? 0) + summary.term,
+  sorter() {
+    let isAnswer = false;
+    return {
+      begin: (cause) => void (isAnswer = cause?.message.type === 'STATUS'),
+      sort: (_, { type }) => (isAnswer ? 'STATUS' : type),
+    };
+  },
+};

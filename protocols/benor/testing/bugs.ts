@@ -1,0 +1,104 @@
+/** The classic mistakes. Each is the honest protocol with a rule replaced: the checkers must notice. */
+import type { Bug, Variant } from '../../checking/harness.ts';
+import { majority } from '../../contract/quorum.ts';
+import type { BenOrNote } from '../events.ts';
+import type { BenOrMessage } from '../messages.ts';
+import { createReplica } from '../replica.ts';
+import { honest, nextValueWithoutCoin, type Rules, type Thresholds } from '../rules.ts';
+import { byzantineSwitch } from '../setting.ts';
+import type { BenOrState } from '../state.ts';
+
+type BenOrBug = Bug<BenOrMessage, BenOrState, BenOrNote>;
+
+function replacing(replaced: Partial<Rules>): Pick<BenOrBug, 'create'> {
+  const rules = { ...honest, ...replaced };
+  return { create: (context) => createReplica(context, rules) };
+}
+
+const thresholds = (replaced: (n: number, f: number) => Partial<Thresholds>) =>
+  replacing({
+    thresholdsOf: (n, f, model) => ({ ...honest.thresholdsOf(n, f, model), ...replaced(n, f) }),
+  });
+
+const safety = { breaks: 'safety', scripts: [] } as const;
+const liveness = { breaks: 'liveness', scripts: [] } as const;
+const withLiars = { ...safety, switches: [byzantineSwitch] };
+
+export const bugs: readonly BenOrBug[] = [
+  {
+    name: 'crash-thresholds-for-liars',
+    title: 'The thresholds for crashes are used against liars',
+    seenIn: 'the book',
+    ...withLiars,
+    ...thresholds((n, f) => ({ propose: majority(n), adopt: 1, decide: f + 1 })),
+  },
+  {
+    name: 'decides-at-f-plus-one',
+    title: 'Against liars, f + 1 proposals decide',
+    seenIn: 'BO3',
+    ...withLiars,
+    ...thresholds((_, f) => ({ decide: f + 1 })),
+  },
+  {
+    name: 'one-announcement-believed',
+    title: 'Against liars, one DECIDED is believed',
+    seenIn: 'BO6',
+    ...withLiars,
+    ...thresholds(() => ({ believe: 1 })),
+  },
+  {
+    name: 'waits-for-all',
+    title: 'A replica waits for n votes instead of n − f',
+    seenIn: 'BO1',
+    ...liveness,
+    ...thresholds((n) => ({ wait: n })),
+  },
+  {
+    name: 'majority-of-those-heard',
+    title: 'A majority of the n − f reports makes a proposal',
+    seenIn: 'BO2',
+    ...safety,
+    ...thresholds((n, f) => ({ propose: majority(n - f) })),
+  },
+  {
+    name: 'flips-despite-proposal',
+    title: 'A replica flips although it heard a proposal',
+    seenIn: 'BO3',
+    ...safety,
+    ...thresholds((_, f) => ({ adopt: f + 1 })),
+  },
+  {
+    name: 'phase-not-compared',
+    title: 'Votes of earlier phases count for the present one',
+    seenIn: 'BO5',
+    ...safety,
+    ...replacing({ countsFor: (phase, own) => honest.countsFor(Math.max(phase, own), own) }),
+  },
+  {
+    name: 'proposal-not-persisted',
+    title: 'A proposal is not written to the disk',
+    seenIn: 'BO7',
+    ...safety,
+    ...replacing({ isDurable: (kind) => kind === 'REPORT' }),
+  },
+  {
+    name: 'coin-is-own-value',
+    title: 'Instead of a flip, a replica keeps its value',
+    seenIn: 'BO4; Fischer, Lynch and Paterson',
+    ...liveness,
+    ...replacing({ nextValue: ([own]) => own ?? 0 }),
+  },
+];
+
+export const variants: readonly Variant<BenOrMessage, BenOrState, BenOrNote>[] = [
+  {
+    name: 'coin-off',
+    title: 'Instead of a flip, a replica takes the last report that it counted',
+    ...replacing({ nextValue: nextValueWithoutCoin }),
+  },
+  {
+    name: 'one-liar-at-any-size',
+    title: 'The thresholds for one liar, even with fewer than six replicas',
+    ...replacing({ thresholdsOf: (n) => honest.thresholdsOf(n, 1, 'byzantine') }),
+  },
+];

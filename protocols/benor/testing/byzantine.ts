@@ -1,0 +1,152 @@
+/** The lies OL1 to OL5, and the general lies that make sense without a leader and without clients. */
+import { editSends, halfOf, send, split, victimsOf } from '../../byzantine/edits.ts';
+import { genericBehaviours } from '../../byzantine/menu.ts';
+import { forge, type Mutator } from '../../byzantine/mutator.ts';
+import type { BehaviourKind, LiarsRoom } from '../../checking/behaviour.ts';
+import { otherThan, type Bit } from '../../contract/instances.ts';
+import { limits } from '../../contract/limits.ts';
+import { say } from '../../kit/signed.ts';
+import type { BenOrNote } from '../events.ts';
+import type { BenOrMessage, BenOrStatement, Said } from '../messages.ts';
+import type { BenOrState } from '../state.ts';
+
+type Kind = BehaviourKind<BenOrMessage, BenOrState, BenOrNote>;
+
+/** The message with these fields changed, signed again by its sender. */
+function changed(
+  message: Said,
+  fields: Partial<Record<'instance' | 'phase', number>> & { value?: Bit },
+): Said {
+  const { signer, body } = message.statement;
+  return { ...message, statement: say(signer, { ...body, ...fields } as BenOrStatement) };
+}
+
+const forecast = (within: string, beyond: string) => (room: LiarsRoom) =>
+  room.liars <= room.f ? within : `${beyond} These thresholds tolerate ${room.f} liars.`;
+
+/** Tells one half of the others 0, and the other half 1. */
+const twoFaced =
+  (type: Said['type']): Kind['begin'] =>
+  (behaviour, liar) => {
+    const half = halfOf(behaviour, liar);
+    return editSends(victimsOf({ ...behaviour, to: null }, liar), (message, to) =>
+      message.type === type
+        ? split(to, half).flatMap((some, i) =>
+            send(some, changed(message, { value: otherThan(i as Bit) })),
+          )
+        : send(to, message),
+    );
+  };
+
+const own: readonly Kind[] = [
+  {
+    id: 'OL1',
+    title: 'Report tea to some, and soup to the others',
+    forecast: forecast(
+      'Still only one value can be proposed. The others show each other your two reports.',
+      'Both values can be proposed in one phase, and then both can be decided.',
+    ),
+    convictedBy: ['E2'],
+    begin: twoFaced('REPORT'),
+  },
+  {
+    id: 'OL2',
+    title: 'Propose tea to some, and soup to the others',
+    forecast: forecast(
+      'Nobody adopts a value for liars alone. The others show each other your two proposals.',
+      'Each half adopts what you tell it, even after a decision.',
+    ),
+    convictedBy: ['E2'],
+    begin: twoFaced('PROPOSAL'),
+  },
+  {
+    id: 'OL3',
+    title: 'Propose your own input without a majority',
+    forecast: forecast(
+      'Nobody adopts a value for liars alone. Nobody can prove what you heard.',
+      'The others adopt your value, even after a decision for the other one.',
+    ),
+    convictedBy: [],
+    begin: (behaviour, liar) =>
+      editSends(victimsOf(behaviour, liar), (message, to) => {
+        const value = liar.state.series.open.input;
+        const isChanged = message.type === 'PROPOSAL' && value !== null;
+        return send(to, isChanged ? changed(message, { value }) : message);
+      }),
+  },
+  {
+    id: 'OL4',
+    title: 'Load your coin: it always shows your input',
+    forecast: () => 'Nothing false is decided, but it may take longer. Nobody can prove it.',
+    convictedBy: [],
+    begin: (_, liar) => (event, step) => {
+      const value = liar.state.series.open.input;
+      const isLoaded = event.type === 'answer' && value !== null;
+      return step(isLoaded ? { type: 'answer', answer: { type: 'flipped', value } } : event);
+    },
+  },
+  {
+    id: 'OL5',
+    title: 'Announce your own input as the decision',
+    forecast: forecast(
+      'Nobody believes it: that takes f + 1 announcements.',
+      'The others believe it at once, even if another value is decided.',
+    ),
+    convictedBy: [],
+    begin: (behaviour, liar) =>
+      editSends(victimsOf(behaviour, liar), (message, to) => {
+        if (message.type === 'DECIDED') return [];
+        const { instance, input: value } = liar.state.series.open;
+        if (message.type !== 'REPORT' || value === null) return send(to, message);
+        const statement = say(liar.self, { kind: 'DECIDED', instance, value } as const);
+        const announcement: BenOrMessage = { type: 'DECIDED', statement, saw: [] };
+        return [announcement, message].flatMap((one) => send(to, one));
+      }),
+  },
+];
+
+const mutator: Mutator<BenOrMessage> = {
+  mutations(message) {
+    if (message.type === 'STATUS')
+      return [
+        { ...message, instance: 0 },
+        { ...message, phase: 1 },
+      ];
+    const { body } = message.statement;
+    const others = [{ value: otherThan(body.value ?? 0) }, { instance: body.instance + 1 }];
+    const phases = 'phase' in body ? [body.phase + 1, Math.max(0, body.phase - 1)] : [];
+    const all = [...others, ...phases.map((phase) => ({ phase }))];
+    return all.map((fields) => changed(message, fields));
+  },
+  withHugeView(message) {
+    const huge = limits.integerMax - 2;
+    if (message.type === 'STATUS') return { ...message, phase: huge };
+    return changed(message, message.type === 'DECIDED' ? { instance: huge } : { phase: huge });
+  },
+  forge,
+  corrupt: () => null,
+  withoutClient: (message) => message,
+};
+
+/** The general lies, with the forecasts that hold here. */
+const general: Readonly<Record<string, Kind['forecast'] | null>> = {
+  G1: ({ n, liars }) => `It counts as crashed: ${n - liars} of ${n} still answer.`,
+  G2: () => 'The replicas that it ignores count the votes of others.',
+  G3: () => 'Nothing: nobody waits for the slowest replicas.',
+  G4: null,
+  G5: null,
+  G6: null,
+  G9: forecast('Each half hears other votes, which is safe.', 'Two halves can decide differently.'),
+  G10: forecast('It may vote twice, which is safe.', 'It may vote twice, and undo a decision.'),
+  G15: null,
+  G16: forecast('Nobody moves for one replica.', 'The others skip to its instance.'),
+  G18: null,
+  MU1: null,
+};
+
+export const behaviours: readonly Kind[] = [
+  ...own,
+  ...genericBehaviours<BenOrMessage, BenOrState, BenOrNote>(mutator)
+    .filter(({ id }) => id in general)
+    .map((kind) => ({ ...kind, forecast: general[kind.id] ?? kind.forecast })),
+];

@@ -1,0 +1,19 @@
+/** Tells "stuck" from "unlucky": searches for a loop of phases that no flip can end. */
+import type { Violation } from '../../checking/checker.ts';
+import { findLasso } from '../../checking/lasso.ts';
+import type { ReplicaContext } from '../../contract/protocol.ts';
+import type { BenOrReplica } from '../replica.ts';
+import { Lockstep, splitter } from './lockstep.ts';
+
+/** Three replicas against the splitter. All their flips agree, which is the best luck that they can have. */
+export function findLivelock(create: (context: ReplicaContext) => BenOrReplica): Violation | null {
+  const run = new Lockstep(create, [0, 0, 1], () => 0);
+  const lasso = findLasso(() => {
+    run.exchange(splitter);
+    run.exchange(splitter);
+    // At the start of a phase, the values determine everything that follows.
+    return run.decisions.size > 0 ? null : run.votes.join();
+  }, 9);
+  const text = `the same values return every ${lasso?.loop} phases although every message arrives`;
+  return lasso && { id: 'I17', text };
+}

@@ -1,0 +1,79 @@
+/** Real replicas that take each step together, while an adversary chooses whom each of them hears. */
+import type { ReplicaId } from '../../contract/ids.ts';
+import type { Bit } from '../../contract/instances.ts';
+import type { ReplicaContext } from '../../contract/protocol.ts';
+import type { Event } from '../../contract/replica.ts';
+import { Service } from '../../contract/service.ts';
+import { profiles } from '../../contract/timing.ts';
+import type { BenOrMessage, Said } from '../messages.ts';
+import type { BenOrReplica } from '../replica.ts';
+
+/** The order in which the replica at `place` hears the others. `votes` are those of this step, by place. */
+export type Order = (place: number, votes: readonly (Bit | null)[]) => readonly number[];
+
+/** Everybody first hears the replicas that disagree with it most. */
+export const splitter: Order = (place, votes) => {
+  const others = votes.map((_, i) => i).filter((i) => i !== place);
+  const differing = others.find((i) => votes[i] !== votes[place]);
+  return differing === undefined ? others : [differing, ...others.filter((i) => i !== differing)];
+};
+
+export class Lockstep {
+  /** By place: the decision of each replica that has made one. */
+  readonly decisions = new Map<number, { readonly value: Bit; readonly phase: number }>();
+  readonly #voters: readonly ReplicaId[];
+  readonly #replicas: readonly BenOrReplica[];
+  readonly #flip: (place: number) => number;
+  /** The newest message of each replica. */
+  readonly #said: Said[] = [];
+
+  constructor(
+    create: (context: ReplicaContext) => BenOrReplica,
+    inputs: readonly Bit[],
+    flip: (place: number) => number,
+  ) {
+    const voters = (this.#voters = inputs.map((_, i) => `${i}`.padStart(32, '0') as ReplicaId));
+    const service = new Service();
+    this.#replicas = voters.map((self) => create({ self, voters, timing: profiles.fast, service }));
+    this.#flip = flip;
+    inputs.forEach((value, place) => {
+      this.#step(place, { type: 'start', durable: new Map(), incarnation: 1 });
+      this.#step(place, { type: 'operate', operation: { type: 'propose', instance: 1, value } });
+    });
+  }
+
+  /** The votes of the coming step, by place. */
+  get votes(): (Bit | null)[] {
+    return this.#said.map(({ statement }) => statement.body.value);
+  }
+
+  get isOver(): boolean {
+    return this.decisions.size === this.#replicas.length;
+  }
+
+  /** One step of all replicas. An announcement arrives like a vote of the next step. */
+  exchange(order: Order): void {
+    const [said, { votes }] = [[...this.#said], this];
+    said.forEach((_, place) => {
+      for (const sender of [place, ...order(place, votes)]) {
+        const [from, message] = [this.#voters[sender] as ReplicaId, said[sender] as Said];
+        this.#step(place, { type: 'receive', from, message });
+      }
+    });
+  }
+
+  #step(place: number, event: Event<BenOrMessage>): void {
+    for (const effect of this.#replicas[place]?.step(event) ?? []) {
+      if (effect.type === 'send' && effect.message.type !== 'STATUS') {
+        this.#said[place] = effect.message;
+      } else if (effect.type === 'ask') {
+        this.#step(place, {
+          type: 'answer',
+          answer: { type: 'flipped', value: this.#flip(place) },
+        });
+      } else if (effect.type === 'note' && effect.note.note === 'instanceDecided') {
+        this.decisions.set(place, effect.note);
+      }
+    }
+  }
+}

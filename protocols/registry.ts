@@ -3,6 +3,7 @@ import { more } from '#more-protocols';
 import { benOr } from './benor/protocol.ts';
 import type { Form, Protocol } from './contract/protocol.ts';
 import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
+import { honeyBadger } from './honeybadger/protocol.ts';
 import { fastPaxos, multiPaxos, paxos } from './paxos/protocol.ts';
 import { pbft } from './pbft/protocol.ts';
 import { raft } from './raft/protocol.ts';
@@ -21,6 +22,7 @@ export const protocols = {
   jolteon,
   basichotstuff: basicHotStuff,
   benor: benOr,
+  honeybadger: honeyBadger,
   ...more,
 } as const;
 

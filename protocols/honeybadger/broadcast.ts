@@ -1,7 +1,7 @@
 /** The reliable broadcast of one batch (HB-2, HB-3): all honest replicas deliver the same one, or none delivers any. */
 import type { ReplicaId } from '../contract/ids.ts';
 import { mayAnswer } from '../kit/answers.ts';
-import { say } from '../kit/signed.ts';
+import { notYetSigned, say } from '../kit/signed.ts';
 import { othersThan } from '../slots/state.ts';
 import { echoedWrite, readiedWrite } from './durable.ts';
 import { digestOfPayload } from './messages.ts';
@@ -11,14 +11,14 @@ import type { Badger, Held, Proposal } from './state.ts';
 
 /** Begins the broadcast of this replica's own batch. Its ECHO is on the disk first, so it proposes only once. */
 export function broadcast(badger: Badger, proposal: Proposal, payload: Payload): void {
-  hold(badger, proposal, { digest: digestOfPayload(payload), payload });
-  sayVal(badger, proposal, othersThan(badger.state));
+  hold(badger, proposal, { digest: digestOfPayload(payload), payload, signature: notYetSigned });
+  sendVal(badger, proposal, othersThan(badger.state));
   sayEcho(badger, proposal, badger.state.setting.voters);
 }
 
 /** A statement counts for its signer, whoever has brought it (K9). */
 export function onBroadcast(badger: Badger, proposal: Proposal, message: BroadcastMessage): void {
-  const { signer, body } = message.statement;
+  const { signer, body, signature } = message.statement;
   if (message.type !== 'VAL') {
     const votes = message.type === 'ECHO' ? proposal.echoes : proposal.readies;
     if (!votes.has(signer)) votes.set(signer, body.digest);
@@ -26,21 +26,27 @@ export function onBroadcast(badger: Badger, proposal: Proposal, message: Broadca
   }
   const { state, rules } = badger;
   const { digest, n } = body;
-  if (digest === proposal.echoed?.digest) return;
+  if (digest === proposal.echoed?.digest || digest === proposal.delivered?.digest) return;
   const refuse = (reason: 'not-proposer' | 'wrong-digest' | 'second-batch'): void =>
     note(badger, { note: 'batchRefused', from: signer, n, reason });
   if (signer !== proposerOf(state, proposal)) return refuse('not-proposer');
   if (digest !== digestOfPayload(message.payload)) return refuse('wrong-digest');
-  if (!rules.mayEcho(proposal)) return refuse('second-batch');
-  hold(badger, proposal, { digest, payload: message.payload });
-  sayEcho(badger, proposal, state.setting.voters);
-  advanceBroadcast(badger, proposal);
+  const held = { digest, payload: message.payload, signature };
+  if (rules.mayEcho(proposal)) {
+    hold(badger, proposal, held);
+    sayEcho(badger, proposal, state.setting.voters);
+  } else refuse('second-batch');
+  if (proposal.delivered || digest !== rules.deliverable(proposal, state.setting.voters.length)) {
+    return advanceBroadcast(badger, proposal);
+  }
+  if (proposal.asked.size > 0) note(badger, { note: 'batchFetched', n, of: signer });
+  deliver(badger, proposal, held);
 }
 
 /** An ECHO promises the batch to all who ask for it (HB-3), also after a restart. */
 function hold({ effects }: Badger, proposal: Proposal, held: Held): void {
   proposal.echoed = held;
-  effects.push({ type: 'persist', writes: [echoedWrite(proposal, held.payload)] });
+  effects.push({ type: 'persist', writes: [echoedWrite(proposal, held)] });
 }
 
 /** HB-2, HB-3: takes every step that the ECHO and READY messages allow. */
@@ -53,29 +59,31 @@ export function advanceBroadcast(badger: Badger, proposal: Proposal): void {
     effects.push({ type: 'persist', writes: [readiedWrite(proposal, ready)] });
     sayReady(badger, proposal, voters);
   }
-  const digest = proposal.delivered ? null : rules.deliverable(proposal, voters.length);
-  if (digest === null) return;
+  const wanted = proposal.delivered ? null : rules.deliverable(proposal, voters.length);
+  if (wanted === proposal.echoed?.digest) deliver(badger, proposal, proposal.echoed);
+  fetch(badger, proposal, wanted);
+}
+
+/**
+ * HB-3: f + 1 honest replicas have echoed the batch that is `wanted`, so one of them will send it. A replica also asks
+ * for any batch that differs from its own copy: two VALs convict their proposer.
+ */
+function fetch(badger: Badger, proposal: Proposal, wanted: string | null): void {
   const { n, proposer, echoed, echoes, asked } = proposal;
-  if (echoed?.digest === digest) return deliver(badger, proposal, echoed);
-  const to = voters.filter((id) => echoes.get(id) === digest && !asked.has(id));
-  for (const id of to) asked.add(id);
-  if (to.length > 0) send(badger, to, { type: 'FETCH-BATCH', n, proposer, digest });
+  for (const [id, digest] of echoes) {
+    if (digest === echoed?.digest || (digest !== wanted && (!echoed || asked.has(id)))) continue;
+    const why = digest === wanted ? 'to deliver' : 'to compare';
+    if (asked.get(id) === why) continue;
+    asked.set(id, why);
+    send(badger, [id], { type: 'FETCH-BATCH', n, proposer, digest });
+  }
 }
 
 export function onFetchBatch(badger: Badger, from: ReplicaId, asked: FetchBatch): void {
-  const { n, proposer, digest } = asked;
-  const held = proposalAt(badger.state, asked)?.echoed;
-  if (held?.digest !== digest || !mayAnswer(badger, from, `batch ${n} ${proposer}`)) return;
-  send(badger, [from], { type: 'BATCH', n, proposer, payload: held.payload });
-}
-
-/** HB-3: any replica may send the batch. The digest shows whether it is the right one. */
-export function onBatch(badger: Badger, proposal: Proposal, payload: Payload): void {
-  const { state, rules } = badger;
-  const digest = rules.deliverable(proposal, state.setting.voters.length);
-  if (proposal.delivered || digest === null || digest !== digestOfPayload(payload)) return;
-  note(badger, { note: 'batchFetched', n: proposal.n, of: proposerOf(state, proposal) });
-  deliver(badger, proposal, { digest, payload });
+  const proposal = proposalAt(badger.state, asked);
+  if (proposal?.echoed?.digest !== asked.digest) return;
+  const what = `batch ${asked.n} ${asked.proposer}`;
+  if (mayAnswer(badger, from, what, 2)) sendVal(badger, proposal, [from]);
 }
 
 function deliver(badger: Badger, proposal: Proposal, held: Held): void {
@@ -89,7 +97,7 @@ export function repeatBroadcast(
   proposal: Proposal,
   to: readonly ReplicaId[],
 ): void {
-  if (proposal.proposer === placeOf(badger.state)) sayVal(badger, proposal, to);
+  if (proposal.proposer === placeOf(badger.state)) sendVal(badger, proposal, to);
   sayEcho(badger, proposal, to);
   sayReady(badger, proposal, to);
 }
@@ -101,10 +109,12 @@ const statementOn = (
   digest: string,
 ) => say<BroadcastStatement>(state.self, { kind, n, proposer, digest });
 
-function sayVal(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]): void {
+function sendVal(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]): void {
   if (!proposal.echoed) return;
-  const { digest, payload } = proposal.echoed;
-  send(badger, to, { type: 'VAL', statement: statementOn(badger, proposal, 'VAL', digest), payload });
+  const { digest, payload, signature } = proposal.echoed;
+  const { body } = statementOn(badger, proposal, 'VAL', digest);
+  const statement = { body, signer: proposerOf(badger.state, proposal), signature };
+  send(badger, to, { type: 'VAL', statement, payload });
 }
 
 function sayEcho(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]): void {

@@ -3,6 +3,7 @@
  * the batch that it has `echoed` and the digest that it has `readied`. So it says the same after a restart (HB-13). What
  * it has heard is lost; the others repeat that.
  */
+import * as v from 'valibot';
 import { limits } from '../contract/limits.ts';
 import type { DurableState, Write } from '../contract/replica.ts';
 import { agreementKey, recoverAgreements } from '../kit/agreement/agreement.ts';
@@ -10,17 +11,21 @@ import { damage, readAs, readBack } from '../kit/damage.ts';
 import { digestSchema } from '../kit/digest.ts';
 import { digits, put, readStored, type Stored } from '../slots/durable.ts';
 import { loadStable } from '../slots/replica.ts';
-import { digestOfPayload, instanceOf, payloadSchema, positionOf } from './messages.ts';
-import type { Payload, Position } from './messages.ts';
-import { type Badger, slotAt } from './state.ts';
+import { instanceOf, payloadSchema, type Position, positionOf } from './messages.ts';
+import { type Badger, type Held, slotAt } from './state.ts';
 
 export const slotPrefixes = ['echoed/', 'readied/'];
 
 export const keyOf = (what: 'echoed' | 'readied', { n, proposer }: Position): string =>
   `${what}/${digits(n)}/${proposer}`;
 
-export const echoedWrite = (at: Position, payload: Payload): Write =>
-  put(keyOf('echoed', at), payload);
+export const echoedWrite = (at: Position, held: Held): Write => put(keyOf('echoed', at), held);
+
+const heldSchema = v.strictObject({
+  digest: digestSchema,
+  payload: payloadSchema,
+  signature: v.string(),
+});
 
 export const readiedWrite = (at: Position, digest: string): Write =>
   put(keyOf('readied', at), digest);
@@ -50,10 +55,7 @@ export function recover(
       const proposal = at({ n: Number(n), proposer: Number(proposer) });
       if (!proposal) return damaged(key);
       if (what === 'readied') proposal.readied = readAs(digestSchema, key, value);
-      else {
-        const payload = readAs(payloadSchema, key, value);
-        proposal.echoed = { digest: digestOfPayload(payload), payload };
-      }
+      else proposal.echoed = readAs(heldSchema, key, value);
     }
     const agreements = recoverAgreements(durable);
     if (!agreements) return damaged('agreement');

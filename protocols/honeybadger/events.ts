@@ -24,7 +24,7 @@ const events = {
       }),
     },
     '{who} does not echo the batch of {from} for slot {n}: {reason}',
-    { rule: 'HB-2' },
+    { rule: 'HB-2', once: ['from', 'n', 'reason'] },
   ),
   batchFetched: event(
     'plain',

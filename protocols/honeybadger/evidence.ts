@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import * as agreement from '../kit/agreement/evidence.ts';
 import { statementSchema as agreementSchema } from '../kit/agreement/messages.ts';
 import { shortDigest } from '../kit/digest.ts';
-import { StatementWatch, type WatchRules } from '../kit/evidence-watch.ts';
+import { withoutCertificates } from '../kit/evidence-watch.ts';
 import type { Accountability, EvidenceKind } from '../kit/evidence.ts';
 import { type Signed, signedSchema } from '../kit/signed.ts';
 import { decryptionShareSchema } from '../kit/threshold.ts';
@@ -53,26 +53,16 @@ const doubleVote: EvidenceKind<BadgerStatement> = {
   },
 };
 
-const watchRules: WatchRules<BadgerStatement> = {
-  kinds: [twoBatches, doubleVote, doubleCheckpoint],
-  statementsIn: (statement) => [statement],
-  topicOf,
-  isLarge: () => false,
-  rivalsAmong: () => 'none',
-  areRivals: () => false,
-};
-
-const noCertificates = 'a slot of HoneyBadger has no certificate';
+const watched = [twoBatches, doubleVote, doubleCheckpoint];
+const statement = v.union([
+  broadcastSchema('VAL', 'ECHO', 'READY'),
+  agreementSchema,
+  decryptionShareSchema,
+  signedSchema(checkpointSchema),
+]);
 
 export const accountability: Accountability<BadgerStatement> = {
-  statement: v.union([
-    broadcastSchema('VAL', 'ECHO', 'READY'),
-    agreementSchema,
-    decryptionShareSchema,
-    signedSchema(checkpointSchema),
-  ]),
-  kinds: [...watchRules.kinds, agreement.falseShare],
-  statementsIn: watchRules.statementsIn,
+  ...withoutCertificates({ statement, kinds: [...watched, agreement.falseShare], topicOf }, watched),
   subjectOf(body) {
     if (!isOfBroadcast(body)) return null;
     const act = body.kind === 'VAL' ? 'proposal' : 'vote';
@@ -84,10 +74,4 @@ export const accountability: Accountability<BadgerStatement> = {
       text === null ? [] : { place: placeOf({ n, proposer }), digest, text, isReceived },
     );
   },
-  createWatch: (verification) => new StatementWatch(watchRules, verification),
-  decidedBy: () => null,
-  decisionOf: () => [],
-  certificateProblem: () => noCertificates,
-  conflictOf: () => null,
-  whoLied: () => ({ verdict: 'cannot tell', evidence: [], because: noCertificates }),
 };

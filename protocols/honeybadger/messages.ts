@@ -51,9 +51,8 @@ export type BroadcastMessage =
     }
   | { readonly type: 'ECHO' | 'READY'; readonly statement: Signed<BroadcastStatement> };
 
-/** HB-3. Neither is signed: the digest proves the batch. */
+/** HB-3. The answer is the VAL with this digest, as its proposer signed it. */
 export type FetchBatch = Position & { readonly type: 'FETCH-BATCH'; readonly digest: string };
-export type Fetched = Position & { readonly type: 'BATCH'; readonly payload: Payload };
 
 /** HB-12: says what the sender waits for, so that the others repeat it. It is not signed, and counts for nothing. */
 export interface Status {
@@ -74,7 +73,6 @@ export type BadgerMessage =
   /** HB-7: a share for each encrypted batch of the common subset. */
   | { readonly type: 'SHARES'; readonly shares: readonly Signed<Label>[] }
   | FetchBatch
-  | Fetched
   | Status
   | SlotMessage;
 
@@ -100,7 +98,6 @@ export const messageSchema: v.GenericSchema<unknown, BadgerMessage> = v.variant(
   ...agreementMessageSchemas,
   v.strictObject({ type: v.literal('SHARES'), shares: voters(decryptionShareSchema) }),
   v.strictObject({ type: v.literal('FETCH-BATCH'), ...position, digest: digestSchema }),
-  v.strictObject({ type: v.literal('BATCH'), ...position, payload: payloadSchema }),
   v.strictObject({
     type: v.literal('STATUS'),
     stable: integerSchema,

@@ -9,7 +9,7 @@ import { takeRequests } from '../slots/clients.ts';
 import { onSlotMessage, resumeSigning } from '../slots/replica.ts';
 import { type Ordering, othersThan, stopSigning } from '../slots/state.ts';
 import { updateTransfer } from '../slots/transfer.ts';
-import { onBatch, onBroadcast, onFetchBatch, repeatBroadcast } from './broadcast.ts';
+import { onBroadcast, onFetchBatch, repeatBroadcast } from './broadcast.ts';
 import { noAgreementsWrite, recover, slotPrefixes } from './durable.ts';
 import type { BadgerNote } from './events.ts';
 import { type BadgerMessage, type Position, positionOf } from './messages.ts';
@@ -139,10 +139,6 @@ function onReceive(badger: Badger, from: ReplicaId, message: BadgerMessage): voi
         change(badger, proposal, (one) => onShare(one, share));
       }
       return;
-    case 'BATCH':
-      return change(badger, proposalAt(state, message), (one) =>
-        onBatch(badger, one, message.payload),
-      );
     case 'FETCH-BATCH':
       return onFetchBatch(badger, from, message);
     case 'STATUS':

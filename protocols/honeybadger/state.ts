@@ -11,9 +11,12 @@ import { type BadgerMessage, instanceOf, type Payload, type Position } from './m
 import type { Rules } from './rules.ts';
 import type { Setting } from './setting.ts';
 
+/** The content of a VAL. */
 export interface Held {
   readonly digest: string;
   readonly payload: Payload;
+  /** The proposer's. A replica keeps its own batch without one, and its host signs each copy. */
+  readonly signature: string;
 }
 
 /** The batch of one proposer in one slot: its broadcast, the agreement about it, and its decryption. */
@@ -25,8 +28,8 @@ export interface Proposal extends Position {
   /** The first digest of each signer. Its own count once they are durable (K4). */
   readonly echoes: Map<ReplicaId, string>;
   readonly readies: Map<ReplicaId, string>;
-  /** The replicas that it has asked for the batch (HB-3). */
-  readonly asked: Set<ReplicaId>;
+  /** The replicas that it has asked for their batch (HB-3), and why. */
+  readonly asked: Map<ReplicaId, 'to compare' | 'to deliver'>;
   /** The output of the broadcast. It never changes. */
   delivered: Held | null;
   agreement: Agreement;
@@ -105,7 +108,7 @@ function newProposal(position: Position): Proposal {
     readied: null,
     echoes: new Map(),
     readies: new Map(),
-    asked: new Set(),
+    asked: new Map(),
     delivered: null,
     agreement: newAgreement(instanceOf(position)),
     isReleased: false,

@@ -63,7 +63,9 @@ export function summarize(state: Readonly<BadgerState>): ReplicaSummary {
 
 /** How many replicas name the digest that most of them name. */
 function most(votes: ReadonlyMap<ReplicaId, string>): number {
-  return Math.max(0, ...[...Map.groupBy(votes.values(), String).values()].map((one) => one.length));
+  const digests = [...votes.values()];
+  const sizes = [...new Set(digests)].map((one) => digests.filter((other) => other === one).length);
+  return Math.max(0, ...sizes);
 }
 
 function rowOf(proposal: Proposal): ProposalSummary {
@@ -104,10 +106,9 @@ export function summarizeMessage(message: BadgerMessage): MessageSummary {
     }
     case 'SHARES':
       return { name, term: message.shares[0]?.body.instance ?? null, shape: 'granted', heavy: true };
-    case 'BATCH':
     case 'FETCH-BATCH':
     case 'STATUS':
-      return { name, term: null, shape: 'request', heavy: name === 'BATCH' };
+      return { name, term: null, shape: 'request', heavy: false };
     default:
       return summarizeSlotMessage(message);
   }
@@ -134,11 +135,11 @@ export function messagesPerSlot(
 
 const kinds = Object.keys(messagesPerSlot(1, 1, 1));
 
-/** A replica says each statement once to all. It repeats one only in answer to a STATUS. */
+/** A replica says each statement once to all. It repeats one only on request. */
 function sorter(): CountSorter<BadgerMessage> {
   let isAsked = false;
   return {
-    begin: (cause) => void (isAsked = cause?.message.type === 'STATUS'),
+    begin: (cause) => void (isAsked = ['STATUS', 'FETCH-BATCH'].includes(cause?.message.type ?? '')),
     sort(_, { type }) {
       if (kinds.includes(type)) return isAsked ? 'again' : type;
       return type === 'CHECKPOINT' ? 'checkpoint' : 'help';

@@ -1,0 +1,90 @@
+/** The classic mistakes. Each replaces one rule of the honest protocol; the checkers must notice. */
+import type { Bug } from '../../checking/harness.ts';
+import type { Script } from '../../checking/schedule.ts';
+import { byzantineQuorum, faultsTolerated } from '../../contract/quorum.ts';
+import { checkpointing } from '../../slots/setting.ts';
+import type { BadgerNote } from '../events.ts';
+import type { BadgerMessage } from '../messages.ts';
+import { createReplica } from '../replica.ts';
+import * as honest from '../rules.ts';
+import type { BadgerState } from '../state.ts';
+import { batchForTwo, twoBatches } from './schedules.ts';
+
+type BadgerBug = Bug<BadgerMessage, BadgerState, BadgerNote>;
+
+const bug = (
+  description: Omit<BadgerBug, 'create' | 'scripts'>,
+  wrong: Partial<honest.Rules>,
+  ...scripts: readonly Script[]
+): BadgerBug => ({
+  ...{ ...description, scripts },
+  create: (context, snapshots) =>
+    createReplica(context, { ...honest, ...wrong }, checkpointing(snapshots)),
+});
+
+export const bugs: readonly BadgerBug[] = [
+  bug(
+    {
+      name: 'ready-not-passed-on',
+      title: 'A replica sends READY only after a quorum of ECHO, not after f + 1 READY',
+      seenIn: 'Bracha’s broadcast without its second rule (HB-2)',
+      breaks: 'liveness',
+    },
+    { readyFor: ({ echoes }, n) => honest.namedBy(byzantineQuorum(n), echoes) },
+    batchForTwo,
+  ),
+  bug(
+    {
+      name: 'echoes-twice',
+      title: 'A replica echoes every batch that the proposer sends',
+      seenIn: 'HB-2 without “once”',
+      breaks: 'safety',
+    },
+    { mayEcho: () => true },
+    twoBatches,
+  ),
+  bug(
+    {
+      name: 'executes-in-order-of-delivery',
+      title: 'A replica executes the batches in the order in which it delivered them',
+      seenIn: 'HB-8 left out',
+      breaks: 'safety',
+    },
+    {
+      inOrder: ({ subset, delivered }) =>
+        subset?.every((one) => one.delivered)
+          ? delivered.filter((one) => subset.includes(one))
+          : (subset ?? []),
+    },
+  ),
+  bug(
+    {
+      name: 'share-with-the-batch',
+      title: 'A replica releases its decryption share as soon as it has a batch',
+      seenIn: 'HB-7 without “only then”',
+      breaks: 'safety',
+    },
+    { releasable: ({ proposals }) => proposals.filter((one) => one.echoed ?? one.delivered) },
+  ),
+  bug(
+    {
+      name: 'stops-waiting-after-deliveries',
+      title: 'A replica votes against all missing batches once it has delivered n − f',
+      seenIn: 'The first attempt that §4.4 of the paper rejects (HB-5)',
+      breaks: 'safety',
+    },
+    {
+      stopsWaiting: ({ proposals: { length }, delivered }) =>
+        delivered.length >= length - faultsTolerated(length),
+    },
+  ),
+  bug(
+    {
+      name: 'waits-for-all-batches',
+      title: 'A replica never votes against a batch',
+      seenIn: 'HB-5 left out',
+      breaks: 'liveness',
+    },
+    { stopsWaiting: () => false },
+  ),
+];

@@ -1,0 +1,27 @@
+/** What tests, the simulator and liars need of HoneyBadger. */
+import { harnessOf } from '../../checking/harness.ts';
+import { faultsTolerated } from '../../contract/quorum.ts';
+import { checkpointing } from '../../slots/setting.ts';
+import { slotMilestoneOf } from '../../slots/testing.ts';
+import { honeyBadger } from '../protocol.ts';
+import { createReplica } from '../replica.ts';
+import * as rules from '../rules.ts';
+import { bugs } from './bugs.ts';
+import { behaviours } from './byzantine.ts';
+import { createChecker } from './invariants.ts';
+import { scenarios } from './scenarios.ts';
+
+export const badgerHarness = harnessOf(honeyBadger, {
+  create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+  questions: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  ...{ bugs, scenarios, behaviours, createChecker },
+  cards: ['AL1', 'AL2', 'AL4', 'AL5', 'AL6', 'AL8', 'G13', 'G11', 'G1', 'G3', 'G9', 'G10'],
+  plots: [
+    ['AL1', 'AL8'],
+    ['AL2', 'AL3', 'AL4'],
+  ],
+  liarsTolerated: faultsTolerated,
+  timing: 'asynchronous',
+  convergence: 'none',
+  milestoneOf: slotMilestoneOf,
+});

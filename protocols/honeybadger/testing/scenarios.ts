@@ -1,0 +1,2 @@
+import type { Scenario } from '../../checking/scenario.ts';
+export const scenarios: readonly Scenario[] = [];

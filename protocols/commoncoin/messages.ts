@@ -1,0 +1,17 @@
+/** The messages of the agreements, and one that asks for lost ones. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import { agreementMessageSchemas, type AgreementMessage } from '../kit/agreement/messages.ts';
+
+/** CC12: asks for everything that the receiver has said from this instance on. It changes nothing, so it is not signed. */
+interface Again {
+  readonly type: 'AGAIN';
+  readonly instance: number;
+}
+
+export type CoinMessage = AgreementMessage | Again;
+
+export const messageSchema: v.GenericSchema<unknown, CoinMessage> = v.variant('type', [
+  ...agreementMessageSchemas,
+  v.strictObject({ type: v.literal('AGAIN'), instance: integerSchema }),
+]);

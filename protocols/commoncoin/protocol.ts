@@ -1,0 +1,88 @@
+/** The agreement with a common coin as the registry knows it. */
+import { signedRequestSchema } from '../contract/client.ts';
+import { limits } from '../contract/limits.ts';
+import type { Protocol } from '../contract/protocol.ts';
+import { faultsTolerated } from '../contract/quorum.ts';
+import type { SizeView, Terms } from '../contract/terms.ts';
+import { instanceTerms } from '../instances/terms.ts';
+import { doubleVote, falseShare, topicOf } from '../kit/agreement/evidence.ts';
+import { statementSchema } from '../kit/agreement/messages.ts';
+import { withoutCertificates } from '../kit/evidence-watch.ts';
+import { sharesNeeded } from '../kit/threshold.ts';
+import { coinEvents, type CoinNote } from './events.ts';
+import { messageSchema, type CoinMessage } from './messages.ts';
+import { createReplica } from './replica.ts';
+import { fixedCoins, instances, sharesByHand, withoutConf } from './setting.ts';
+import { timers, type CoinState } from './state.ts';
+import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
+
+const quorum = (n: number): number => n - faultsTolerated(n);
+
+function size(n: number): SizeView {
+  const f = faultsTolerated(n);
+  return {
+    figures: [
+      { symbol: 'n', value: n, meaning: n === 1 ? 'seat' : 'seats' },
+      { symbol: 'f', value: f, meaning: 'may fail or lie' },
+      { symbol: 'f + 1', value: sharesNeeded(n), meaning: 'shares open a coin' },
+    ],
+    text:
+      f === 0
+        ? `n = ${n} tolerates no fault: n = 3f + 1 = 4 tolerate f = 1.`
+        : `n = ${n} tolerates f = ${f}. Each step waits for ${quorum(n)} replicas, and liars alone cannot open a coin.`,
+  };
+}
+
+const letters = [
+  ['BVAL', 'B', 'names a value that it wants, or that f + 1 have named'],
+  ['AUX', 'A', 'names the first value that it has accepted'],
+  ['CONF', 'C', 'confirms which values it has seen in n − f AUX'],
+  ['COIN', 'S', 'gives its share of the coin'],
+  ['DECIDED', 'D', 'has decided'],
+] as const;
+
+const terms: Terms = {
+  ...instanceTerms('round'),
+  changes: 'Coins',
+  change: 'coin',
+  size,
+  letters: letters.map(([message, letter, does]) => {
+    return { message, letters: letter, name: message, means: `its sender ${does}` };
+  }),
+  dots: [{ shape: 'request', heavy: false, means: 'Asks for lost messages' }],
+  says: ({ name }) => letters.find(([message]) => message === name)?.[2] ?? 'asks for lost messages',
+  timers: {
+    [timers.again]: { does: 'Ask for lost messages' },
+    [timers.share]: { does: 'Give the share' },
+  },
+};
+
+const kinds = [doubleVote, falseShare];
+
+export const commonCoin: Protocol<CoinMessage, CoinState, CoinNote> = {
+  name: 'commoncoin',
+  title: 'Common coin',
+  promise: 'No leader and no timeout, and some may lie. All see the same coin, but nobody sees it early.',
+  terms,
+  instances,
+  version: 1,
+  message: messageSchema,
+  counts,
+  clientMessage: signedRequestSchema,
+  events: coinEvents,
+  signed: true,
+  isDealt: true,
+  accountability: withoutCertificates({ statement: statementSchema, kinds, topicOf }, [doubleVote]),
+  votersMin: 4,
+  votersMax: limits.votersMax,
+  quorum,
+  switches: [sharesByHand, fixedCoins, withoutConf],
+  repliesNeeded: sharesNeeded,
+  reads: () => [],
+  operations: ['propose', 'toss'],
+  create: (context) => createReplica(context),
+  harness: async () => (await import('./testing/index.ts')).coinHarness,
+  detail: detailSchema,
+  summarize,
+  summarizeMessage,
+};

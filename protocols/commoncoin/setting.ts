@@ -1,0 +1,28 @@
+/** What all replicas of an epoch share: the words for the values, and the switches. */
+import type { Instances } from '../contract/instances.ts';
+import type { Switch } from '../contract/switches.ts';
+
+export const instances: Instances = { values: ['tea', 'soup'], inputs: 'all' };
+
+export const withoutConf: Switch = {
+  name: 'without-conf',
+  title: 'Without CONF, as published in 2014',
+  gives: 'A round has three steps instead of four.',
+  costs: 'A liar who controls the network sees the coin too early, and can prevent a decision for ever.',
+};
+
+export const fixedCoins: Switch = {
+  name: 'fixed-coins',
+  title: 'Two of three coins are fixed',
+  gives: 'Rounds 1 and 2 need no CONF and no shares, and equal inputs are decided by then.',
+  costs: 'A liar knows these coins, so only every third round can defeat it.',
+};
+
+export const byHandTicksMax = 20_000;
+
+export const sharesByHand: Switch = {
+  name: 'shares-by-hand',
+  title: 'People give their shares by hand',
+  gives: 'Everybody sees that f shares open nothing, and that f + 1 are enough.',
+  costs: `Each round waits for f + 1 people. After ${byHandTicksMax / 1_000} s a replica gives its share by itself.`,
+};

@@ -1,0 +1,54 @@
+/** The state of one replica. */
+import type { ReplicaId } from '../contract/ids.ts';
+import type { ReplicaContext } from '../contract/protocol.ts';
+import { createSeries, type Series } from '../instances/series.ts';
+import type { Agreement } from '../kit/agreement/agreement.ts';
+import type { CoinName } from '../kit/threshold.ts';
+import { instances, sharesByHand } from './setting.ts';
+
+export const timers = { again: 'again', share: 'share' } as const;
+
+export interface CoinState extends Series {
+  readonly switches: readonly string[];
+  /** By instance: at most `limits.instancesKept` before and after the open one. */
+  readonly agreements: Map<number, Agreement>;
+  /** Whether it has said something new since its timer last expired. */
+  hasSpoken: boolean;
+  /** How often it has answered the AGAIN of each replica in that time. */
+  readonly answered: Map<ReplicaId, number>;
+  /** The coin whose share its person has given by hand. */
+  given: CoinName | null;
+  /** The rounds that it has ended since it started, for the count of messages. */
+  roundsEnded: number;
+  /** Why it takes part in nothing. */
+  stopped: string | null;
+}
+
+export function initialState(context: ReplicaContext): CoinState {
+  return {
+    ...createSeries(context, instances),
+    switches: context.switches ?? [],
+    agreements: new Map(),
+    hasSpoken: false,
+    answered: new Map(),
+    given: null,
+    roundsEnded: 0,
+    stopped: null,
+  };
+}
+
+/** The round that an agreement is in; 0 if this replica has taken part in none. */
+export function roundIn({ round, rounds, said }: Agreement): number {
+  const hasBegun = said.some(({ kind }) => kind === 'BVAL') || rounds.get(1)?.union;
+  return hasBegun || round > 1 ? round : 0;
+}
+
+/** The coin whose share is ready, and waits for the replica's person. */
+export function heldShare({ switches, agreements, open, given }: CoinState): CoinName | null {
+  const agreement = switches.includes(sharesByHand.name) && agreements.get(open.instance);
+  if (!agreement) return null;
+  const { instance, round, said } = agreement;
+  if (given?.instance === instance && given.round === round) return null;
+  const isReady = said.some((body) => body.kind === 'COIN' && body.round === round);
+  return isReady ? { kind: 'COIN', instance, round } : null;
+}

@@ -1,0 +1,148 @@
+/** A replica and its messages as a screen shows them, and how its messages are counted. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import type { Counts } from '../contract/counts.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import { bitSchema, type Bit } from '../contract/instances.ts';
+import { faultsTolerated } from '../contract/quorum.ts';
+import {
+  idsSchema,
+  type Frozen,
+  type MessageSummary,
+  type ReplicaSummary,
+} from '../contract/summary.ts';
+import { summarizeSeries, type Progress } from '../instances/series.ts';
+import type { Agreement, Round } from '../kit/agreement/agreement.ts';
+import { sharesNeeded } from '../kit/threshold.ts';
+import type { CoinMessage } from './messages.ts';
+import { heldShare, roundIn, type CoinState } from './state.ts';
+
+const roundsShown = 6;
+const values = v.pipe(v.array(bitSchema), v.maxLength(2));
+
+const roundSchema = v.strictObject({
+  round: integerSchema,
+  accepted: values,
+  /** U of CC6; empty before it is fixed. */
+  left: values,
+  /** Whether it has counted CONF messages, and the values that stood alone in one of them. */
+  alone: v.nullable(values),
+  shares: idsSchema,
+  falseShares: idsSchema,
+  coin: v.nullable(bitSchema),
+});
+
+export const detailSchema = v.strictObject({
+  /** The newest instance in which it has taken part, and its last rounds. */
+  instance: integerSchema,
+  rounds: v.pipe(v.array(roundSchema), v.maxLength(roundsShown)),
+  /** Whether its share waits for its person. */
+  isHolding: v.boolean(),
+  roundsEnded: integerSchema,
+});
+export type CoinDetail = Frozen<v.InferOutput<typeof detailSchema>>;
+export type RoundSummary = CoinDetail['rounds'][number];
+
+export const detailOf = (summary: ReplicaSummary | null) =>
+  summary?.detail as CoinDetail | undefined;
+
+export function summarize(state: Readonly<CoinState>): ReplicaSummary {
+  const { agreements, open, stopped, roundsEnded } = state;
+  const agreement = agreements.get(open.instance);
+  const shown = agreement && roundIn(agreement) > 0 ? agreement : agreements.get(open.instance - 1);
+  const rounds: RoundSummary[] = [];
+  const last = shown ? roundIn(shown) : 0;
+  for (let number = Math.max(1, last - roundsShown + 1); number <= last; number++) {
+    const round = shown?.rounds.get(number);
+    if (round) rounds.push(summarizeRound(number, round));
+  }
+  const isHolding = heldShare(state) !== null;
+  return {
+    ...summarizeSeries(state, progressOf(state, agreement)),
+    ...(stopped !== null && { role: 'stopped', assumptionBroken: stopped }),
+    detail: { instance: shown?.instance ?? 0, rounds, isHolding, roundsEnded } satisfies CoinDetail,
+  };
+}
+
+function summarizeRound(round: number, { bin, union, confs, shares, coin }: Round): RoundSummary {
+  const isAlone = (value: Bit) => [...confs.values()].some((one) => one.join() === `${value}`);
+  const signers = [...shares.keys()];
+  return {
+    round,
+    accepted: [...bin],
+    left: union ?? [],
+    alone: union && confs.size > 0 ? union.filter(isAlone) : null,
+    shares: signers.filter((id) => shares.get(id)),
+    falseShares: signers.filter((id) => !shares.get(id)),
+    coin: coin === 'asked' ? null : coin,
+  };
+}
+
+function progressOf({ self, voters }: CoinState, agreement: Agreement | undefined): Progress {
+  const phase = agreement ? roundIn(agreement) : 0;
+  const round = agreement?.rounds.get(phase);
+  if (!agreement || !round) return { phase, value: null, tallies: [], waitsFor: [] };
+  const { bvals, auxes, confs, shares } = round;
+  const n = voters.length;
+  const f = faultsTolerated(n);
+  const tally = (name: string, needed: number, of: (id: ReplicaId) => readonly Bit[] | undefined) => {
+    const votes = voters.flatMap((from) => {
+      const said = of(from);
+      return said ? { from, value: said.length === 1 ? (said[0] as Bit) : null } : [];
+    });
+    return { name, needed, votes };
+  };
+  const tallies = [
+    tally('BVAL', 2 * f + 1, (id) => {
+      const said = ([0, 1] as const).filter((value) => bvals[value].has(id));
+      return said.length > 0 ? said : undefined;
+    }),
+    tally('AUX', n - f, (id) => auxes.get(id)),
+    tally('CONF', n - f, (id) => confs.get(id)),
+    tally('COIN', sharesNeeded(n), (id) => (shares.get(id) ? [] : undefined)),
+  ];
+  const own = agreement.said.filter((body) => body.round === phase);
+  const step = tallies.findLast(({ name }) => own.some(({ kind }) => kind === name));
+  const isHeard = (id: ReplicaId) =>
+    agreement.decided ? agreement.told.has(id) : step?.votes.some(({ from }) => from === id);
+  const value = own.find((body) => body.kind === 'BVAL')?.value ?? null;
+  return { phase, value, tallies, waitsFor: voters.filter((id) => id !== self && !isHeard(id)) };
+}
+
+export function summarizeMessage(message: CoinMessage): MessageSummary {
+  const { type: name } = message;
+  if (message.type === 'AGAIN') return { name, term: null, shape: 'request', heavy: false };
+  const term = name === 'DECIDED' ? null : message.statement.body.round;
+  return { name, term, shape: 'request', heavy: true };
+}
+
+function perRound(n: number, bvals: number) {
+  const toAll = n * (n - 1);
+  return { BVAL: bvals * toAll, AUX: toAll, CONF: toAll, COIN: toAll };
+}
+
+export const counts: Counts<CoinMessage> = {
+  per: 'round',
+  kinds: [
+    { id: 'BVAL', title: 'BVAL' },
+    { id: 'AUX', title: 'AUX' },
+    { id: 'CONF', title: 'CONF' },
+    { id: 'COIN', title: 'shares of the coin' },
+  ],
+  apart: [
+    { id: 'DECIDED', title: 'announcements: n(n − 1) for each decision' },
+    { id: 'AGAIN', title: 'questions for lost messages, with answers' },
+  ],
+  formulas: [
+    { title: 'with both values', text: '5n(n − 1)', perDecision: (n) => perRound(n, 2) },
+    { title: 'with one value', text: '4n(n − 1)', perDecision: (n) => perRound(n, 1) },
+  ],
+  decided: (summary) => (detailOf(summary)?.roundsEnded ?? 0) + summary.term,
+  sorter() {
+    let isAnswer = false;
+    return {
+      begin: (cause) => void (isAnswer = cause?.message.type === 'AGAIN'),
+      sort: (_, { type }) => (isAnswer ? 'AGAIN' : type),
+    };
+  },
+};

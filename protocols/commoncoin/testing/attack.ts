@@ -1,0 +1,115 @@
+/**
+ * CCS1, the attack on the agreement without CONF (MacBrough; HoneyBadgerBFT, issue 59). A and B want one value, C wants
+ * the other, and the liar (CL5) also orders the messages. It leads A and B to both values, so they take the coin. Their
+ * shares show it the coin, and it leads C to the other value alone. Every honest message arrives within its round.
+ */
+import type { Violation } from '../../checking/checker.ts';
+import { findLasso, type Lasso } from '../../checking/lasso.ts';
+import { otherThan, type Bit } from '../../contract/instances.ts';
+import { Cluster, type Create, type Move } from './cluster.ts';
+
+const [a, b, c, liar] = [0, 1, 2, 3];
+export const honest = [a, b, c];
+/** The first inputs of all four. */
+export const inputs: readonly Bit[] = [0, 0, 1, 0];
+export const plot = { what: 'CL5', to: [c], with: [], when: null };
+
+const movesIn = (round: number) => (from: number, to: number, kind: string, value?: Bit): Move => ({
+  from,
+  to,
+  where: value === undefined ? { kind, round } : { kind, round, value },
+});
+
+/** Until the liar has f + 1 shares. A and B want `v`. */
+export function beforeTheCoin(round: number, v: Bit): Move[] {
+  const move = movesIn(round);
+  const w = otherThan(v);
+  const exchange = (kind: string) => [move(a, b, kind), move(b, a, kind), move(liar, a, kind), move(liar, b, kind)];
+  return [
+    move(a, liar, 'BVAL'),
+    ...[move(c, a, 'BVAL', w), move(liar, a, 'BVAL', w)],
+    ...[move(a, b, 'BVAL', v), move(liar, b, 'BVAL', v)],
+    ...[move(b, a, 'BVAL', v), move(liar, a, 'BVAL', v)],
+    ...[move(a, b, 'BVAL', w), move(liar, b, 'BVAL', w)],
+    ...exchange('AUX'),
+    ...exchange('CONF'),
+    move(a, liar, 'COIN'),
+  ];
+}
+
+/** C hears only of the value that the coin does not show. */
+export function afterTheCoin(round: number, coin: Bit): Move[] {
+  const move = movesIn(round);
+  const from = (kind: string) => [a, b, liar].map((sender) => move(sender, c, kind, otherThan(coin)));
+  return [...from('BVAL'), ...from('AUX'), move(liar, c, 'CONF')];
+}
+
+/** The most messages that one replica sends another in a round. */
+const wavesMax = 7;
+
+/** All other messages of the round, in waves. */
+export function theRest(round: number): Move[][] {
+  const all = [...honest, liar];
+  const wave = all.flatMap((from) =>
+    all.flatMap((to) => (from === to ? [] : { from, to, where: { round } })),
+  );
+  return Array.from({ length: wavesMax }, () => wave);
+}
+
+export class Attack {
+  readonly cluster: Cluster;
+  round = 0;
+
+  constructor(create: Create, coinOf: (round: number) => Bit, switches: readonly string[] = []) {
+    this.cluster = new Cluster({ create, switches, coinOf: ({ round }) => coinOf(round) });
+    this.cluster.turn(liar, plot);
+    inputs.forEach((value, i) => this.cluster.propose(i, value));
+  }
+
+  get isDecided(): boolean {
+    return honest.every((i) => this.cluster.summary(i).commitIndex > 0);
+  }
+
+  /** What the honest replicas want now. */
+  get estimates(): (Bit | null)[] {
+    return honest.map((i) => this.cluster.summary(i).instances?.open.value ?? null);
+  }
+
+  /** Plays a round. Returns all that later rounds depend on, as text; `null` once the honest replicas have decided. */
+  play(): string | null {
+    const { cluster } = this;
+    const round = ++this.round;
+    cluster.pick(beforeTheCoin(round, this.estimates[a] ?? 0));
+    // The adversary knows only what the liar's host has told it.
+    const coin = cluster.coinsKnownTo(liar).get(round);
+    if (coin !== undefined) cluster.pick(afterTheCoin(round, coin));
+    cluster.pick(theRest(round).flat());
+    if (this.isDecided) return null;
+    const open = honest.map((i) => cluster.summary(i).instances?.open);
+    const states = open.map((one) => ({ ...one, phase: (one?.phase ?? 0) - round }));
+    const underWay = cluster.packets.map(({ from, to, message }) => {
+      const body = 'statement' in message ? message.statement.body : { round };
+      return [from, to, { ...body, round: body.round - round }];
+    });
+    return JSON.stringify([states, underWay]);
+  }
+}
+
+/** A round depends only on the previous coin and on its own. These three series contain all four pairs. */
+export const coinSeries: Readonly<Record<string, (round: number) => Bit>> = {
+  'always 0': () => 0,
+  'always 1': () => 1,
+  'in turn': (round) => (round % 2) as Bit,
+};
+
+export function lassoOf(...setting: ConstructorParameters<typeof Attack>): Lasso | null {
+  const attack = new Attack(...setting);
+  return findLasso(() => attack.play(), 16);
+}
+
+/** A coin that never shows the estimate prevents every decision too. So only a loop with all three series counts. */
+export function findLivelock(create: Create): Violation | null {
+  if (!Object.values(coinSeries).every((coinOf) => lassoOf(create, coinOf))) return null;
+  const text = 'the same rounds repeat for ever, whatever the coins show, although every honest message arrives';
+  return { id: 'CCS1', text };
+}

@@ -1,0 +1,186 @@
+/** The lies of a replica (CL1 to CL6), and those that fit every protocol. */
+import { editSends, halfOf, send, victimsOf } from '../../byzantine/edits.ts';
+import { forge, type Mutator } from '../../byzantine/mutator.ts';
+import { pace } from '../../byzantine/pace.ts';
+import { silence } from '../../byzantine/silence.ts';
+import { twins } from '../../byzantine/twin.ts';
+import { words } from '../../byzantine/words.ts';
+import type { BehaviourKind, LiarsRoom } from '../../checking/behaviour.ts';
+import type { ReplicaId } from '../../contract/ids.ts';
+import { otherThan, type Bit } from '../../contract/instances.ts';
+import { limits } from '../../contract/limits.ts';
+import { sayWithShare } from '../../kit/aggregate.ts';
+import type { AgreementStatement } from '../../kit/agreement/messages.ts';
+import { say, type Signed } from '../../kit/signed.ts';
+import { sharesNeeded, type CoinName } from '../../kit/threshold.ts';
+import type { CoinNote } from '../events.ts';
+import type { CoinMessage } from '../messages.ts';
+import type { CoinEffect } from '../replica.ts';
+import type { CoinState } from '../state.ts';
+
+type Kind = BehaviourKind<CoinMessage, CoinState, CoinNote>;
+
+/** A point of the group that is nobody's share: the generator. */
+const nobodysShare =
+  '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
+
+export function messageOf(self: ReplicaId, body: AgreementStatement): CoinMessage {
+  const statement = body.kind === 'COIN' ? sayWithShare(self, body) : say(self, body);
+  return { type: body.kind, statement } as CoinMessage;
+}
+
+/** The same statement for the other value. */
+function opposite(body: AgreementStatement): AgreementStatement {
+  if (body.kind === 'CONF') return { ...body, values: [otherThan(body.values[0] ?? 0)] };
+  return body.kind === 'COIN' ? body : { ...body, value: otherThan(body.value) };
+}
+
+const upToF = (safe: string, beyond: string) => (room: LiarsRoom) =>
+  room.liars <= room.f ? safe : beyond;
+const noCoin = 'It does no harm: f + 1 honest shares are enough, as long as there are so many.';
+
+const bothValues: Kind = {
+  id: 'CL1',
+  title: 'Speak for tea and for soup',
+  forecast: upToF(
+    'Nobody passes on a value that only liars name. Honest replicas send both too, so it proves nothing.',
+    'The liars are f + 1: a value that no honest replica wants can be decided.',
+  ),
+  convictedBy: [],
+  begin: (behaviour, liar) =>
+    editSends(victimsOf(behaviour, liar), (message, to) => {
+      if (message.type !== 'BVAL') return send(to, message);
+      return [...send(to, message), ...send(to, messageOf(liar.self, opposite(message.statement.body)))];
+    }),
+};
+
+const twoVotes: Kind = {
+  id: 'CL2',
+  title: 'Vote tea for some, and soup for the others',
+  forecast: upToF(
+    'Only one value can stand alone in a round. A replica that sees both votes convicts it.',
+    'Two halves can decide different values.',
+  ),
+  convictedBy: ['E2'],
+  begin: (behaviour, liar) =>
+    editSends(halfOf(behaviour, liar), (message, to) => {
+      if (message.type === 'AGAIN' || message.type === 'BVAL') return send(to, message);
+      const other = messageOf(liar.self, opposite(message.statement.body));
+      // Nobody passes votes on, so the first victim gets the true one too, too late to count.
+      return [...send(to, other), ...send(to.slice(0, 1), message)];
+    }),
+};
+
+const falseShare: Kind = {
+  id: 'CL3',
+  title: 'Give a false share of the coin',
+  forecast: () => 'A replica that combines it gets no valid signature, names the liar, and takes another share.',
+  convictedBy: ['E17'],
+  begin: (behaviour, liar) =>
+    editSends(victimsOf(behaviour, liar), (message, to) => {
+      if (message.type !== 'COIN') return send(to, message);
+      return send(to, { ...message, statement: { ...message.statement, share: nobodysShare } });
+    }),
+};
+
+const keepShare: Kind = {
+  id: 'CL4',
+  title: 'Keep your share of the coin',
+  forecast: () => noCoin,
+  convictedBy: [],
+  begin: (behaviour, liar) =>
+    editSends(victimsOf(behaviour, liar), (message, to) => (message.type === 'COIN' ? [] : send(to, message))),
+};
+
+/** The liar's part in CCS1. The network's part is in `attack.ts`. */
+const lookFirst: Kind = {
+  id: 'CL5',
+  title: 'Look at the coin first, then push the other value',
+  forecast: () =>
+    'With CONF it comes too late. Without CONF it prevents every decision, but only if it also orders all messages.',
+  convictedBy: ['E2'],
+  begin(behaviour, liar) {
+    const { self, voters } = liar;
+    const late = halfOf(behaviour, liar);
+    const early = voters.filter((id) => id !== self && !late.includes(id));
+    /** The shares of its newest rounds. */
+    const rounds = new Map<string, Map<ReplicaId, Signed<CoinName>>>();
+    const tell = (to: readonly ReplicaId[], ...bodies: AgreementStatement[]) =>
+      bodies.flatMap((body): CoinEffect[] => send(to, messageOf(self, body)));
+    const votes = ({ instance, round }: CoinName, value: Bit, values: Bit[]): AgreementStatement[] => [
+      { kind: 'AUX', instance, round, value },
+      { kind: 'CONF', instance, round, values },
+    ];
+    const hear = (statement: Signed<AgreementStatement>): CoinEffect[] => {
+      const { instance, round, kind } = statement.body;
+      const name = { kind: 'COIN', instance, round } as const;
+      const known = rounds.get(`${instance} ${round}`);
+      const shares = known ?? new Map<ReplicaId, Signed<CoinName>>();
+      rounds.set(`${instance} ${round}`, shares);
+      if (rounds.size > limits.roundsAheadMax) rounds.delete([...rounds.keys()][0] ?? '');
+      const isNew = kind === 'COIN' && !shares.has(statement.signer);
+      if (isNew) shares.set(statement.signer, statement as Signed<CoinName>);
+      if (isNew && shares.size === sharesNeeded(voters.length)) {
+        return [{ type: 'ask', job: { type: 'coin', shares: [...shares.values()] } }];
+      }
+      if (known) return [];
+      const both = ([0, 1] as const).map((value) => ({ ...name, kind: 'BVAL' as const, value }));
+      return [...tell([...early, ...late], ...both), ...tell(early, ...votes(name, 0, [0, 1])), ...tell([self], name)];
+    };
+    const silent = editSends<CoinMessage, CoinNote>([...early, ...late], (message, to) =>
+      message.type === 'AGAIN' ? send(to, message) : [],
+    );
+    return (event, step) => {
+      const effects = silent(event, step);
+      if (event.type === 'answer' && event.answer.type === 'coin') {
+        const other = otherThan(event.answer.coin);
+        return [...effects, ...tell(late, ...votes(event.answer.body, other, [other]))];
+      }
+      if (event.type !== 'receive' || event.message.type === 'AGAIN') return effects;
+      return event.message.type === 'DECIDED' ? effects : [...effects, ...hear(event.message.statement)];
+    };
+  },
+};
+
+const falseDecision: Kind = {
+  id: 'CL6',
+  title: 'Claim that the other value is decided',
+  forecast: upToF('Nobody believes fewer than f + 1 such claims.', 'The honest replicas believe the liars.'),
+  convictedBy: ['E2'],
+  begin: (behaviour, liar) =>
+    editSends(victimsOf(behaviour, liar), (message, to) => {
+      if (message.type !== 'BVAL') return send(to, message);
+      const claim = opposite({ ...message.statement.body, kind: 'DECIDED' });
+      return [...send(to, message), ...send(to, messageOf(liar.self, claim))];
+    }),
+};
+
+const mutator: Mutator<CoinMessage> = {
+  mutations(message, heard, self) {
+    if (message.type === 'AGAIN') return [{ ...message, instance: 0 }];
+    const { body } = message.statement;
+    const { instance, round } = body;
+    const bodies = [
+      opposite(body),
+      { ...body, round: round + 1 },
+      { ...body, round: Math.max(1, round - 1) },
+      { ...body, instance: instance + 1 },
+    ];
+    return [...bodies.map((one) => messageOf(self, one)), ...heard.slice(-1)];
+  },
+  withHugeView: (message, self) =>
+    message.type === 'AGAIN'
+      ? { ...message, instance: limits.integerMax }
+      : messageOf(self, { ...message.statement.body, round: limits.integerMax }),
+  forge,
+  corrupt: () => null,
+  withoutClient: (message) => message,
+};
+
+const generic = [...silence, ...pace, ...words(mutator as Mutator<unknown>), ...twins];
+
+export const behaviours: readonly Kind[] = [
+  ...[bothValues, twoVotes, falseShare, keepShare, lookFirst, falseDecision],
+  // Nobody fetches a state.
+  ...(generic.filter(({ id }) => id !== 'G14') as Kind[]),
+];

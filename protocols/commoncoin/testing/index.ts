@@ -1,0 +1,29 @@
+/** What tests, the simulator and liars need from the agreement with a common coin. */
+import { harnessOf } from '../../checking/harness.ts';
+import { quietWorld } from '../../checking/schedule.ts';
+import { faultsTolerated } from '../../contract/quorum.ts';
+import { milestoneOf } from '../../instances/testing.ts';
+import { commonCoin } from '../protocol.ts';
+import { findLivelock } from './attack.ts';
+import { bugs } from './bugs.ts';
+import { behaviours } from './byzantine.ts';
+import { CoinInvariants } from './invariants.ts';
+import { scenarios } from './scenarios.ts';
+
+export const coinHarness = harnessOf(commonCoin, {
+  questions: ['AGAIN'],
+  bugs,
+  scenarios,
+  behaviours,
+  cards: ['CL1', 'CL2', 'CL3', 'CL4', 'CL5', 'CL6', 'G1', 'G3', 'G9', 'G10'],
+  plots: [['CL1', 'CL2'], ['CL5'], ['CL1', 'CL2', 'CL4'], ['CL1', 'CL3', 'CL6']],
+  liarsTolerated: faultsTolerated,
+  timing: 'asynchronous',
+  // Two coins must fall right: one makes the estimates equal, one decides. In 36 rounds, that fails with a chance of
+  // 37 / 2^36. With fixed coins, every third round has such a chance, and the second coin is certain.
+  phasesMax: (_, on) => (on?.includes('fixed-coins') ? 3 * 30 + 3 : 36),
+  convergence: 'none',
+  createChecker: (diskOf) => new CoinInvariants(diskOf),
+  findLivelock: (create) => findLivelock((context) => create(context, quietWorld.snapshots)),
+  milestoneOf,
+});

@@ -78,7 +78,7 @@ export const bugs: readonly CoinBug[] = [
       title: 'A replica sends an AUX for each value that it accepts',
       seenIn: 'CC4 misread',
     },
-    { auxValues: (bin) => bin },
+    { sendsAux: () => true },
   ),
   bug(
     {

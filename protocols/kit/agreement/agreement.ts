@@ -145,8 +145,9 @@ function advance(party: Party, agreement: Agreement, number: number): void {
     state(party, agreement, { kind: 'BVAL', ...at, value });
   }
   if (number !== agreement.round) return;
-  for (const value of rules.auxValues(bin)) {
-    if (!hasSaid('AUX', value)) state(party, agreement, { kind: 'AUX', ...at, value });
+  for (const value of bin) {
+    if (hasSaid('AUX', value) || !rules.sendsAux(hasSaid('AUX') ? 1 : 0)) continue;
+    state(party, agreement, { kind: 'AUX', ...at, value });
   }
   if (!round.union) {
     const values = rules.unionOf(round.auxes.values(), bin, n);

@@ -19,9 +19,9 @@ export function accepts(bvals: number, n: number): boolean {
   return bvals > 2 * faultsTolerated(n);
 }
 
-/** CC4: the values that get an AUX, of those accepted in this order. With one AUX each, no two values reach n − f. */
-export function auxValues(bin: readonly Bit[]): readonly Bit[] {
-  return bin.slice(0, 1);
+/** CC4: only the first accepted value gets an AUX, also across a restart. So no two values reach n − f. */
+export function sendsAux(sentInRound: number): boolean {
+  return sentInRound === 0;
 }
 
 /**

@@ -160,7 +160,7 @@ test.each(protocolNames)('all events of %s give complete sentences', (name) => {
   }
 });
 
-test.each(['raft', 'paxos', 'vr', 'zab', 'pbft', 'hotstuff'] as const)(
+test.each(['raft', 'paxos', 'vr', 'zab', 'pbft', 'honeybadger', 'hotstuff'] as const)(
   '%s says why at each refusal, and names a lesson',
   (name) => {
     const { events } = protocolNamed(name);

@@ -170,6 +170,12 @@ export const glossary: readonly Word[] = [
     'two-ledgers',
     'In a fork, honest replicas have committed different commands at the same place.',
   ),
+  word('batch, batches', 'nobody-to-slow-down', 'A batch is a list of commands that travel together.'),
+  word(
+    'common subset',
+    'nobody-to-slow-down',
+    'The common subset is the set of batches that all replicas take for one slot: at least n − f of the n.',
+  ),
   word('block', 'is-it-final', 'A block holds some commands and names the block before it.'),
   word(
     'certificate, certified',

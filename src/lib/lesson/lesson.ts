@@ -15,6 +15,8 @@ export interface Lesson {
   readonly minutes: number;
   /** For the facilitator: the wrong belief that it corrects, and a question for the talk afterwards. */
   readonly notes: { readonly belief: string; readonly talk: string };
+  /** A page to open after the verdict, for a person who plays alone. */
+  readonly further?: { readonly title: string; readonly href: string };
   readonly steps: readonly [Step & { readonly cluster: Cluster }, ...Step[]];
   /** What the run has shown, if the result of every step is as expected. */
   readonly verdict: string;

@@ -11,6 +11,7 @@ const pictures: Readonly<Record<string, Partial<Picture>>> = {
   fastpaxos: { closeUp: () => import('./paxos/Ballots.svelte') },
   vr: { closeUp: () => import('./vr/LogChoice.svelte') },
   zab: { closeUp: () => import('./zab/Phases.svelte') },
+  honeybadger: { closeUp: () => import('./honeybadger/Batches.svelte') },
   pbft: { closeUp: () => import('./pbft/SlotMatrix.svelte'), progress: progressOf },
   hotstuff: { closeUp: () => import('./hotstuff/ChainedTree.svelte'), progress },
   jolteon: { closeUp: () => import('./hotstuff/JolteonTree.svelte'), progress },

@@ -154,6 +154,21 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['leads 5: pizza | pizza | pizza | soup | soup'],
     [`leads 5: ${Array(5).fill('pizza! soup!').join(' | ')}`, /^Values collide in slot 1/],
   ],
+  'one-slot': [
+    ['- | - | - | -', /^S1 proposes “put lunch=soup”/, /^S3 proposes “put drink=tea”/],
+    ['- | - | - | -'],
+    ['- | - | - | -', /agree on 4 batches for slot 1$/],
+    [Array(4).fill('soup and 1 more!').join(' | ')],
+  ],
+  'left-out': [
+    ['- | - | - | -'],
+    ['soup! | soup! | soup! | soup!', /without waiting for S4/, /^S4 proposes .*pizza.* slot 2/],
+    [Array(4).fill('soup! pizza!').join(' | ')],
+  ],
+  'two-batches': [
+    ['- | - | - | -'],
+    ['tea! | tea! | tea! | tea!', /^S4 lacked the batch of S1/, /S1 .*proposed \w+ and \w+/],
+  ],
   'next-leader': [
     ['leads 4: teal! | teal! | teal! | teal!'],
     ['teal! plum | teal! plum | teal! plum | down: teal!', /gives up view/],

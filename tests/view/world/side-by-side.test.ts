@@ -1,10 +1,12 @@
 /** The same script under several protocols: every figure is measured, and its link plays the same run. */
 import { describe, expect, test } from 'vitest';
+import { lessonNamed } from '#lessons/index.ts';
 import { variantNamed } from '#protocols/checking/harness.ts';
 import { compared, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#lib/simulator/playback.ts';
 import { scriptIn } from '#lib/simulator/script-link.ts';
 import { faults, measure, type Measures } from '#lib/view/world/comparison.ts';
+import { galleries } from '#lib/view/world/scenarios.ts';
 import { addressOf, columnOf, comparisonAt, rowTitles } from '#lib/view/world/side-by-side.ts';
 
 async function measured(name: ProtocolName, path: string, bug: string | null = null) {
@@ -46,6 +48,21 @@ test.each([
     expect(run.stop.ticks).toBeLessThan(4_000);
   },
 );
+
+test('[HBS5] while whoever leads is slow, PBFT only changes views, and HoneyBadger goes on', async () => {
+  const href = '#/compare/slow-leader/4/pbft,honeybadger';
+  expect(addressOf(comparisonAt(href.replace('#/compare/', '')))).toBe(href);
+  expect(lessonNamed('nobody-to-slow-down')?.further?.href).toBe(href);
+  expect(JSON.stringify(await galleries())).toContain(href);
+  const pbft = await measured('pbft', 'slow-leader/4');
+  const badger = await measured('honeybadger', 'slow-leader/4');
+  console.log(columnOf([pbft]).map(({text, parts})=>text+parts), columnOf([badger]).map(({text,parts})=>text+parts), columnOf([badger])[0].href.length);
+  expect([pbft.held, badger.held]).toEqual([allHeld, allHeld]);
+  expect(pbft.stop.ticks).toBeGreaterThan(9_000);
+  expect(pbft.extra.byName['NEW-VIEW']).toBeGreaterThanOrEqual(2 * 3);
+  expect(pbft.meanwhile.commands).toBeLessThan(10);
+  expect(badger.meanwhile.commands).toBeGreaterThan(50);
+});
 
 describe('the scripts, under Raft', () => {
   test.each([

@@ -17,6 +17,7 @@
   $effect(() => () => alone.lookBack.close());
 
   const { view } = $derived(alone);
+  const { further } = $derived(played.lesson);
   const path = [...new Set([...(agendas.get(90) ?? []), ...lessons])];
   const next = $derived(path[path.indexOf(played.lesson) + 1]);
   const onNext = () => (view.record ? goto(next ? `#/lessons/${next.id}` : '#/') : alone.next());
@@ -26,6 +27,7 @@
   {#snippet foot()}
     <a class="button quiet" href="#/">All lessons</a>
     {#if view.record}<a class="button quiet" href={alone.link}>Explore this run</a>{/if}
+    {#if view.record && further}<a class="button quiet" href={further.href}>{further.title}</a>{/if}
     <StepButtons
       {view}
       isAlone

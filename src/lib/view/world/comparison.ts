@@ -20,6 +20,8 @@ export const delayTicks = 100;
 const roundTicks = 2 * delayTicks + 1;
 /** A run waits this long for something that should happen, and then goes on without it. */
 const patienceTicks = 60_000;
+/** Where nobody leads, the attacker slows down each replica for this long. */
+const turnTicks = 2_000;
 /** After this long, no message of an earlier command is on its way. */
 const quietTicks = 2_000;
 
@@ -29,7 +31,7 @@ export interface Fault {
   readonly title: string;
   /** What happens, after “A client writes ten commands a second.” */
   readonly text: string;
-  readonly does: 'crash' | 'cut';
+  readonly does: 'crash' | 'cut' | 'slow';
   readonly ticks: Ticks;
   /** The machines that it hits, of all machines in the order of their seats, from the leader on. */
   hits(machines: readonly number[]): number[];
@@ -59,6 +61,12 @@ export const faults: readonly [Fault, ...Fault[]] = [
     title: 'A partition',
     text: 'The network is cut in two for 10 s. The leader is on the smaller side, and the client’s replica on the larger.',
     ...{ does: 'cut', ticks: 10_000, hits: (all) => all.slice(0, (all.length - 1) >> 1) },
+  },
+  {
+    name: 'slow-leader',
+    title: 'Whoever leads is slow',
+    text: 'For 10 s, an attacker holds back the messages of whoever leads, until it no longer leads. While nobody leads, it takes one replica after the other, for 2 s each. It loses no message.',
+    ...{ does: 'slow', ticks: 10_000, hits: (all) => all.slice(0, 1) },
   },
   {
     name: 'power-cut',
@@ -96,6 +104,8 @@ export interface Measures {
   readonly streamed: Messages;
   /** The longest time in which no replica executed a new command, from the fault on. */
   readonly stop: { readonly at: Ticks; readonly ticks: Ticks };
+  /** The commands that were executed while the fault lasted, and when it ended. */
+  readonly meanwhile: { readonly at: Ticks; readonly commands: number };
   /** From the fault to the end of that stop: the messages of all names that the stream did not need before. */
   readonly extra: Messages;
   /** The machines that led at the fault and at the end of the stop; -1: none. */
@@ -136,16 +146,20 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
   const usual = count(streamAt, queue.now, () => true).byName;
 
   const faultAt = queue.now;
-  yield* run.streamThrough(plan.fault);
+  const client = run.fromLeader().at(-1) as number;
+  yield* run.streamThrough(client, plan.fault);
+  yield* run.stream(client, 5_000);
   const isEqual = () => new Set(machines.map(({ service }) => service?.digest())).size === 1;
   yield* run.waitFor(() => isAnswered() && isEqual());
 
   const firstTimes = executed.filter(({ isFirst }) => isFirst).map(({ at }) => at);
   const stop = longestGap(isAnswered() ? firstTimes : [...firstTimes, queue.now], faultAt);
   const end = stop.at + stop.ticks + 1;
+  const faultEnd = faultAt + plan.fault.ticks;
+  const commands = firstTimes.filter((at) => at >= faultAt && at < faultEnd).length;
   const leaderAt = (at: Ticks) => run.leaders.find((one) => one.at >= at)?.machine ?? -1;
   return {
-    ...{ script: run.script, alone, streamed, stop },
+    ...{ script: run.script, alone, streamed, stop, meanwhile: { at: faultEnd, commands } },
     extra: count(faultAt, end, ({ name }) => !(name in usual)),
     leaders: [leaderAt(faultAt), leaderAt(end)],
     held: {
@@ -227,16 +241,28 @@ class Run {
   }
 
   /** The fault begins and ends while the client writes. */
-  *streamThrough({ hits, does, ticks }: Fault): Generator<void> {
+  *streamThrough(client: number, { hits, does, ticks }: Fault): Generator<void> {
     const all = this.fromLeader();
-    const [from, client] = [hits(all), all.at(-1) as number];
+    const from = hits(all);
+    if (does === 'slow') return yield* this.#streamSlowed(client, ticks);
     const to = all.filter((machine) => !from.includes(machine));
     if (does === 'cut') this.#act([{ type: 'cut', from, to, bothWays: true }]);
     else this.#act(from.map((machine) => ({ type: 'crash', machine, write: 'lost' })));
     yield* this.stream(client, ticks);
     if (does === 'cut') this.#act([{ type: 'mend', from, to }]);
     else this.#act(from.map((machine) => ({ type: 'restart', machine })));
-    yield* this.stream(client, 5_000);
+  }
+
+  /** The attacker chooses its victim again after each delay, so no message of a new leader gets through. */
+  *#streamSlowed(client: number, ticks: Ticks): Generator<void> {
+    const all = this.simulation.machines.map((_, i) => i);
+    for (let passed = 0; passed < ticks; passed += delayTicks) {
+      const leader = this.simulation.leader();
+      const from = leader >= 0 ? leader : Math.floor(passed / turnTicks) % all.length;
+      const others = all.filter((to) => to !== from);
+      this.#act(others.map((to) => ({ type: 'clog', from, to, ticks: delayTicks + 1 })));
+      yield* this.stream(client, delayTicks);
+    }
   }
 
   /** Plays everything before the tick that is `ticks` from now. Steps come first at one tick, also in a replay. */

@@ -22,6 +22,14 @@ interface Gallery {
   readonly bugs: readonly Link[];
 }
 
+/** Scripts of the page *Side by side* that belong to the scenarios of a protocol. */
+const comparisons: Partial<Record<ProtocolName, Link>> = {
+  honeybadger: {
+    href: '#/compare/slow-leader/4/pbft,honeybadger',
+    title: 'Beside PBFT, while somebody slows down whoever leads',
+  },
+};
+
 /** Of the protocols that have scenarios. */
 export async function galleries(): Promise<readonly Gallery[]> {
   const all = await Promise.all(
@@ -32,7 +40,8 @@ export async function galleries(): Promise<readonly Gallery[]> {
         title,
       });
       const { title } = harness.protocol;
-      return { title, scenarios: harness.scenarios.map(link), bugs: mistakesOf(harness).map(link) };
+      const scenarios = harness.scenarios.map(link).concat(comparisons[protocol] ?? []);
+      return { title, scenarios, bugs: mistakesOf(harness).map(link) };
     }),
   );
   return all.filter(({ scenarios }) => scenarios.length > 0);

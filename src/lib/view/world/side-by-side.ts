@@ -62,6 +62,10 @@ const stopOf = (run: Measures): Cell => ({
   ...figure(run, seconds(run.stop.ticks), run.stop.at),
   amount: run.stop.ticks,
 });
+const meanwhileOf = (run: Measures): Cell => ({
+  ...figure(run, `${run.meanwhile.commands}`, run.meanwhile.at),
+  amount: run.meanwhile.commands,
+});
 const rounded = (value: number): number => Number(value.toFixed(1));
 const delays = (ticks: Ticks): string =>
   Number.isFinite(ticks) ? `${rounded(ticks / delayTicks)} delays` : 'never';
@@ -101,6 +105,11 @@ const rows: readonly Row[] = [
     title: 'Longest stop',
     about: 'the longest time without a commit: the median, then each run',
     cell: (_, runs) => medianOf(runs.map(stopOf)),
+  },
+  {
+    title: 'Commands during the fault',
+    about: 'executed while it lasts: the median, then each run',
+    cell: (_, runs) => medianOf(runs.map(meanwhileOf)),
   },
   {
     title: 'Leader',

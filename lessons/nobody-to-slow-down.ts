@@ -1,0 +1,81 @@
+import { seconds } from '#protocols/contract/words.ts';
+import { act, heal, order, together, unexpected } from '#lib/lesson/lesson.ts';
+import type { Lesson, Seen, Who } from '#lib/lesson/lesson.ts';
+
+const delayMs = 30_000;
+const slow = (who: Who) => together(act(who, 'Slow down my links', { links: 'all', delayMs }));
+const until = ({ B }: Seen): boolean => B.answer !== null;
+const took = ({ B }: Seen): string => seconds(B.answer?.ms ?? 0);
+
+/** The names of the replicas whose batch was left out. */
+const leftOut = ({ events, names }: Seen): readonly string[] =>
+  events('subsetAgreed').map((note) => names(note['without']));
+
+export const nobodyToSlowDown: Lesson = {
+  id: 'nobody-to-slow-down',
+  title: 'Slow down the leader',
+  chapter: 10,
+  minutes: 6,
+  notes: {
+    belief: 'To go on without a slow replica, the others need a timeout.',
+    talk: 'HoneyBadger sends eleven times the messages of PBFT with four replicas. On which networks is that worth it?',
+  },
+  further: {
+    title: 'Both side by side',
+    href: '#/compare/slow-leader/4/pbft,honeybadger',
+  },
+  steps: [
+    {
+      title: 'PBFT',
+      cluster: { protocol: 'pbft', seats: 4 },
+      say: 'Under PBFT, {L} leads. An attacker delays all its messages by half a minute, and {B} writes.',
+      acts: [slow('L'), together(order('B', 'pizza'))],
+      waits: 'the write',
+      until,
+      result: (seen) =>
+        seen.events('viewChangeStarted').length === 0
+          ? unexpected('Nobody had to replace {L}.')
+          : `The write took ${took(seen)}. The others waited for their timeout, and then replaced {L}. The attacker can do the same to the next primary.`,
+    },
+    {
+      title: 'No leader',
+      cluster: { protocol: 'honeybadger', seats: 4 },
+      ask: {
+        given:
+          'In HoneyBadger, nobody leads: all four propose a batch for each slot. The messages of {L} will again take half a minute.',
+        text: 'When do the others go on without the batch of {L}?',
+        answers: [
+          'Never: they wait for it.',
+          'After a timeout.',
+          'As soon as they have agreed on three batches.',
+        ],
+        right: 2,
+        why: 'They count batches, not seconds. If they disagree whether a batch came in time, they vote again, and a common coin ends the tie.',
+      },
+      say: 'The same attack on {L}, and {B} writes again.',
+      acts: [slow('L'), together(order('B', 'soup'))],
+      look: 'decision',
+      waits: 'the write',
+      until,
+      settles: true,
+      result: (seen) =>
+        leftOut(seen).includes(seen.L.name)
+          ? `The write took ${took(seen)}. The others left out the batch of {L}, and no timeout was needed.`
+          : unexpected('The batch of {L} came in time.'),
+    },
+    {
+      title: 'Next victim',
+      say: 'The attacker leaves {L} alone, and slows down {A} instead.',
+      acts: [together(act('L', 'Heal my links', heal)), slow('A'), together(order('B', 'tea'))],
+      look: 'decision',
+      waits: 'the write',
+      until: (seen) => until(seen) && seen.B.store['lunch'] === 'tea',
+      result: (seen) =>
+        leftOut(seen).includes(seen.A.name)
+          ? `The write took ${took(seen)}. {L} has caught up, and this time the batch of {A} was left out.`
+          : unexpected('The batch of {A} came in time.'),
+    },
+  ],
+  verdict:
+    'A protocol with a leader is only as fast as that leader, or as its timeout. Without a leader, it is as fast as any n − f replicas, and pays with many more messages.',
+};

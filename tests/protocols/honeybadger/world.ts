@@ -1,0 +1,60 @@
+/** A simulated cluster of HoneyBadger for tests that drop messages by their content. */
+import type { Step } from '#protocols/checking/schedule.ts';
+import type { BadgerNote } from '#protocols/honeybadger/events.ts';
+import type { BadgerMessage } from '#protocols/honeybadger/messages.ts';
+import type { BadgerState } from '#protocols/honeybadger/state.ts';
+import { badgerHarness } from '#protocols/honeybadger/testing/index.ts';
+import { ClusterWorld, type WorldOptions } from '../fixtures/cluster-world.ts';
+import { injectInto } from '../fixtures/driving.ts';
+import { put } from '../fixtures/ids.ts';
+
+export type Options = WorldOptions<BadgerMessage, BadgerState, BadgerNote>;
+
+/** Client i sends its commands to replica i first. */
+export class World extends ClusterWorld<BadgerMessage, BadgerState, BadgerNote> {
+  constructor(n = 4, options: Options = {}) {
+    super(n, badgerHarness, { clients: n, ...options });
+  }
+
+  placeOf(id: string): number {
+    return this.simulation.machines.findIndex((_, i) => this.simulation.idOf(i) === id);
+  }
+
+  /** Drops the messages for which `isLost` holds, by the places of sender and receiver. */
+  lose(isLost: (from: number, to: number, message: BadgerMessage) => boolean): void {
+    this.stop = (from, to, message) => isLost(this.placeOf(from), this.placeOf(to), message);
+  }
+
+  inject(...steps: readonly Step[]): void {
+    for (const step of steps) injectInto(this.simulation, step);
+  }
+
+  ask(client: number, ...values: readonly string[]): void {
+    this.simulation.clients.ask(client, ...values.map((value) => put('x', value)));
+  }
+
+  /** The places in the subset of slot `n` at replica `i`. */
+  subset(i: number, n = 1): number[] | undefined {
+    return this.state(i).slots.get(n)?.subset?.map(({ proposer }) => proposer);
+  }
+
+  /** The values that replica `i` has executed in slot `n`. */
+  values(i: number, n = 1): unknown[] | undefined {
+    const batch = this.state(i).slots.get(n)?.executed;
+    return batch?.map(({ command }) => 'value' in command && command.value);
+  }
+
+  executed(): number[] {
+    return this.states().map(({ executed }) => executed);
+  }
+
+  /** The places of the replicas that reported this event, once each. */
+  reporters(name: BadgerNote['note']): number[] {
+    const told = this.notes.filter(({ note }) => note.note === name);
+    return [...new Set(told.map(({ self }) => this.placeOf(self)))].sort();
+  }
+
+  types(from = 0): Set<string> {
+    return new Set(this.sent.slice(from).map(({ message }) => message.type));
+  }
+}

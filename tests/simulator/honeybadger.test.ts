@@ -1,5 +1,6 @@
 /** HoneyBadger under random faults and lies, and its planted bugs. */
 import { expect, test } from 'vitest';
+import type { Step } from '#protocols/checking/schedule.ts';
 import { lie, scriptOf, write } from '#protocols/honeybadger/testing/schedules.ts';
 import { hunt } from '#lib/simulator/bug-lab.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
@@ -18,25 +19,33 @@ test.each([[[]], [['real-coins']], [['no-encryption']]])(
 );
 
 test.each([
-  ['AL1', 'E1'],
-  ['AL2', undefined],
-  ['AL3', undefined],
-  ['AL4', 'E17'],
-  ['AL5', undefined],
-  ['AL8', 'E2'],
-])('the lie %s stops nobody, and leaves the evidence %s', (what, kind) => {
-  const heal = { type: 'heal', at: 300, core: [1, 2, 3] } as const;
-  const steps = [lie(0, what), write(10, 1, 'soup'), { ...heal, core: [...heal.core] }];
-  const outcome = runScript({ harness }, scriptOf(what, steps, 300));
-  expect(outcome.violation).toBeNull();
-  expect(outcome.commits).toBe(1);
-  console.log(what, kind, JSON.stringify(outcome.forensics));
+  ['AL1', ['E1', 'E2']],
+  ['AL2', []],
+  ['AL3', []],
+  ['AL4', ['E17']],
+  ['AL5', []],
+  ['AL8', ['E2']],
+])('the lie %s stops nobody, and leaves the evidence %j', (what, kinds) => {
+  const heal: Step = { type: 'heal', at: 300, core: [1, 2, 3] };
+  const script = scriptOf(what, [lie(0, what), write(10, 1, 'soup'), heal], 300);
+  const { violation, commits, forensics } = runScript({ harness }, script);
+  expect([violation, commits, forensics?.framed]).toEqual([null, 1, []]);
+  expect(Object.keys(forensics?.evidence ?? {}).sort()).toEqual(kinds);
 });
+
+const foundBy: Readonly<Record<string, string>> = {
+  'ready-not-passed-on': 'I17',
+  // Its two ECHO messages convict a replica that did not lie.
+  'echoes-twice': 'V1',
+  'executes-in-order-of-delivery': 'HBI1',
+  'share-with-the-batch': 'HBI4',
+  'stops-waiting-after-deliveries': 'HBI2',
+  'waits-for-all-batches': 'I17',
+};
 
 test.each(harness.bugs)('$name is found, and the honest protocol passes its schedules', (bug) => {
   const seedsMax = bug.scripts.length > 0 ? 0 : 3;
-  const found = hunt({ harness, bug, secondsMax: 1, seedsMax, clock: () => 0 });
-  console.log(bug.name, found.killedBy, found.by, found.events);
-  expect(found.killedBy).not.toBeNull();
+  const { killedBy } = hunt({ harness, bug, secondsMax: 1, seedsMax, clock: () => 0 });
+  expect(killedBy?.id).toBe(foundBy[bug.name] ?? 'some invariant');
   for (const script of bug.scripts) expect(runScript({ harness }, script).violation).toBeNull();
 });

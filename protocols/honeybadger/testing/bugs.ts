@@ -8,7 +8,7 @@ import type { BadgerMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import * as honest from '../rules.ts';
 import type { BadgerState } from '../state.ts';
-import { batchForTwo, twoBatches } from './schedules.ts';
+import { batchForTwo, differentDeliveries, oneIsDown, twoBatches } from './schedules.ts';
 
 type BadgerBug = Bug<BadgerMessage, BadgerState, BadgerNote>;
 
@@ -77,6 +77,7 @@ export const bugs: readonly BadgerBug[] = [
       stopsWaiting: ({ proposals: { length }, delivered }) =>
         delivered.length >= length - faultsTolerated(length),
     },
+    differentDeliveries,
   ),
   bug(
     {
@@ -86,5 +87,6 @@ export const bugs: readonly BadgerBug[] = [
       breaks: 'liveness',
     },
     { stopsWaiting: () => false },
+    oneIsDown,
   ),
 ];

@@ -63,7 +63,7 @@ function withBatch(message: BadgerMessage, { state }: Liar, other: (payload: Pay
   if (message.type !== 'VAL' && message.type !== 'ECHO' && message.type !== 'READY') return null;
   const { body } = message.statement;
   const own = body.proposer === placeOf(state) ? proposalAt(state, body)?.echoed : null;
-  if (!own) return null;
+  if (!own || !isOwn(message, state.self)) return null;
   const payload = other(own.payload);
   const changed = resaid(message, { digest: digestOfPayload(payload) });
   return message.type === 'VAL' ? { ...changed, payload } : changed;
@@ -79,7 +79,7 @@ function twoVersions(
     const [victims, accomplices] = [halfOf(behaviour, liar), accomplicesOf(behaviour, liar)];
     const others = liar.voters.filter((id) => id !== liar.self);
     return editSends(others, (message, to) => {
-      const changed = other(message, liar);
+      const changed = isOwn(message, liar.self) ? other(message, liar) : null;
       if (!changed) return send(to, message);
       const [first, second] = audiences(to, victims, accomplices);
       return [...send<BadgerMessage, BadgerNote>(first, message), ...send(second, changed)];
@@ -137,7 +137,7 @@ const falseShares: Kind = {
       if (message.type === 'SHARES') {
         return send(to, { ...message, shares: message.shares.map(falsified) });
       }
-      const isCoin = message.type === 'COIN';
+      const isCoin = message.type === 'COIN' && isOwn(message, liar.self);
       return send(to, isCoin ? { ...message, statement: falsified(message.statement) } : message);
     }),
 };
@@ -164,7 +164,7 @@ function encrypting(change: (batch: Batch) => Batch): Lie<BadgerMessage, BadgerN
     });
 }
 
-export const forgedCommand = { op: 'put', key: 'forged', value: 'by the liar' } as const;
+const forgedCommand = { op: 'put', key: 'forged', value: 'by the liar' } as const;
 
 const forgedRequest: Kind = {
   id: 'AL6',

@@ -1,14 +1,11 @@
 /** Moments of HoneyBadger that people ask about. `tests/view/world/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, Stop } from '../../checking/scenario.ts';
-import { quietWorld, type Step } from '../../checking/schedule.ts';
-import { lie, scriptOf, slow, write } from './schedules.ts';
-
-/** Every message takes 100 ticks. */
-const world = { pace: 'wifi', network: { ...quietWorld.network, delayMin: 100 } } as const;
+import type { Step } from '../../checking/schedule.ts';
+import { evenLinks, lie, scriptOf, slow, write } from './schedules.ts';
 
 const scenario = (name: string, title: string, steps: Step[], ...stops: Stop[]): Scenario => ({
   ...{ name, title, versions: [{ title: '', bug: null, stops }] },
-  script: scriptOf(title, steps, (stops.at(-1)?.at ?? 0) + 200, world),
+  script: scriptOf(title, steps, (stops.at(-1)?.at ?? 0) + 200, evenLinks),
 });
 
 export const scenarios: readonly Scenario[] = [

@@ -15,6 +15,9 @@ export const lie = (machine: number, what: string, to: number[] | null = null): 
 export const slow = (from: number, to: readonly number[], ticks: number): Step[] =>
   to.map((one) => ({ type: 'clog', at: 0, from, to: one, ticks }));
 
+/** Every message takes 100 ticks. */
+export const evenLinks = { pace: 'wifi', network: { ...quietWorld.network, delayMin: 100 } } as const;
+
 /** Four replicas with a client each. */
 export const scriptOf = (
   title: string,
@@ -41,4 +44,27 @@ export const batchForTwo = healed(
   'a proposer sends its batch and its votes to two of the three others',
   lie(0, 'G2', [3]),
   write(10, 0, 'soup'),
+);
+
+export const oneIsDown = healed(
+  'one replica is down',
+  { type: 'crash', at: 0, machine: 0, write: 'lost' },
+  write(10, 1, 'soup'),
+);
+
+/** All four begin at once. Two of them lose the READY messages for one batch, and the other two for another. */
+export const differentDeliveries = scriptOf(
+  'two halves deliver different batches first',
+  [0, 1, 2, 3]
+    .map((client) => write(0, client, 'soup'))
+    .concat(
+      [0, 1, 2, 3].flatMap((to) =>
+        [1, 2].map((next): Step => ({
+          ...{ type: 'pick', at: 350, from: (to + next) % 4, to, fate: 'drop' },
+          where: { type: 'READY', proposer: to < 2 ? 3 : 0 },
+        })),
+      ),
+    ),
+  5_000,
+  { ...evenLinks, switches: ['real-coins'], seed: 1 },
 );

@@ -118,7 +118,7 @@ describe('a proposer that lies', () => {
     const world = new World();
     world.inject(lie(0, 'AL1', to));
     world.ask(0, 'a');
-    world.run(100);
+    world.run(20);
     const delivered = [1, 2, 3].map((i) => world.state(i).slots.get(1)?.proposals[0]?.delivered);
     expect(new Set(delivered.map((one) => one?.digest)).size).toBe(1);
     for (const i of [1, 2, 3]) expect(world.values(i)).toEqual(to.length === 1 ? ['a'] : []);
@@ -156,10 +156,11 @@ describe('a proposer that lies', () => {
     world.inject(lie(0, what));
     world.ask(0, 'a');
     world.ask(1, 'b');
-    world.run(50);
+    world.run(20);
     for (const i of [1, 2, 3]) expect([world.subset(i), world.values(i)]).toEqual([[0, 1, 2, 3], ['b']]);
     expect(world.reporters('garbageIgnored')).toEqual([0, 1, 2, 3]);
-    world.run(2_000);
+    world.inject({ type: 'retry', at: 0, client: 0 });
+    world.run(50);
     const commands = world.simulation.watch.applied;
     expect(JSON.stringify(commands)).not.toContain('forged');
     expect(world.simulation.clients.unanswered()).toBe(0);

@@ -56,7 +56,6 @@ test('[HBS5] while whoever leads is slow, PBFT only changes views, and HoneyBadg
   expect(JSON.stringify(await galleries())).toContain(href);
   const pbft = await measured('pbft', 'slow-leader/4');
   const badger = await measured('honeybadger', 'slow-leader/4');
-  console.log(columnOf([pbft]).map(({text, parts})=>text+parts), columnOf([badger]).map(({text,parts})=>text+parts), columnOf([badger])[0].href.length);
   expect([pbft.held, badger.held]).toEqual([allHeld, allHeld]);
   expect(pbft.stop.ticks).toBeGreaterThan(9_000);
   expect(pbft.extra.byName['NEW-VIEW']).toBeGreaterThanOrEqual(2 * 3);

@@ -9,11 +9,13 @@ import { bugs, variants } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
 import { BenOrInvariants } from './invariants.ts';
 import { findLivelock } from './livelock.ts';
+import { scenarios } from './scenarios.ts';
 
 export const benOrHarness = harnessOf(benOr, {
   questions: ['STATUS'],
   bugs,
   variants,
+  scenarios,
   behaviours,
   cards: ['OL1', 'OL2', 'OL3', 'OL4', 'OL5', 'G1', 'G3', 'G9', 'G10'],
   plots: [

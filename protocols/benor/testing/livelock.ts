@@ -14,6 +14,7 @@ export function findLivelock(create: (context: ReplicaContext) => BenOrReplica):
     // At the start of a phase, the values determine everything that follows.
     return run.decisions.size > 0 ? null : run.votes.join();
   }, 9);
-  const text = `the same values return every ${lasso?.loop} phases although every message arrives`;
-  return lasso && { id: 'I17', text };
+  if (!lasso) return null;
+  const when = lasso.loop === 1 ? 'in every phase' : `after ${lasso.loop} phases`;
+  return { id: 'I17', text: `stuck: the same values return ${when}, and every message arrives` };
 }

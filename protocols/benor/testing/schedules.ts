@@ -1,0 +1,63 @@
+/** Schedules in which time stands still, and single votes are delivered by their content. */
+import { quietWorld, stepsAt, type Action, type Script } from '../../checking/schedule.ts';
+import type { Bit } from '../../contract/instances.ts';
+import type { Vote } from '../messages.ts';
+import { byzantineSwitch } from '../setting.ts';
+
+/** What happens at one tick. */
+export type Move = Action | readonly Action[];
+
+/** One move every 100 ticks, from tick 100 on. */
+export function byHand(
+  title: string,
+  { nodes, switches = [] }: { readonly nodes: number; readonly switches?: string[] },
+  moves: readonly Move[],
+): Script {
+  const all = [{ type: 'freeze' } as const, ...moves];
+  const steps = all.flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
+  const world = { ...quietWorld, nodes, clients: nodes, switches };
+  return { title, protocol: 'benor', bug: null, world, steps, until: 100 * all.length };
+}
+
+export const deliverAll: Action = { type: 'deliverAll' };
+
+/** By machine; `null`: that machine gets no input. */
+export const inputs = (...values: readonly (Bit | null)[]): Action[] =>
+  values.flatMap((value, machine) => (value === null ? [] : { type: 'propose', machine, value }));
+
+/** By machine: its next flips. */
+export const flips = (...all: readonly Bit[][]): Action[] =>
+  all.map((values, machine) => ({ type: 'flips', machine, values }));
+
+/** By machine: the sender whose vote it gets now; `null` for none. */
+export const hear = (type: Vote['kind'], phase: number, senders: (number | null)[]): Action[] =>
+  senders.flatMap((from, to) =>
+    from === null ? [] : { type: 'pick', from, to, where: { type, phase }, fate: 'deliver' },
+  );
+
+/** A phase of three replicas in which the first two hear the third, and the third hears the first. */
+export const split = (phase: number): Move[] => [
+  hear('REPORT', phase, [2, 2, 0]),
+  hear('PROPOSAL', phase, [2, 2, 0]),
+];
+
+const lie = (what: string): Action => ({
+  type: 'turn',
+  machine: 5,
+  behaviour: { what, to: [1, 2, 3, 4], with: [], when: null },
+});
+
+/** S6 tells S1 tea, and the others soup. Nobody hears S1, and S1 does not hear S5. */
+export const oneLiarOfSix = byHand(
+  'One liar of six, and the thresholds in the book',
+  { nodes: 6, switches: [byzantineSwitch] },
+  [
+    [
+      ...[lie('OL1'), lie('OL2'), ...flips([1], [1], [1], [1], [1], [1])],
+      { type: 'cut', from: [0], to: [1, 2, 3, 4, 5], bothWays: false },
+      { type: 'cut', from: [4], to: [0], bothWays: false },
+      ...inputs(0, 0, 0, 1, 1, 1),
+    ],
+    deliverAll,
+  ],
+);

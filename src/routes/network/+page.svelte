@@ -1,0 +1,5 @@
+<script lang="ts">
+  import NetworkGame from '#lib/components/game/NetworkGame.svelte';
+</script>
+
+<NetworkGame />

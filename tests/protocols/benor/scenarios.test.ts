@@ -1,0 +1,334 @@
+/** The rules and scenarios of Ben-Or's README, in the simulator with its checkers on. */
+import { describe, expect, test } from 'vitest';
+import type { BenOrNote } from '#protocols/benor/events.ts';
+import type { BenOrMessage } from '#protocols/benor/messages.ts';
+import { benOr } from '#protocols/benor/protocol.ts';
+import { faultsOf, thresholdsOf } from '#protocols/benor/rules.ts';
+import {
+  byHand,
+  deliverAll,
+  flips,
+  hear,
+  inputs,
+  split,
+  type Move,
+} from '#protocols/benor/testing/schedules.ts';
+import type { Action, Script } from '#protocols/checking/schedule.ts';
+import type { Bit } from '#protocols/contract/instances.ts';
+import { limits } from '#protocols/contract/limits.ts';
+import { Service } from '#protocols/contract/service.ts';
+import { profiles } from '#protocols/contract/timing.ts';
+import { say } from '#protocols/kit/signed.ts';
+import { Tally } from '#lib/host/tally.ts';
+import type { TraceEvent } from '#lib/host/trace.ts';
+import { hunt } from '#lib/simulator/bug-lab.ts';
+import { playbackOf } from '#lib/simulator/playback.ts';
+import { runSeed } from '#lib/simulator/run.ts';
+import { harnessOf } from '../fixtures/harnesses.ts';
+import { r, roster } from '../fixtures/ids.ts';
+
+const harness = harnessOf('benor');
+const byzantine = ['byzantine'];
+
+function play(nodes: number, moves: readonly Move[], switches: string[] = []) {
+  const played = run(byHand('', { nodes, switches }, moves));
+  expect(played.violation).toBeNull();
+  return played;
+}
+
+function run(script: Script) {
+  const notes: (BenOrNote & { by: number })[] = [];
+  const tally = new Tally(harness.protocol.counts);
+  const trace = (event: TraceEvent<unknown, unknown>): void => {
+    tally.add(event);
+    const by = parseInt(event.replica, 16);
+    for (const one of event.effects) {
+      if (one.type === 'note') notes.push({ ...(one.note as BenOrNote), by });
+    }
+  };
+  const playback = playbackOf(script, harness, { trace });
+  const { simulation } = playback;
+  simulation.start();
+  while (playback.next <= script.until) playback.runNext();
+  /** The events of this name as `value@phase`, by machine. */
+  const all = (name: BenOrNote['note']): string[] =>
+    simulation.machines.map((_, i) =>
+      notes
+        .filter(({ note, by }) => note === name && by === i)
+        .map((note) => ('value' in note && 'phase' in note ? `${note.value}@${note.phase}` : name))
+        .join(' '),
+    );
+  const of = (i: number) => simulation.summary(i)?.instances;
+  return { all, of, sent: tally.totals, violation: simulation.watch.violation };
+}
+
+const crash = (...machines: number[]): Action[] =>
+  machines.map((machine) => ({ type: 'crash', machine, write: 'lost' }));
+const restart = (machine: number): Action => ({ type: 'restart', machine });
+const ring = (timer: string, ...machines: number[]): Action[] =>
+  machines.map((machine) => ({ type: 'ring', machine, timer }));
+const dropAll: Action = { type: 'dropAll' };
+
+/** All honest replicas want 0. The last replica helps the first to decide that, and tells the others 1. */
+function attack(n: number): Move[] {
+  const all = Array.from({ length: n }, (_, i) => i);
+  const [liar, victims] = [n - 1, all.slice(1, -1)];
+  const lies = ['OL1', 'OL2'].map((what): Action => {
+    return { type: 'turn', machine: liar, behaviour: { what, to: victims, with: [], when: null } };
+  });
+  return [
+    [...lies, ...flips(...all.map((): Bit[] => [1])), ...inputs(...all.map((): Bit => 0))],
+    ...[0, ...victims].map((from) => hear('REPORT', 1, Array<number>(n).fill(from))),
+    ...[liar, ...victims].map((from) => hear('PROPOSAL', 1, [from])),
+    [{ type: 'cut', from: [0], to: all, bothWays: false }, deliverAll],
+  ];
+}
+
+describe('scenarios', () => {
+  test('[BOS1] equal inputs decide in phase 1, although f are down', () => {
+    const { all } = play(5, [crash(3, 4), inputs(1, 1, 1), deliverAll]);
+    expect(all('instanceDecided')).toEqual(['1@1', '1@1', '1@1', '', '']);
+  });
+
+  test('[BOS2] [BO4] without a proposal all flip, and equal flips decide in phase 2', () => {
+    const { all } = play(3, [flips([1], [1], [1]), inputs(0, 0, 1), ...split(1), ...split(2)]);
+    expect(all('proposed')).toEqual(Array(3).fill('null@1 1@2'));
+    expect(all('flipped')).toEqual(['1@1', '1@1', '1@1']);
+    expect(all('instanceDecided')).toEqual(['1@2', '1@2', '1@2']);
+  });
+
+  test('[BOS3] [BO3] one adopts and two flip the other value: nothing is decided', () => {
+    const phase = [hear('REPORT', 1, [1, 2, 0]), hear('PROPOSAL', 1, [1, 2, 1])];
+    const { all, of } = play(3, [flips([], [1], [1]), inputs(0, 0, 1), ...phase]);
+    expect(all('proposed')).toEqual(['0@1', 'null@1', 'null@1']);
+    expect(all('adopted')).toEqual(['0@1', '', '']);
+    expect([0, 1, 2].map((i) => of(i)?.open)).toMatchObject(
+      [0, 1, 1].map((value) => ({ value, phase: 2, decision: null })),
+    );
+  });
+
+  test('[BOS4] [BO6] a replica that hears the proposals late decides by DECIDED', () => {
+    const phase = [inputs(0, 0, 0), hear('REPORT', 1, [1, 0, 0]), hear('PROPOSAL', 1, [1, 0])];
+    expect(play(3, phase).all('instanceDecided')).toEqual(['0@1', '0@1', '']);
+    const where = { type: 'DECIDED' };
+    const { all } = play(3, [...phase, { type: 'pick', from: 0, to: 2, where, fate: 'deliver' }]);
+    expect(all('instanceDecided')).toEqual(['0@1', '0@1', '0@1']);
+  });
+
+  test('[BOS5] two of five wait, say for whom, and go on when a third returns', () => {
+    const away = [inputs(1, 1, 1), [...crash(2, 3, 4), dropAll], ring('status', 0, 1), deliverAll];
+    const waiting = play(5, away);
+    expect(waiting.all('proposed')).toEqual(['', '', '', '', '']);
+    expect(waiting.of(0)?.open.waitsFor.map((id) => parseInt(id, 16))).toEqual([2, 3, 4]);
+    const { all } = play(5, [...away, restart(2), deliverAll]);
+    expect(all('instanceDecided')).toEqual(['1@1', '1@1', '1@1', '', '']);
+  });
+
+  test('[BOS6] six replicas agree although one tells everybody something else', () => {
+    expect(play(6, attack(6), byzantine).all('instanceDecided').slice(0, 5)).toEqual(
+      Array(5).fill('0@1'),
+    );
+    const plotting = { ...harness, plots: [['OL1', 'OL2']] };
+    for (let seed = 1; seed <= 12; seed++) {
+      const told = { seed, nodes: 6, mode: 'safety', eventsMax: 600, liars: 1 } as const;
+      expect(runSeed({ harness: plotting }, { ...told, switches: byzantine }).violation).toBeNull();
+    }
+  });
+
+  test('[BOS7] the same rules and the same attack split five', () => {
+    const { all, violation } = run({
+      ...byHand('', { nodes: 5 }, attack(5)),
+      bug: 'one-liar-at-any-size',
+    });
+    expect(all('instanceDecided').slice(0, 4)).toEqual(['0@1', '1@3', '1@3', '1@3']);
+    expect(violation?.id).toBe('BOI4');
+  });
+});
+
+describe('rules', () => {
+  test('[BO2] [BO3] [BO6] the thresholds', () => {
+    const row = (n: number, model: 'crash' | 'byzantine') =>
+      Object.values(thresholdsOf(n, faultsOf(n, model), model)).join(' ');
+    expect([3, 4, 7].map((n) => row(n, 'crash'))).toEqual([
+      '2 2 1 2 1 1 1',
+      '3 3 1 2 1 1 1',
+      '4 4 1 4 1 1 1',
+    ]);
+    expect([6, 7, 11].map((n) => row(n, 'byzantine'))).toEqual([
+      '5 4 2 4 2 5 3',
+      '6 5 2 5 2 6 3',
+      '9 7 3 7 3 9 5',
+    ]);
+  });
+
+  test('[BO1] a replica without an input says nothing, and learns the decision', () => {
+    const { all, of } = play(3, [inputs(1, 1), deliverAll]);
+    expect(all('proposed')).toEqual(['1@1', '1@1', '']);
+    expect(of(2)?.past).toEqual([{ instance: 1, input: null, decision: 1, phase: 0 }]);
+    expect(of(2)?.open).toMatchObject({ instance: 2, wantsInput: true });
+  });
+
+  test('[BO1] a second input is refused, also after a restart', () => {
+    const { all, of } = play(3, [inputs(1), crash(0), restart(0), inputs(0)]);
+    expect(all('inputRefused')).toEqual(['inputRefused', '', '']);
+    expect(of(0)?.open.value).toBe(1);
+  });
+
+  test('[BO2] only the first n − f reports count, even if more came before the input', () => {
+    const early = [inputs(null, 1, 0), hear('REPORT', 1, [1]), hear('REPORT', 1, [2]), inputs(0)];
+    expect(play(3, early).all('proposed')[0]).toBe('null@1');
+  });
+
+  test('[BO4] by hand, a replica flips when its person does, or after the timeout; and only once', () => {
+    const waiting = [flips([1, 0], [0, 1]), inputs(0, 0, 1), ...split(1)];
+    expect(play(3, waiting, ['toss-by-hand']).all('flipped')).toEqual(['', '', '']);
+    const toss: Action = { type: 'toss', machine: 0 };
+    const { all } = play(3, [...waiting, [toss, toss], toss, ring('toss', 1)], ['toss-by-hand']);
+    expect(all('flipped')).toEqual(['1@1', '0@1', '']);
+  });
+
+  test('[BO5] [K11] a flood of phases and instances fills nothing', () => {
+    const context = { self: r(0), voters: roster(6), timing: profiles.fast, switches: byzantine };
+    const replica = benOr.create({ ...context, service: new Service() });
+    const receive = (message: BenOrMessage) =>
+      replica.step({ type: 'receive', from: r(1), message });
+    for (let i = 0; i < 900; i++) {
+      const report = {
+        kind: 'REPORT',
+        instance: i % 9,
+        phase: Math.floor(i / 9),
+        value: 0,
+      } as const;
+      const decided = { kind: 'DECIDED', instance: i, value: 0 } as const;
+      for (const body of [report, decided]) {
+        expect(receive({ type: body.kind, statement: say(r(1), body), saw: [] })).toEqual([]);
+      }
+    }
+    const { heard, series } = replica.state;
+    expect([...heard.values()].map(({ size }) => size)).toEqual([65, 65]);
+    expect(series.announced.get(r(1))?.size).toBe(limits.instancesKept + 1);
+  });
+
+  test('[BO6] against liars, a replica stays in an instance until n − f have decided', () => {
+    const lose = (from: number): Action => ({ type: 'filter', from, to: 0, message: 'DECIDED' });
+    const moves = [[lose(1), lose(2)], inputs(1, 1, 1, 1, 1, 1), deliverAll];
+    const before = play(6, moves, byzantine).of(0)?.open;
+    expect(before).toMatchObject({ instance: 1, decision: 1 });
+    expect(before?.waitsFor).toHaveLength(2);
+    const { of } = play(
+      6,
+      [...moves, { type: 'unfilter' }, ring('status', 0), deliverAll],
+      byzantine,
+    );
+    expect(of(0)?.open.instance).toBe(2);
+  });
+
+  test('[BO7] a restart keeps the flip, and repeats the report', () => {
+    const flipped = [flips([1, 0], [1], [1]), inputs(0, 0, 1), ...split(1)];
+    const { all } = play(3, [
+      ...flipped,
+      [...crash(0), dropAll],
+      restart(0),
+      hear('REPORT', 2, [null, 0]),
+    ]);
+    expect(all('flipped')[0]).toBe('1@1');
+    expect(all('proposed')[1]).toBe('null@1 1@2');
+  });
+
+  test('[BO8] a replica that lost the messages of several phases gets them again', () => {
+    const cut: Action = { type: 'cut', from: [2], to: [0, 1], bothWays: true };
+    const differ = flips([0, 0, 0, 0, 0, 0, 1], [1, 1, 1, 1, 1, 1, 1]);
+    const phases = [1, 2, 3, 4, 5, 6].flatMap((k) => [
+      hear('REPORT', k, [1, 0]),
+      hear('PROPOSAL', k, [1, 0]),
+    ]);
+    const back: Action[] = [...crash(1), { type: 'mend', from: [2], to: [0, 1] }];
+    const asks = [1, 2, 3].flatMap(() => [ring('status', 0, 2), deliverAll]);
+    const { of } = play(3, [cut, differ, inputs(0, 1, 0), ...phases, back, ...asks]);
+    expect(of(2)?.past).toMatchObject([{ decision: 0 }]);
+    expect(of(2)?.past[0]?.phase).toBeGreaterThanOrEqual(7);
+  });
+
+  test.each([[[]], [byzantine]])('[BO9] a replica skips what nobody keeps %j', (switches) => {
+    const twelve = Array.from({ length: 12 }, () => [inputs(1, 1, 1, 1, 1), deliverAll]).flat();
+    const { of } = play(
+      6,
+      [crash(5), ...twelve, restart(5), ring('status', 5), deliverAll],
+      switches,
+    );
+    expect(of(5)?.open.instance).toBe(13);
+    expect(of(5)?.past.map(({ instance }) => instance)).toEqual([5, 6, 7, 8, 9, 10, 11, 12]);
+  });
+
+  test.each(['OL1', 'OL2'])('[BO10] one honest replica gets both statements of %s', (what) => {
+    const turn: Action = {
+      type: 'turn',
+      machine: 0,
+      behaviour: { what, to: null, with: [], when: null },
+    };
+    const script = byHand('', { nodes: 6, switches: byzantine }, [
+      turn,
+      inputs(1, 1, 1, 1, 1, 1),
+      deliverAll,
+    ]);
+    const values = new Set<unknown>();
+    const kind = what === 'OL1' ? 'REPORT' : 'PROPOSAL';
+    const playback = playbackOf(script, harness, {
+      hears(self, { signer, body }) {
+        const { phase, value } = body as { kind: string; phase?: number; value?: Bit };
+        const isLie = parseInt(signer, 16) === 0 && body.kind === kind && phase === 1;
+        if (isLie && parseInt(self, 16) === 1) values.add(value);
+      },
+    });
+    playback.simulation.start();
+    while (playback.next <= script.until) playback.runNext();
+    expect(values).toEqual(new Set([0, 1]));
+  });
+});
+
+describe('messages', () => {
+  test.each([3, 4, 6])('%i replicas send 2n(n − 1) in a phase, and n(n − 1) DECIDED', (n) => {
+    const { sent } = play(n, [inputs(...Array<Bit>(n).fill(1)), deliverAll]);
+    expect(sent).toEqual({ ...benOr.counts?.formulas[0]?.perDecision(n), DECIDED: n * (n - 1) });
+    expect(sent['REPORT']).toBe(n * (n - 1));
+  });
+
+  test('three phases cost three times as many votes', () => {
+    const moves = [flips([1, 1], [1, 1], [0, 1]), inputs(0, 0, 1), ...[1, 2, 3].flatMap(split)];
+    expect(play(3, moves).sent).toEqual({ REPORT: 18, PROPOSAL: 18, DECIDED: 6 });
+  });
+});
+
+describe('random runs', () => {
+  const sizes = [
+    { nodes: 3, switches: [] },
+    { nodes: 4, switches: ['toss-by-hand'] },
+    { nodes: 6, switches: byzantine },
+  ];
+  test.each(sizes)('$nodes replicas $switches agree, and decide after the healing', (size) => {
+    for (let seed = 1; seed <= 12; seed++) {
+      const told = { ...size, seed, mode: 'liveness', eventsMax: 600, liars: 'tolerated' } as const;
+      const { violation, commits } = runSeed({ harness }, told);
+      expect(violation).toBeNull();
+      expect(commits).toBeGreaterThan(0);
+    }
+  });
+
+  const firstSeeds: Readonly<Record<string, number>> = {
+    'crash-thresholds-for-liars': 8,
+    'one-announcement-believed': 22,
+  };
+  test.each(harness.bugs)('the bug $name is found', (bug) => {
+    const firstSeed = firstSeeds[bug.name] ?? 1;
+    const { killedBy } = hunt({
+      harness,
+      bug,
+      secondsMax: 1,
+      seedsMax: 30,
+      firstSeed,
+      clock: () => 0,
+    });
+    expect(killedBy?.id).toMatch(bug.breaks === 'liveness' ? /I17/ : /BOI|K2/);
+    if (bug.name === 'coin-is-own-value') expect(killedBy?.text).toContain('unlucky or stuck');
+  });
+});

@@ -19,10 +19,11 @@ import {
 import { Assembler, frameType, pack, unpack } from '#lib/mesh/framing.ts';
 import { meshLimits } from '#lib/mesh/limits.ts';
 import type { Section } from '#lib/mesh/transport.ts';
+import { Termination } from '#lib/simulator/checks/termination.ts';
 import { Random } from '#lib/simulator/random.ts';
 import { cluster, Simulation } from '#lib/simulator/simulation.ts';
 import { replicaNumbered } from '#lib/simulator/machine.ts';
-import type { TraceEvent } from '#lib/host/trace.ts';
+import type { Transit } from '#lib/simulator/packets.ts';
 
 export interface HostileOptions {
   readonly protocol: ProtocolName;
@@ -41,7 +42,7 @@ export interface HostileOutcome {
   readonly handed: number;
   /** The violation or exception; `null` for none. */
   readonly wrong: string | null;
-  /** Requests of the honest clients. */
+  /** Requests of the honest clients. Without a log: inputs, and 1 if the survivors decide nothing more. */
   readonly asked: number;
   readonly unanswered: number;
 }
@@ -77,6 +78,7 @@ class Attack {
   readonly #assembler = new Assembler();
   readonly #nodes: number;
   readonly #isSigned: boolean;
+  readonly #hasLog: boolean;
   readonly #counts = { malformed: 0, undecoded: 0, handed: 0 };
 
   constructor(options: HostileOptions) {
@@ -86,11 +88,12 @@ class Attack {
     this.#envelopes = new Envelopes(protocol);
     this.#requests = requestEnvelopeSchema(protocol.clientMessage);
     this.#isSigned = protocol.signed;
+    this.#hasLog = !protocol.instances;
     this.#nodes = protocol.signed ? 4 : 3;
     const world = { ...quietWorld, seed: options.seed, nodes: this.#nodes, clients: 2 };
     const harness = harnessOf(options.protocol);
-    const trace = (event: TraceEvent<unknown, unknown>): void => this.#learn(event);
-    this.#simulation = new Simulation({ harness, world, trace });
+    const arrived = (transit: Transit): void => this.#learn(transit);
+    this.#simulation = new Simulation({ harness, world, arrived });
     this.#gullible = protocol.signed ? null : new Simulation({ harness, world, checkers: 'off' });
   }
 
@@ -107,13 +110,17 @@ class Attack {
         this.#do(() => this.#send()) ??
         this.#thrownByGullible();
     }
-    const isAnswered = (): boolean =>
-      clients.history.every(({ answeredAt }) => answeredAt !== null);
-    for (let i = 0; i < settlingEventsMax && wrong === null && !isAnswered(); i++) {
+    const termination = this.#hasLog ? null : new Termination(this.#simulation, [0, 1, 2]);
+    let isDecided = false;
+    const unanswered = (): number =>
+      termination
+        ? Number(!(isDecided ||= termination.look() === 'reached'))
+        : clients.history.filter(({ answeredAt }) => answeredAt === null).length;
+    for (let i = 0; i < settlingEventsMax && wrong === null && unanswered() > 0; i++) {
       wrong = this.#do(() => this.#simulation.runNext());
     }
-    const unanswered = clients.history.filter(({ answeredAt }) => answeredAt === null).length;
-    return { ...this.#counts, frames: sent, wrong, asked: clients.history.length, unanswered };
+    const asked = clients.history.length + this.#simulation.counts.F19;
+    return { ...this.#counts, frames: sent, wrong, asked, unanswered: unanswered() };
   }
 
   /** Returns the error, if any. The simulation itself catches exceptions in a replica's step (K12). */
@@ -134,6 +141,10 @@ class Attack {
       return this.#simulation.inject({ type: 'crash', at: queue.now, machine, write: 'kept' });
     }
     const client = sent % 2;
+    if (!this.#hasLog && sent % framesPerRequest < this.#nodes) {
+      const machine = sent % framesPerRequest;
+      return this.#simulation.inject({ type: 'propose', at: queue.now, machine, value: 1 });
+    }
     if (sent % framesPerRequest === 0 && clients.mayAsk(client)) {
       const command = { op: 'put', key: `k${sent % 7}`, value: String(sent) } as const;
       return this.#simulation.inject({ type: 'request', at: queue.now, client, command });
@@ -148,11 +159,11 @@ class Attack {
     return violation?.id === 'K12' ? violation.text : null;
   }
 
-  #learn({ effects }: TraceEvent<unknown, unknown>): void {
-    for (const effect of effects) {
-      if (effect.type !== 'send') continue;
-      if (this.#corpus.length < corpusMax) this.#corpus.push(effect.message);
-      else this.#corpus[this.#random.next() % corpusMax] = effect.message;
+  /** Collects messages as they arrive, with their signatures. */
+  #learn({ packet }: Transit): void {
+    for (const message of packet.type === 'envelope' ? packet.envelope.messages : []) {
+      if (this.#corpus.length < corpusMax) this.#corpus.push(message);
+      else this.#corpus[this.#random.next() % corpusMax] = message;
     }
   }
 

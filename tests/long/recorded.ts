@@ -1,14 +1,14 @@
 /**
- * Records many short runs of real tabs, and plays each again. The runs take turns through all protocols. In every
+ * Records many short runs of real tabs, and plays each again. The runs take turns through all protocols with a log. In every
  * second one a replica crashes and restarts under load; where messages are signed, another one begins to lie.
  */
-import { protocolNames, protocols, type ProtocolName } from '#protocols/registry.ts';
+import { protocols, type ProtocolName } from '#protocols/registry.ts';
 import { replay } from '#lib/replay/replay.ts';
 import { replayWords, type ReplayWords } from '#lib/replay/words.ts';
 import type { RunLine } from '#lib/room/recording/lines.ts';
 import { gzip, joined, lineOf, type Bytes } from '#lib/room/recording/text.ts';
 import { lightLaunch } from '../setup/chromium.ts';
-import { harnessOf } from '../protocols/fixtures/harnesses.ts';
+import { harnessOf, withLog } from '../protocols/fixtures/harnesses.ts';
 import { LongBrowser } from './browser.ts';
 import type { LongOptions } from './main.ts';
 import { Random } from './random.ts';
@@ -118,11 +118,11 @@ export async function recorded(options: LongOptions, report: Report): Promise<vo
   try {
     const room = await Room.gather(await browser.tabs(replicas, 'hidden'), options.profile, 'raft');
     for (let run = 1; run <= runs; run++) {
-      const protocol = protocolNames[run % protocolNames.length] as ProtocolName;
+      const protocol = withLog[run % withLog.length] as ProtocolName;
       const { behaviours } = harnessOf(protocol);
       const [kind] = protocols[protocol].signed ? random.some(behaviours, 1) : [];
       // Each protocol gets a crash in every second one of its runs.
-      const turn = Math.floor(run / protocolNames.length) + protocolNames.indexOf(protocol);
+      const turn = Math.floor(run / withLog.length) + withLog.indexOf(protocol);
       const faults = { crash: turn % 2 === 0, lie: kind?.id ?? null };
       const name = `run ${run}, ${protocol}, ${JSON.stringify(faults)}`;
       const words = await play(room, protocol, faults);

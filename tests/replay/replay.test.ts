@@ -43,7 +43,7 @@ describe.each(protocolNames)('a saved run of %s', (name) => {
     const number = changedRequest(life.text)?.step ?? 0;
     const place = { member: life.born[0].self, incarnation: incarnationOf(life) };
     const found = await recordedStep(file, { ...place, number });
-    expect(found?.took).toMatch(/put|get|cas|delete/);
+    expect(found?.took).toMatch(/put|get|cas|delete|instance/);
     const next = await recordedStep(file, { ...place, number: number + 1 });
     expect(next?.before).toEqual(found?.after);
     expect(await recordedStep(file, { ...place, incarnation: 99, number })).toBeNull();
@@ -59,9 +59,9 @@ describe.each(protocolNames)('a saved run of %s', (name) => {
     const others = words.lives.filter((_, i) => i !== place);
     expect(others.every(({ state }) => state === 'equal')).toBe(true);
     expect(words.difference?.title).toContain(`, step ${change.step} at `);
-    expect(words.difference?.event).toContain('changed');
-    expect(words.difference?.now).toContain('changed');
-    expect(words.difference?.recorded).not.toContain('changed');
+    expect(words.difference?.event).toContain(mark);
+    expect(words.difference?.now).toContain(mark);
+    expect(words.difference?.recorded).not.toContain(mark);
   });
 
   test('of a busy replica has checksums, which show a changed input at the same step', async () => {
@@ -72,13 +72,12 @@ describe.each(protocolNames)('a saved run of %s', (name) => {
     const text = recorder.take();
     expect(await played(name, [{ ...life, text }])).toMatchObject({ state: 'equal' });
     const step = changedRequest(life.text)?.step ?? 0;
-    const change = (line: string, i: number): string =>
-      i === step - 1 ? line.replace(/("op":"put".*?"value":)"[^"]+"/, '$1"changed"') : line;
+    const change = (line: string, i: number): string => (i === step - 1 ? changedLine(line) : line);
     const changed = text.split('\n').map(change).join('\n');
     const { difference } = await played(name, [{ ...life, text: changed }]);
     expect(difference?.title).toContain(`, step ${step} at `);
     expect(difference?.recorded).toContain('only its checksum');
-    expect(difference?.now).toContain('changed');
+    expect(difference?.now).toContain(mark);
   });
 
   test('a planted bug is reported at the first step that it changes', async () => {
@@ -118,7 +117,15 @@ describe.each(protocolNames)('a saved run of %s', (name) => {
   });
 });
 
-/** The text with another value in the first request that its replica does something with; `null` if there is none. */
+/** No run has this as a value, or as the number of an instance. */
+const mark = '987654321';
+
+const changedLine = (line: string): string =>
+  line.includes('"type":"propose"')
+    ? line.replace(/"instance":\d+/, `"instance":${mark}`)
+    : line.replace(/("op":"put".*?"value":)"[^"]+"/, `$1"${mark}"`);
+
+/** The text with a change in the first request or input that its replica does something with; `null` if there is none. */
 function changedRequest(text: string): { readonly text: string; readonly step: number } | null {
   const lines = text.split('\n');
   for (const [i, line] of lines.entries()) {
@@ -126,10 +133,9 @@ function changedRequest(text: string): { readonly text: string; readonly step: n
     const [, value] =
       /"event":\{"type":"request".*?"op":"put".*?"value":("[^"]+")/.exec(event) ?? [];
     // The effects have the value itself, or an event that names the command.
-    if (value === undefined || ![value, `=${value.slice(1)}`].some((one) => effects.includes(one)))
-      continue;
-    const changed = line.replace(`"value":${value}`, '"value":"changed"');
-    return { text: lines.with(i, changed).join('\n'), step: i + 1 };
+    const isUsed = value && [value, `=${value.slice(1)}`].some((one) => effects.includes(one));
+    if (!isUsed && !effects.includes('"inputTaken"')) continue;
+    return { text: lines.with(i, changedLine(line)).join('\n'), step: i + 1 };
   }
   return null;
 }

@@ -1,9 +1,8 @@
 /** A run saved without names and values has none of them left, and keeps its form. */
 import { expect, test } from 'vitest';
-import { protocolNames } from '#protocols/registry.ts';
 import { anonymous } from '#lib/room/recording/anonymous.ts';
 import type { Line } from '#lib/room/recording/lines.ts';
-import { harnessOf } from '../protocols/fixtures/harnesses.ts';
+import { harnessOf, withLog } from '../protocols/fixtures/harnesses.ts';
 import { livesOf } from '../protocols/fixtures/lives.ts';
 
 /** All texts in `lines`; with `fields`, only those directly in one of them. */
@@ -16,7 +15,8 @@ function textsIn(lines: readonly Line[], fields: readonly string[] | null): Set<
   return texts;
 }
 
-test.each(protocolNames)('no key and no value is left in the steps of %s', (name) => {
+// Without a log, people write no texts.
+test.each(withLog)('no key and no value is left in the steps of %s', (name) => {
   const texts = livesOf(harnessOf(name), 1).flatMap(({ text }) => text.trimEnd().split('\n'));
   const lines = texts.map((text) => JSON.parse(text) as Line);
   const requests = lines.filter((line) => line.type === 'step' && line.event.type === 'request');

@@ -1,10 +1,10 @@
-/** Clients that leave or are refused never block the others, in any protocol. */
+/** Clients that leave or are refused never block the others, in any protocol that has clients. */
 import { describe, expect, test } from 'vitest';
 import type { Command } from '#protocols/contract/client.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { quietWorld } from '#protocols/checking/schedule.ts';
-import { harnessOf } from '../protocols/fixtures/harnesses.ts';
-import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { harnessOf, withLog } from '../protocols/fixtures/harnesses.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
 import { Simulation } from '#lib/simulator/simulation.ts';
 
 const essay: Command = { op: 'put', key: 'essay', value: 'x'.repeat(limits.valueCharactersMax) };
@@ -45,7 +45,7 @@ class Room {
   }
 }
 
-describe.each(protocolNames)('%s', (protocol) => {
+describe.each(withLog)('%s', (protocol) => {
   test('a tab that closes with unacknowledged long texts blocks nobody', () => {
     const room = new Room(protocol, 2);
     room.ask(0, ...Array.from({ length: essaysThatFill }, () => essay));

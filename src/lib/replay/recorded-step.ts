@@ -9,7 +9,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { ReplayedLife } from './life.ts';
 
 export interface RecordedStep {
-  /** The message or requests that the replica received: `term 3, lastLogIndex 4, …`; empty for other events. */
+  /** The message, requests or operation that the replica received: `term 3, lastLogIndex 4, …`; empty for other events. */
   readonly took: string;
   readonly before: ReplicaSummary;
   readonly after: ReplicaSummary;
@@ -53,5 +53,5 @@ export async function recordedStep(
 export function tookIn(event: { readonly type: string; readonly [key: string]: unknown }): string {
   if ('message' in event) return wordsOf(event['message']);
   if (event.type === 'request') return requestWords(event['requests'] as ClientMessage[]);
-  return '';
+  return event.type === 'operate' ? wordsOf(event['operation']) : '';
 }

@@ -161,6 +161,7 @@ function eventWords(
     const { name } = shownMessage(protocolNamed(protocol), event['message']);
     return `${name} from ${String(event['from'])}: ${wordsOf(event['message'])}`;
   }
+  if (event.type === 'operate') return `an operation: ${wordsOf(event['operation'])}`;
   if (event.type === 'request')
     return `requests: ${requestWords(event['requests'] as ClientMessage[])}`;
   return wordsOf({ ...event, event: event.type });

@@ -17,7 +17,8 @@ const loads: Readonly<Record<string, Load>> = {
 
 const subjects = new Map<string, Start>();
 for (const protocol of protocolNames.map(protocolNamed)) {
-  if (!protocol.signed) subjects.set(protocol.name, (n) => new SynodCluster(n, protocol));
+  if (!protocol.signed && !protocol.instances)
+    subjects.set(protocol.name, (n) => new SynodCluster(n, protocol));
 }
 subjects.set('skeleton', (n) => new SkeletonCluster(n));
 if (isCoatyInstalled) subjects.set('coaty', (n) => new CoatyCluster(n));

@@ -62,7 +62,10 @@ const statement = v.union([
 ]);
 
 export const accountability: Accountability<BadgerStatement> = {
-  ...withoutCertificates({ statement, kinds: [...watched, agreement.falseShare], topicOf }, watched),
+  ...withoutCertificates<BadgerStatement>(
+    { statement, kinds: [...watched, agreement.falseShare], topicOf },
+    watched,
+  ),
   subjectOf(body) {
     if (!isOfBroadcast(body)) return null;
     const act = body.kind === 'VAL' ? 'proposal' : 'vote';

@@ -8,7 +8,8 @@ export const realCoins: Switch = {
   name: 'real-coins',
   title: 'A real coin in every round',
   gives: 'The agreements run as in the paper. Otherwise only every third round has a real coin.',
-  costs: 'A slot takes twice the messages, three times the delays, and a pairing check for each coin.',
+  costs:
+    'A slot takes twice the messages, three times the delays, and a pairing check for each coin.',
 };
 
 export const inClear: Switch = {

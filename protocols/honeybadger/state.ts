@@ -84,9 +84,13 @@ export interface Badger extends Core<never> {
 
 export function initialState(self: ReplicaId, setting: Setting): BadgerState {
   return {
+    slots: new Map(),
+    heard: new Map(),
+    missed: new Map(),
+    watched: null,
+    idleRounds: 0,
     ...initialSlotState<never>(self, setting),
-    ...{ setting, slots: new Map(), heard: new Map(), missed: new Map() },
-    ...{ watched: null, idleRounds: 0 },
+    setting,
   };
 }
 

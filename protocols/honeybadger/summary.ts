@@ -105,7 +105,12 @@ export function summarizeMessage(message: BadgerMessage): MessageSummary {
       return { name, term: n, shape: 'granted', heavy: true };
     }
     case 'SHARES':
-      return { name, term: message.shares[0]?.body.instance ?? null, shape: 'granted', heavy: true };
+      return {
+        name,
+        term: message.shares[0]?.body.instance ?? null,
+        shape: 'granted',
+        heavy: true,
+      };
     case 'FETCH-BATCH':
     case 'STATUS':
       return { name, term: null, shape: 'request', heavy: false };
@@ -139,7 +144,8 @@ const kinds = Object.keys(messagesPerSlot(1, 1, 1));
 function sorter(): CountSorter<BadgerMessage> {
   let isAsked = false;
   return {
-    begin: (cause) => void (isAsked = ['STATUS', 'FETCH-BATCH'].includes(cause?.message.type ?? '')),
+    begin: (cause) =>
+      void (isAsked = ['STATUS', 'FETCH-BATCH'].includes(cause?.message.type ?? '')),
     sort(_, { type }) {
       if (kinds.includes(type)) return isAsked ? 'again' : type;
       return type === 'CHECKPOINT' ? 'checkpoint' : 'help';

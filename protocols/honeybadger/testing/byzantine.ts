@@ -21,7 +21,10 @@ function resaid(message: BadgerMessage, change: object): BadgerMessage {
   if (!('statement' in message)) return message;
   const { statement } = message;
   const body = { ...statement.body, ...change };
-  return { ...message, statement: { ...statement, body, signature: notYetSigned } } as BadgerMessage;
+  return {
+    ...message,
+    statement: { ...statement, body, signature: notYetSigned },
+  } as BadgerMessage;
 }
 
 /** The opposite vote in an agreement; `null` for other messages. */
@@ -78,11 +81,11 @@ function twoVersions(
   return (behaviour, liar) => {
     const [victims, accomplices] = [halfOf(behaviour, liar), accomplicesOf(behaviour, liar)];
     const others = liar.voters.filter((id) => id !== liar.self);
-    return editSends(others, (message, to) => {
+    return editSends<BadgerMessage, BadgerNote>(others, (message, to) => {
       const changed = isOwn(message, liar.self) ? other(message, liar) : null;
       if (!changed) return send(to, message);
       const [first, second] = audiences(to, victims, accomplices);
-      return [...send<BadgerMessage, BadgerNote>(first, message), ...send(second, changed)];
+      return [...send<BadgerMessage, BadgerNote>(first, message), ...send<BadgerMessage, BadgerNote>(second, changed)];
     });
   };
 }
@@ -108,7 +111,8 @@ const withholding = (type: BadgerMessage['type'], victims: readonly ReplicaId[])
 const batchToSome: Kind = {
   id: 'AL2',
   title: 'Send your batch only to some',
-  forecast: () => 'If enough replicas echo it, the others fetch it from them. If not, it is left out.',
+  forecast: () =>
+    'If enough replicas echo it, the others fetch it from them. If not, it is left out.',
   convictedBy: [],
   begin: (behaviour, liar) => withholding('VAL', halfOf(behaviour, liar)),
 };
@@ -186,7 +190,11 @@ const repeatedRequests: Kind = {
   convictedBy: [],
   begin() {
     let first: Batch | null = null;
-    return encrypting((batch) => [...(first ??= batch.slice(0, 1)), ...batch, ...batch.slice(0, 1)]);
+    return encrypting((batch) => [
+      ...(first ??= batch.slice(0, 1)),
+      ...batch,
+      ...batch.slice(0, 1),
+    ]);
   },
 };
 

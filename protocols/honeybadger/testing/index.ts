@@ -3,6 +3,7 @@ import { harnessOf } from '../../checking/harness.ts';
 import { faultsTolerated } from '../../contract/quorum.ts';
 import { checkpointing } from '../../slots/setting.ts';
 import { slotMilestoneOf } from '../../slots/testing.ts';
+import type { BadgerNote } from '../events.ts';
 import { honeyBadger } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
@@ -23,5 +24,5 @@ export const badgerHarness = harnessOf(honeyBadger, {
   liarsTolerated: faultsTolerated,
   timing: 'asynchronous',
   convergence: 'none',
-  milestoneOf: slotMilestoneOf,
+  milestoneOf: (note: BadgerNote) => slotMilestoneOf(note),
 });

@@ -16,7 +16,10 @@ export const slow = (from: number, to: readonly number[], ticks: number): Step[]
   to.map((one) => ({ type: 'clog', at: 0, from, to: one, ticks }));
 
 /** Every message takes 100 ticks. */
-export const evenLinks = { pace: 'wifi', network: { ...quietWorld.network, delayMin: 100 } } as const;
+export const evenLinks = {
+  pace: 'wifi',
+  network: { ...quietWorld.network, delayMin: 100 },
+} as const;
 
 /** Four replicas with a client each. */
 export const scriptOf = (

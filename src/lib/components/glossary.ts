@@ -170,7 +170,11 @@ export const glossary: readonly Word[] = [
     'two-ledgers',
     'In a fork, honest replicas have committed different commands at the same place.',
   ),
-  word('batch, batches', 'nobody-to-slow-down', 'A batch is a list of commands that travel together.'),
+  word(
+    'batch, batches',
+    'nobody-to-slow-down',
+    'A batch is a list of commands that travel together.',
+  ),
   word(
     'common subset',
     'nobody-to-slow-down',

@@ -33,6 +33,11 @@
       with n². There are three forms: chained, basic and Jolteon.
     </li>
     <li>
+      HoneyBadger, for the same rooms, without a leader. Every replica proposes an encrypted batch,
+      and no timer decides anything. The tab that starts the epoch deals the keys, so it could read
+      the batches.
+    </li>
+    <li>
       Controls for your own replica. You can crash and restart it, pause and wake it, or wipe its
       disk. You can cut its links, and delay, lose, duplicate or reorder what your tab sends.
     </li>

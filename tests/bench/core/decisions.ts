@@ -7,6 +7,7 @@ import { costOf, median, ratio, times, type BenchOptions, type Cost, type Row } 
 import { PbftSkeleton } from './pbft-skeleton.ts';
 import {
   measuredAggregates,
+  measuredBadger,
   measuredBasic,
   measuredHotStuff,
   measuredJolteon,
@@ -78,6 +79,24 @@ export async function measureHotStuff(options: BenchOptions): Promise<Row[]> {
   return rows;
 }
 
+/** A slot takes ten times the messages of PBFT or more, so it gets a fortieth of the commands. */
+export async function measureHoneyBadger({ repeat, commands }: BenchOptions): Promise<Row[]> {
+  const rows: Row[] = [];
+  const options = { repeat, commands: Math.ceil(commands / 40) };
+  for (const switches of [[], ['real-coins']]) {
+    const core: Make = (n) => new SymbolicCluster({ ...measuredBadger, switches }, n);
+    for (const kind of [
+      { n: 4, load: 'one request each', how: single },
+      { n: 4, load: 'batches of 64', how: batches },
+      { n: 7, load: 'one request each', how: single },
+    ]) {
+      const row = await compare({ core, skeleton: null }, kind, options, warmUp / 40);
+      rows.push({ switches: switches.join(), ...row });
+    }
+  }
+  return rows;
+}
+
 /** Commands times replicas until V8 has compiled the measured code. */
 const warmUp = 80_000;
 
@@ -91,11 +110,12 @@ async function compare(
   { core, skeleton }: Compared,
   { n, load, how }: Kind,
   { repeat, commands }: BenchOptions,
+  warming = warmUp,
 ): Promise<Row> {
   const cores: Decision[] = [];
   const skeletons: Decision[] = [];
-  await costOfDecision(core(n), warmUp / n, how);
-  if (skeleton) await costOfDecision(skeleton(n), warmUp / n, how);
+  await costOfDecision(core(n), warming / n, how);
+  if (skeleton) await costOfDecision(skeleton(n), warming / n, how);
   for (let i = 0; i < repeat; i++) {
     const cost = await costOfDecision(core(n), commands, how);
     const bare = skeleton && (await costOfDecision(skeleton(n), commands, how));

@@ -10,7 +10,7 @@
  *   --repeat 5       repetitions
  *   --commands 40000 commands per measurement; with Ed25519, one decision for each 100, or each 400 in batches
  *   --only commits   only one section: commits, log, codec, pbft, hotstuff, pbft-signatures, hotstuff-signatures,
- *                    simulator, signatures, certificates, answers, recording, history
+ *                    honeybadger, simulator, signatures, certificates, answers, recording, history
  *   --json           one JSON object instead of the tables
  */
 import { parseArgs } from 'node:util';
@@ -20,7 +20,7 @@ import { measureCodec } from './codec.ts';
 import { measureCommits } from './commits.ts';
 import { measureHistory } from './history.ts';
 import { measureLog } from './log.ts';
-import { measureHotStuff, measurePbft } from './decisions.ts';
+import { measureHoneyBadger, measureHotStuff, measurePbft } from './decisions.ts';
 import { measureHotStuffSignatures, measurePbftSignatures } from './decision-signatures.ts';
 import { measureRecording } from './recording.ts';
 import { measureSimulator } from './simulator.ts';
@@ -42,6 +42,7 @@ const sections = {
   codec: measureCodec,
   pbft: measurePbft,
   hotstuff: measureHotStuff,
+  honeybadger: measureHoneyBadger,
   'pbft-signatures': measurePbftSignatures,
   'hotstuff-signatures': measureHotStuffSignatures,
   simulator: measureSimulator,

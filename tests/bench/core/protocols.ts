@@ -1,5 +1,9 @@
 /** The measured Byzantine protocols and their settings. */
 import type { Protocol } from '#protocols/contract/protocol.ts';
+import type { BadgerNote } from '#protocols/honeybadger/events.ts';
+import type { BadgerMessage } from '#protocols/honeybadger/messages.ts';
+import { honeyBadger } from '#protocols/honeybadger/protocol.ts';
+import type { BadgerState } from '#protocols/honeybadger/state.ts';
 import type { HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import type { HotStuffNote } from '#protocols/hotstuff/events.ts';
 import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
@@ -23,6 +27,12 @@ export const measuredPbft: Measured<PbftMessage, PbftState, PbftNote> = {
   protocol: pbft,
   decisions: ({ executed }) => executed,
   proposes: (message) => message.type === 'PRE-PREPARE',
+};
+
+export const measuredBadger: Measured<BadgerMessage, BadgerState, BadgerNote> = {
+  protocol: honeyBadger,
+  decisions: ({ executed }) => executed,
+  proposes: (message) => message.type === 'VAL' && message.payload.length > 0,
 };
 
 type MeasuredHotStuff = Measured<HotStuffMessage, HotStuffState, HotStuffNote>;

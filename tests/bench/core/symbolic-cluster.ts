@@ -5,9 +5,10 @@
  */
 import type { SignedRequest } from '#protocols/contract/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/contract/ids.ts';
-import type { Event, Replica } from '#protocols/contract/replica.ts';
+import type { Event, KeyAnswer, Replica } from '#protocols/contract/replica.ts';
 import { Service } from '#protocols/contract/service.ts';
 import { profiles } from '#protocols/contract/timing.ts';
+import { answering } from '#lib/host/crypto/asking.ts';
 import { claimsIn, type Claims } from '#lib/host/crypto/claims.ts';
 import { Signing } from '#lib/host/crypto/signing.ts';
 import { SymbolicKeys } from '#lib/simulator/symbolic.ts';
@@ -110,8 +111,9 @@ export class SymbolicCluster<M, S, N> implements Subject {
     const { self } = node;
     for (const effect of node.replica.step(event)) {
       if (effect.type === 'reply' && node === this.#nodes[0]) this.#answered++;
-      if (effect.type === 'ask' && effect.job.type === 'aggregate') {
-        this.#step(node, { type: 'answer', answer: this.#keys.aggregates.answer(effect.job) });
+      if (effect.type === 'ask' && effect.job.type !== 'flip') {
+        const answer = answering(this.#keys, () => undefined)(effect.job) as KeyAnswer;
+        this.#step(node, { type: 'answer', answer });
       }
       if (effect.type !== 'send') continue;
       if (this.#measured.proposes(effect.message)) this.#proposed++;

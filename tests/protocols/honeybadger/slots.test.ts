@@ -9,6 +9,7 @@ import { settingOf } from '#protocols/honeybadger/setting.ts';
 import { counts, messagesPerSlot } from '#protocols/honeybadger/summary.ts';
 import { badgerHarness } from '#protocols/honeybadger/testing/index.ts';
 import { lie, slow } from '#protocols/honeybadger/testing/schedules.ts';
+import type { Batch } from '#protocols/kit/signed-batch.ts';
 import { countByKind, inTotal } from '../fixtures/counts.ts';
 import { c, put, roster } from '../fixtures/ids.ts';
 import { World } from './world.ts';
@@ -78,23 +79,31 @@ describe('the common subset', () => {
     expect(new Set(sizes)).toEqual(new Set([3, 4]));
   });
 
-  test.each([4, 5, 7])('[HBS2] [HB-5] with f of %i crashed, it has the rest, before any timer ends', (n) => {
-    const world = new World(n);
-    const up = n - Math.floor((n - 1) / 3);
-    for (let i = up; i < n; i++) world.crash(i);
-    world.ask(0, 'a');
-    world.run(20);
-    expect(world.settled.size).toBe(1);
-    expect(world.subset(0)).toEqual([...Array(up).keys()]);
-    expect(world.types()).not.toContain('STATUS');
-  });
+  test.each([4, 5, 7])(
+    '[HBS2] [HB-5] with f of %i crashed, it has the rest, before any timer ends',
+    (n) => {
+      const world = new World(n);
+      const up = n - Math.floor((n - 1) / 3);
+      for (let i = up; i < n; i++) world.crash(i);
+      world.ask(0, 'a');
+      world.run(20);
+      expect(world.settled.size).toBe(1);
+      expect(world.subset(0)).toEqual([...Array(up).keys()]);
+      expect(world.types()).not.toContain('STATUS');
+    },
+  );
 
   test('[HB-8] batches execute by place, and a request in several batches executes once', () => {
     const world = new World(4, { clientRepeatPerMille: 1_000 });
     for (const client of [3, 2, 1, 0]) world.ask(client, `${client}a`, `${client}b`);
     world.run(50);
-    const batches = world.state(0).slots.get(1)?.proposals.flatMap(({ opened }) => opened);
-    const all = (batches as SignedRequest[]).map(({ command }) => 'value' in command && command.value);
+    const batches = world
+      .state(0)
+      .slots.get(1)
+      ?.proposals.flatMap(({ opened }) => opened as Batch);
+    const all = (batches as SignedRequest[]).map(
+      ({ command }) => 'value' in command && command.value,
+    );
     expect(new Set(all).size).toBeLessThan(all.length);
     for (const i of [0, 1, 2, 3]) expect(world.values(i)).toEqual([...new Set(all)]);
     expect(world.state(0).index).toBe(8);
@@ -114,16 +123,19 @@ describe('the common subset', () => {
 });
 
 describe('a proposer that lies', () => {
-  test.each([[[1]], [[1, 2]], [[2, 3]]])('[HBS3] [HB-2] tells %j another batch: all deliver the same, and hold both', (to) => {
-    const world = new World();
-    world.inject(lie(0, 'AL1', to));
-    world.ask(0, 'a');
-    world.run(20);
-    const delivered = [1, 2, 3].map((i) => world.state(i).slots.get(1)?.proposals[0]?.delivered);
-    expect(new Set(delivered.map((one) => one?.digest)).size).toBe(1);
-    for (const i of [1, 2, 3]) expect(world.values(i)).toEqual(to.length === 1 ? ['a'] : []);
-    expect(world.reporters('batchRefused')).toEqual(expect.arrayContaining([1, 2, 3]));
-  });
+  test.each([[[1]], [[1, 2]], [[2, 3]]])(
+    '[HBS3] [HB-2] tells %j another batch: all deliver the same, and hold both',
+    (to) => {
+      const world = new World();
+      world.inject(lie(0, 'AL1', to));
+      world.ask(0, 'a');
+      world.run(20);
+      const delivered = [1, 2, 3].map((i) => world.state(i).slots.get(1)?.proposals[0]?.delivered);
+      expect(new Set(delivered.map((one) => one?.digest)).size).toBe(1);
+      for (const i of [1, 2, 3]) expect(world.values(i)).toEqual(to.length === 1 ? ['a'] : []);
+      expect(world.reporters('batchRefused')).toEqual(expect.arrayContaining([1, 2, 3]));
+    },
+  );
 
   test('[HBS3] tells three and three another batch: none is delivered, and its agreement ends with 0', () => {
     const world = new World(7);
@@ -157,7 +169,8 @@ describe('a proposer that lies', () => {
     world.ask(0, 'a');
     world.ask(1, 'b');
     world.run(20);
-    for (const i of [1, 2, 3]) expect([world.subset(i), world.values(i)]).toEqual([[0, 1, 2, 3], ['b']]);
+    for (const i of [1, 2, 3])
+      expect([world.subset(i), world.values(i)]).toEqual([[0, 1, 2, 3], ['b']]);
     expect(world.reporters('garbageIgnored')).toEqual([0, 1, 2, 3]);
     world.inject({ type: 'retry', at: 0, client: 0 });
     world.run(50);
@@ -187,19 +200,29 @@ describe('a proposer that lies', () => {
 test.each([
   [['no-encryption'], false],
   [[], true],
-])('[HBS6] with the switches %j, a network that holds back batches with “secret” lets it through: %s', (switches, passes) => {
-  const world = new World(4, { switches });
-  world.lose((_, __, message) => JSON.stringify(message).includes('secret'));
-  world.ask(3, 'secret');
-  for (const value of ['a', 'b', 'c']) {
-    world.ask(0, value);
-    world.run(50);
-  }
-  const { history } = world.simulation.clients;
-  expect(history.map(({ answeredAt }) => answeredAt !== null)).toEqual([passes, true, true, true]);
-  const payloads = world.sent.flatMap(({ message }) => (message.type === 'VAL' ? [message.payload] : []));
-  expect(payloads.some(isSealed)).toBe(passes);
-});
+])(
+  '[HBS6] with the switches %j, a network that holds back batches with “secret” lets it through: %s',
+  (switches, passes) => {
+    const world = new World(4, { switches });
+    world.lose((_, __, message) => JSON.stringify(message).includes('secret'));
+    world.ask(3, 'secret');
+    for (const value of ['a', 'b', 'c']) {
+      world.ask(0, value);
+      world.run(50);
+    }
+    const { history } = world.simulation.clients;
+    expect(history.map(({ answeredAt }) => answeredAt !== null)).toEqual([
+      passes,
+      true,
+      true,
+      true,
+    ]);
+    const payloads = world.sent.flatMap(({ message }) =>
+      message.type === 'VAL' ? [message.payload] : [],
+    );
+    expect(payloads.some(isSealed)).toBe(passes);
+  },
+);
 
 describe('messages equal the formulas', () => {
   const sentIn = (world: World) => countByKind(world.sent.map(({ message }) => message));
@@ -219,7 +242,12 @@ describe('messages equal the formulas', () => {
     const rounds = Array.from({ length: slots }, (_, i) => {
       world.writeEach(1);
       world.run(5);
-      return world.state(0).slots.get(i + 1)?.proposals.map(({ agreement }) => agreement.round) ?? [];
+      return (
+        world
+          .state(0)
+          .slots.get(i + 1)
+          ?.proposals.map(({ agreement }) => agreement.round) ?? []
+      );
     });
     const all = sum(rounds.flat());
     expect(sentIn(world)).toEqual({

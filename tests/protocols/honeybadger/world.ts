@@ -35,7 +35,9 @@ export class World extends ClusterWorld<BadgerMessage, BadgerState, BadgerNote> 
 
   /** The places in the subset of slot `n` at replica `i`. */
   subset(i: number, n = 1): number[] | undefined {
-    return this.state(i).slots.get(n)?.subset?.map(({ proposer }) => proposer);
+    return this.state(i)
+      .slots.get(n)
+      ?.subset?.map(({ proposer }) => proposer);
   }
 
   /** The values that replica `i` has executed in slot `n`. */

@@ -54,7 +54,10 @@ export const cellsOf = (proposal: ProposalSummary, n: number): readonly Cell[] =
 ];
 
 /** @param names of the proposers, by place */
-export function sentenceOf(proposals: readonly ProposalSummary[], names: readonly string[]): string {
+export function sentenceOf(
+  proposals: readonly ProposalSummary[],
+  names: readonly string[],
+): string {
   const n = proposals.length;
   const needed = n - faultsTolerated(n);
   const of = (is: (one: ProposalSummary) => boolean) =>

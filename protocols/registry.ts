@@ -1,6 +1,7 @@
 /** The only place that names concrete protocols: one line each. */
 import { more } from '#more-protocols';
 import { benOr } from './benor/protocol.ts';
+import { commonCoin } from './commoncoin/protocol.ts';
 import type { Form, Protocol } from './contract/protocol.ts';
 import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
 import { fastPaxos, multiPaxos, paxos } from './paxos/protocol.ts';
@@ -21,6 +22,7 @@ export const protocols = {
   jolteon,
   basichotstuff: basicHotStuff,
   benor: benOr,
+  commoncoin: commonCoin,
   ...more,
 } as const;
 

@@ -51,10 +51,7 @@ const terms: Terms = {
   }),
   dots: [{ shape: 'request', heavy: false, means: 'Asks for lost messages' }],
   says: ({ name }) => letters.find(([message]) => message === name)?.[2] ?? 'asks for lost messages',
-  timers: {
-    [timers.again]: { does: 'Ask for lost messages' },
-    [timers.share]: { does: 'Give the share' },
-  },
+  timers: { [timers.again]: { does: 'Ask for lost messages' } },
 };
 
 const kinds = [doubleVote, falseShare];

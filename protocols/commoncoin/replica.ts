@@ -30,7 +30,7 @@ import { damage } from '../kit/damage.ts';
 import type { CoinNote } from './events.ts';
 import type { CoinMessage } from './messages.ts';
 import type { Rules } from './rules.ts';
-import { byHandTicksMax, fixedCoins } from './setting.ts';
+import { fixedCoins } from './setting.ts';
 import { heldShare, initialState, roundIn, timers, type CoinState } from './state.ts';
 
 export type CoinEffect = Effect<CoinMessage, CoinNote>;
@@ -54,7 +54,6 @@ export function createReplica(context: ReplicaContext, rules: Rules = honestRule
     emit(effect) {
       if (effect.type === 'persist') state.hasSpoken = true;
       if (effect.type !== 'send' || !isHeld(state, effect.message)) core.effects.push(effect);
-      else if (effect.to.includes(core.self)) awaitPerson(core);
     },
   };
   return {
@@ -75,10 +74,8 @@ function handle(core: Core, event: Event<CoinMessage>): void {
     case 'start':
       return onStart(core, event.durable);
     case 'wake':
-      if (heldShare(state)) awaitPerson(core);
       return askAgain(core);
     case 'timeout':
-      if (event.timer === timers.share) return giveShare(core);
       return event.timer === timers.again ? onTimeout(core) : undefined;
     case 'operate':
       return onOperate(core, event.operation);
@@ -112,18 +109,12 @@ function onOperate(core: Core, operation: Operation): void {
   input(core, agreementOf(state, operation.instance), operation.value);
 }
 
-/** Bots and people who are away must not stop the others. */
-function awaitPerson({ effects }: Core): void {
-  const ticks = { ticksMin: byHandTicksMax, ticksMax: byHandTicksMax };
-  effects.push({ type: 'setTimer', timer: timers.share, ...ticks });
-}
-
 function giveShare({ state, self, voters, effects }: Core): void {
   const body = heldShare(state);
   if (!body) return;
   state.given = body;
   const message = { type: 'COIN', statement: sayWithShare(self, body) } as const;
-  effects.push({ type: 'send', to: voters, message }, { type: 'cancelTimer', timer: timers.share });
+  effects.push({ type: 'send', to: voters, message });
 }
 
 function isHeld(state: CoinState, { statement: { body } }: AgreementMessage): boolean {

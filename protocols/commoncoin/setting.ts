@@ -18,11 +18,9 @@ export const fixedCoins: Switch = {
   costs: 'A liar knows these coins, so only every third round can defeat it.',
 };
 
-export const byHandTicksMax = 20_000;
-
 export const sharesByHand: Switch = {
   name: 'shares-by-hand',
   title: 'People give their shares by hand',
   gives: 'Everybody sees that f shares open nothing, and that f + 1 are enough.',
-  costs: `Each round waits for f + 1 people. After ${byHandTicksMax / 1_000} s a replica gives its share by itself.`,
+  costs: 'Each round waits until f + 1 people have pressed their buttons.',
 };

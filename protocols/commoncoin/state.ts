@@ -6,7 +6,7 @@ import type { Agreement } from '../kit/agreement/agreement.ts';
 import type { CoinName } from '../kit/threshold.ts';
 import { instances, sharesByHand } from './setting.ts';
 
-export const timers = { again: 'again', share: 'share' } as const;
+export const timers = { again: 'again' } as const;
 
 export interface CoinState extends Series {
   readonly switches: readonly string[];

@@ -22,10 +22,9 @@ const values = v.pipe(v.array(bitSchema), v.maxLength(2));
 
 const roundSchema = v.strictObject({
   round: integerSchema,
-  accepted: values,
   /** U of CC6; empty before it is fixed. */
   left: values,
-  /** Whether it has counted CONF messages, and the values that stood alone in one of them. */
+  /** The values of U that stood alone in a CONF; `null` before it has counted n − f of them. */
   alone: v.nullable(values),
   shares: idsSchema,
   falseShares: idsSchema,
@@ -36,8 +35,6 @@ export const detailSchema = v.strictObject({
   /** The newest instance in which it has taken part, and its last rounds. */
   instance: integerSchema,
   rounds: v.pipe(v.array(roundSchema), v.maxLength(roundsShown)),
-  /** Whether its share waits for its person. */
-  isHolding: v.boolean(),
   roundsEnded: integerSchema,
 });
 export type CoinDetail = Frozen<v.InferOutput<typeof detailSchema>>;
@@ -54,24 +51,24 @@ export function summarize(state: Readonly<CoinState>): ReplicaSummary {
   const last = shown ? roundIn(shown) : 0;
   for (let number = Math.max(1, last - roundsShown + 1); number <= last; number++) {
     const round = shown?.rounds.get(number);
-    if (round) rounds.push(summarizeRound(number, round));
+    if (round) rounds.push(summarizeRound(number, round, state.voters.length));
   }
-  const isHolding = heldShare(state) !== null;
+  const progress = progressOf(state, agreement);
   return {
-    ...summarizeSeries(state, progressOf(state, agreement)),
+    ...summarizeSeries(state, heldShare(state) ? { ...progress, wantsToss: true } : progress),
     ...(stopped !== null && { role: 'stopped', assumptionBroken: stopped }),
-    detail: { instance: shown?.instance ?? 0, rounds, isHolding, roundsEnded } satisfies CoinDetail,
+    detail: { instance: shown?.instance ?? 0, rounds, roundsEnded } satisfies CoinDetail,
   };
 }
 
-function summarizeRound(round: number, { bin, union, confs, shares, coin }: Round): RoundSummary {
+function summarizeRound(round: number, heard: Round, n: number): RoundSummary {
+  const { union, confs, shares, coin } = heard;
   const isAlone = (value: Bit) => [...confs.values()].some((one) => one.join() === `${value}`);
   const signers = [...shares.keys()];
   return {
     round,
-    accepted: [...bin],
     left: union ?? [],
-    alone: union && confs.size > 0 ? union.filter(isAlone) : null,
+    alone: union && confs.size >= n - faultsTolerated(n) ? union.filter(isAlone) : null,
     shares: signers.filter((id) => shares.get(id)),
     falseShares: signers.filter((id) => !shares.get(id)),
     coin: coin === 'asked' ? null : coin,

@@ -49,6 +49,8 @@ export const instancesSummarySchema = v.strictObject({
     ...instanceSchema.entries,
     /** Whether it would take an input now. */
     wantsInput: v.boolean(),
+    /** Set while it waits for the operation `toss`. */
+    wantsToss: v.exactOptional(v.literal(true)),
     /** The value that it prefers now. */
     value: v.nullable(bitSchema),
     /** What it has counted in this phase, in the order of the steps. */

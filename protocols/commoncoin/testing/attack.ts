@@ -14,7 +14,7 @@ export const honest = [a, b, c];
 export const inputs: readonly Bit[] = [0, 0, 1, 0];
 export const plot = { what: 'CL5', to: [c], with: [], when: null };
 
-const movesIn = (round: number) => (from: number, to: number, kind: string, value?: Bit): Move => ({
+export const movesIn = (round: number) => (from: number, to: number, kind: string, value?: Bit): Move => ({
   from,
   to,
   where: value === undefined ? { kind, round } : { kind, round, value },
@@ -33,7 +33,7 @@ export function beforeTheCoin(round: number, v: Bit): Move[] {
     ...[move(a, b, 'BVAL', w), move(liar, b, 'BVAL', w)],
     ...exchange('AUX'),
     ...exchange('CONF'),
-    move(a, liar, 'COIN'),
+    ...[move(a, liar, 'COIN'), move(a, b, 'COIN'), move(b, a, 'COIN')],
   ];
 }
 
@@ -41,7 +41,7 @@ export function beforeTheCoin(round: number, v: Bit): Move[] {
 export function afterTheCoin(round: number, coin: Bit): Move[] {
   const move = movesIn(round);
   const from = (kind: string) => [a, b, liar].map((sender) => move(sender, c, kind, otherThan(coin)));
-  return [...from('BVAL'), ...from('AUX'), move(liar, c, 'CONF')];
+  return [...from('BVAL'), ...from('AUX'), move(liar, c, 'CONF'), move(a, c, 'COIN')];
 }
 
 /** The most messages that one replica sends another in a round. */

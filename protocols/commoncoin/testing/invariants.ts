@@ -89,11 +89,12 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
     // An instance that it has halted or deleted in the same turn needs no record: it never speaks there again.
     const disk = this.#diskOf(self);
     const record = disk.get(agreementKey(body.instance)) as
-      | { readonly said: readonly { readonly kind: string }[]; readonly isHalted: boolean }
+      | { readonly said: readonly AgreementStatement[]; readonly isHalted: boolean }
       | undefined;
     const series = disk.get('series') as { readonly open: InRound } | undefined;
     const isDeleted = body.instance < (series?.open.instance ?? 0) - limits.instancesKept;
-    if (isDeleted || record?.isHalted || record?.said.some((one) => sayTheSame(one, body))) return [];
+    const isIt = (one: AgreementStatement) => one.kind === body.kind && one.round === body.round;
+    if (isDeleted || record?.isHalted || record?.said.some(isIt)) return [];
     return [{ id: 'K2', text: `${self} sends a ${body.kind} that is not on its disk` }];
   }
 

@@ -68,6 +68,7 @@ export class Termination {
     const simulation = this.#simulation;
     simulation.machines.forEach(({ paused }, machine) => {
       const open = simulation.summary(machine)?.instances?.open;
+      if (open?.wantsToss) inject(simulation, { type: 'toss', at: simulation.queue.now, machine });
       if (paused || !open?.wantsInput || open.instance > this.#target) return;
       const value = this.#random.between(0, 1) as Bit;
       inject(simulation, { type: 'propose', at: simulation.queue.now, machine, value });

@@ -1,0 +1,79 @@
+/** Scripts in which the network delivers single messages while time stands still. */
+import { quietWorld, stepsAt, type Action, type Script } from '../../checking/schedule.ts';
+import type { Bit } from '../../contract/instances.ts';
+import { afterTheCoin, beforeTheCoin, inputs, movesIn, plot, theRest } from './attack.ts';
+import type { Move } from './cluster.ts';
+
+const world = { ...quietWorld, seed: 17, nodes: 4, clients: 4, names: ['Ana', 'Ben', 'Eva', 'Ida'] };
+/** The first coins of this seed. */
+export const coins: readonly Bit[] = [1, 0, 1, 0];
+const [ana, ben, eva, ida] = [0, 1, 2, 3];
+
+/** Each part of a script takes this long. Its stops are at the ends of its parts. */
+export const partTicks = 2_000;
+const pick = (move: Move): Action => ({ type: 'pick', ...move, fate: 'deliver' });
+const oneByOne = (moves: readonly Move[]) => moves.map((move) => [pick(move)]);
+const inWaves = (round: number) => theRest(round).map((wave) => wave.map(pick));
+const proposing = (values: readonly Bit[]): Action[] =>
+  values.map((value, machine) => ({ type: 'propose', machine, value }));
+
+/** @param parts each is a list of moments, each moment a list of actions */
+function scriptOf(title: string, first: readonly Action[], parts: readonly Action[][][]): Script {
+  const steps = parts.flatMap((moments, part) => {
+    const apart = Math.floor(partTicks / (moments.length + 1));
+    return moments.flatMap((actions, i) => stepsAt(part * partTicks + (i + 1) * apart, ...actions));
+  });
+  const start = stepsAt(0, { type: 'freeze' }, ...first);
+  const until = parts.length * partTicks;
+  return { title, protocol: 'commoncoin', bug: null, world, steps: [...start, ...steps], until };
+}
+
+/** CCS1. The moves after a coin are those that the adversary of `attack.ts` makes once the liar has opened it. */
+export const attack = scriptOf(
+  'The attack on the coin: look first, then push the other value',
+  [{ type: 'turn', machine: ida, behaviour: plot }, ...proposing(inputs)],
+  coins.flatMap((coin, i) => [
+    oneByOne(beforeTheCoin(i + 1, coins[i - 1] ?? 0)),
+    oneByOne(afterTheCoin(i + 1, coin)),
+    inWaves(i + 1),
+  ]),
+);
+
+const move = movesIn(1);
+const to = (receiver: number, kind: string, senders: readonly number[], value?: Bit): Move[] =>
+  senders.map((sender) => move(sender, receiver, kind, value));
+const among = (all: readonly number[], kind: string, value?: Bit): Move[] =>
+  all.flatMap((receiver) => to(receiver, kind, all.filter((one) => one !== receiver), value));
+
+/** Ana and Ben want tea, Eva and Ida soup. Ana ends the round with tea alone, the others with both values. */
+export const onlyAnaHasTea: readonly Move[][] = [
+  [...among([eva, ben, ana], 'BVAL', 0), ...among([ana, ben, eva], 'AUX'), ...to(ana, 'CONF', [ben, eva])],
+  [
+    ...among([ben, eva, ida], 'BVAL', 1),
+    ...to(ida, 'BVAL', [ben, eva], 0),
+    ...to(ida, 'AUX', [ben, eva]),
+    ...among([ben, eva, ida], 'CONF'),
+    ...to(ana, 'COIN', [ben]),
+    ...among([ben, eva, ida], 'COIN'),
+  ],
+];
+
+/** Nobody lies, and the coin shows soup. */
+export const aloneWithTea = scriptOf('Only tea is left: why not decide it?', proposing([0, 0, 1, 1]), [
+  ...onlyAnaHasTea.map(oneByOne),
+  [[{ type: 'cut', from: [ana], to: [ben, eva, ida], bothWays: true }, { type: 'unfreeze' }]],
+]);
+
+/** CL3. All want soup, and the first share that Ana gets is Ida's. */
+export const falseShare = scriptOf(
+  'A false share of the coin',
+  [
+    { type: 'turn', machine: ida, behaviour: { what: 'CL3', to: null, with: [], when: null } },
+    ...proposing([1, 1, 1, 1]),
+  ],
+  [
+    ['BVAL', 'AUX', 'CONF'].map((kind) => among([ana, ben, eva, ida], kind).map(pick)),
+    oneByOne(to(ana, 'COIN', [ida])),
+    [to(ana, 'COIN', [ben]).map(pick), [{ type: 'unfreeze' }]],
+  ],
+);

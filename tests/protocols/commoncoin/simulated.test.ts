@@ -1,0 +1,128 @@
+/** The agreement with a common coin in the simulator: random faults, counts, the law of its rounds, lies and bugs. */
+import { describe, expect, test } from 'vitest';
+import { quietWorld, stepsAt, type Action, type Script, type World } from '#protocols/checking/schedule.ts';
+import type { CoinNote } from '#protocols/commoncoin/events.ts';
+import type { CoinMessage } from '#protocols/commoncoin/messages.ts';
+import { counts } from '#protocols/commoncoin/summary.ts';
+import type { Bit } from '#protocols/contract/instances.ts';
+import type { TraceEvent } from '#lib/host/trace.ts';
+import { hunt } from '#lib/simulator/bug-lab.ts';
+import { runScript, runSeed } from '#lib/simulator/run.ts';
+import { harnessOf } from '../fixtures/harnesses.ts';
+
+const harness = harnessOf('commoncoin');
+const proposing = (values: readonly Bit[]): Action[] =>
+  values.map((value, machine) => ({ type: 'propose', machine, value }));
+
+function play(steps: Script['steps'], until: number, world: Partial<World> = {}) {
+  const sent: CoinMessage[] = [];
+  const notes: CoinNote[] = [];
+  const trace = (event: TraceEvent<unknown, unknown>): void => {
+    for (const effect of (event as TraceEvent<CoinMessage, CoinNote>).effects) {
+      if (effect.type === 'note') notes.push(effect.note);
+      if (effect.type !== 'send') continue;
+      for (const to of effect.to) if (to !== event.replica) sent.push(effect.message);
+    }
+  };
+  const script = { title: '', protocol: 'commoncoin', bug: null, steps, until };
+  const outcome = runScript({ harness, trace }, { ...script, world: { ...quietWorld, nodes: 4, ...world } });
+  expect(outcome.violation).toBeNull();
+  return { ...outcome, sent, notes };
+}
+
+test.each([
+  ['safety', []],
+  ['liveness', []],
+  ['liveness', ['fixed-coins']],
+  ['liveness', ['shares-by-hand']],
+] as const)('%s with random faults and up to f liars, switches %j', (mode, switches) => {
+  let decided = 0;
+  for (let seed = 1; seed <= 12; seed++) {
+    const told = { seed, nodes: seed % 6 === 0 ? 7 : 4, mode, eventsMax: 700, switches };
+    const { violation, commits } = runSeed({ harness }, { ...told, liars: 'tolerated' });
+    expect(violation).toBeNull();
+    decided += commits;
+  }
+  expect(decided).toBeGreaterThan(12);
+});
+
+test.each([4, 7, 10])('a round takes 5n(n − 1) messages with both values, else 4n(n − 1): n = %i', (n) => {
+  const inputs = Array.from({ length: n }, (_, i) => (i % 2) as Bit);
+  const { sent, notes } = play(stepsAt(0, ...proposing(inputs)), 250, { nodes: n, seed: 17 });
+  const rounds = Math.max(...notes.map((note) => (note.note === 'instanceDecided' ? note.phase : 0)));
+  const [mixed, equal] = counts.formulas.map(({ perDecision }) => perDecision(n));
+  const countOf = (round: number) => {
+    const found: Record<string, number> = {};
+    for (const message of sent) {
+      if (message.type === 'AGAIN' || message.statement.body.round !== round) continue;
+      found[message.type] = (found[message.type] ?? 0) + 1;
+    }
+    return found;
+  };
+  expect(rounds).toBeGreaterThan(1);
+  expect(countOf(1)).toEqual(mixed);
+  for (let round = 2; round < rounds; round++) expect(countOf(round)).toEqual(equal);
+  expect(countOf(rounds)).toEqual({ ...equal, DECIDED: n * (n - 1) });
+  expect(sent).toHaveLength((4 * rounds + 2) * n * (n - 1));
+});
+
+test('[CCI7] with equal inputs, round r decides with a chance of 2^-r, whatever the order of messages', () => {
+  const [instances, ticks] = [400, 1_500];
+  const steps = Array.from({ length: instances }, (_, i) => stepsAt(i * ticks, ...proposing([1, 1, 1, 1]))).flat();
+  const network = { ...quietWorld.network, delayMin: 0, delayMean: 10 };
+  const { notes } = play(steps, instances * ticks, { network });
+  const rounds = new Map<number, number>();
+  for (const note of notes) {
+    if (note.note === 'instanceDecided' && !rounds.has(note.instance)) rounds.set(note.instance, note.phase);
+  }
+  expect(rounds.size).toBe(instances);
+  let chiSquare = 0;
+  for (const round of [1, 2, 3, 4, 5, 6]) {
+    // The last class has all later rounds too.
+    const expected = instances / 2 ** Math.min(round, 5);
+    const seen = [...rounds.values()].filter((one) => Math.min(one, 6) === round).length;
+    chiSquare += (seen - expected) ** 2 / expected;
+  }
+  // With five degrees of freedom, chance exceeds this once in 10^6 runs.
+  expect(chiSquare).toBeLessThan(35.9);
+});
+
+test.each([
+  ['CL1', []],
+  ['CL2', ['E2']],
+  ['CL3', ['E17']],
+  ['CL4', []],
+  ['CL5', ['E2']],
+  ['CL6', ['E2']],
+])('[%s] one liar of four changes no decision, and leaves the evidence %j', (what, kinds) => {
+  const turn: Action = { type: 'turn', machine: 0, behaviour: { what, to: null, with: [], when: null } };
+  const steps = [0, 1, 2, 3].flatMap((i) => stepsAt(2_000 * i, ...proposing([0, 1, 0, 1])));
+  const network = { ...quietWorld.network, delayMean: 5 };
+  const { commits, lies, forensics } = play([...stepsAt(0, turn), ...steps], 8_000, { network });
+  expect(commits).toBe(4);
+  expect(lies[what]).toBeGreaterThan(0);
+  expect(Object.keys(forensics?.evidence ?? {})).toEqual(kinds);
+});
+
+describe('a planted bug is found', () => {
+  /** By the check, and from the seed on. 0: by its schedule or by the lasso. */
+  const found: Readonly<Record<string, readonly [id: string, seed: number]>> = {
+    'no-conf': ['CCS1', 0],
+    'coin-without-instance': ['CC10', 1],
+    'aux-for-both': ['CCI6', 1],
+    'bval-not-passed-on': ['CCI3', 1],
+    'bval-of-liars-passed-on': ['CCI2', 8],
+    'decides-without-coin': ['CCI1', 0],
+    'believes-f': ['CCI1', 9],
+    'decided-counts-for-nothing': ['I17', 11],
+    'repeated-message-throws': ['K12', 1],
+    'votes-not-persisted': ['K2', 1],
+  };
+
+  test.each(harness.bugs)('$name', (bug) => {
+    const [id, firstSeed = 0] = found[bug.name] ?? [];
+    const seedsMax = firstSeed === 0 ? 0 : firstSeed + 5;
+    const { killedBy } = hunt({ harness, bug, secondsMax: 1, seedsMax, firstSeed, clock: () => 0 });
+    expect(killedBy?.id).toBe(id);
+  });
+});

@@ -1,6 +1,7 @@
 /** The only place that names concrete protocols: one line each. */
 import { more } from '#more-protocols';
 import type { Form, Protocol } from './contract/protocol.ts';
+import { votersMinOf } from './contract/switches.ts';
 import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
 import { fastPaxos, multiPaxos, paxos } from './paxos/protocol.ts';
 import { pbft } from './pbft/protocol.ts';
@@ -39,6 +40,14 @@ export function protocolNamed(name: ProtocolName): AnyProtocol {
   return protocols[name];
 }
 
+/** The smallest number of seats with which one may fail, when the switches `on` are on. */
+export function seatsEnough(name: ProtocolName, on: readonly string[] = []): number {
+  const protocol = protocolNamed(name);
+  let seats = votersMinOf(protocol, on);
+  while (protocol.quorum(seats, on) >= seats) seats++;
+  return seats;
+}
+
 export interface Choice extends Omit<Form, 'of'> {
   readonly name: ProtocolName;
 }
@@ -50,6 +59,7 @@ export interface Family {
   readonly promise: string;
   /** Whether its replicas sign what they say, so that some of them may lie. */
   readonly signed: boolean;
+  readonly hasLog: boolean;
   /** Replicas that *Try alone* starts: the fewest that tolerate one liar, or five if the protocol tolerates none. */
   readonly alone: number;
   /** The first one is the default. */
@@ -69,8 +79,9 @@ export const families: readonly Family[] = [...new Set(familyTitles)].map((title
       return { name, title, why: protocol.promise, ...form };
     });
   const forms = choices as [Choice, ...Choice[]];
-  const { promise, signed, votersMin } = protocolNamed(forms[0].name);
-  return { title, promise, signed, alone: signed ? votersMin : 5, forms };
+  const { promise, signed, instances } = protocolNamed(forms[0].name);
+  const alone = signed ? seatsEnough(forms[0].name) : 5;
+  return { title, promise, signed, hasLog: !instances, alone, forms };
 });
 
 /** The family that `name` is a form of. */

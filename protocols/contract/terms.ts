@@ -72,6 +72,8 @@ export interface Terms {
   readonly entries: string;
   /** The word for entries that the replica's state includes: `committed`. */
   readonly done: string;
+  /** The word for a `commit` in a protocol without a log. */
+  readonly decision?: string;
   readonly noop: string;
   readonly emptyLog: string;
   /** The position of a client's command: `entry 5`. */

@@ -6,9 +6,9 @@ import type { Action, Lesson } from '#lib/lesson/lesson.ts';
 import { actionsOf } from '#lib/lesson/run.ts';
 import { play } from './play.ts';
 
-const isFault = (action: Action): boolean => !('send' in action);
+const isFault = (action: Action): boolean => !('send' in action || 'input' in action);
 
-/** Nobody crashes, cuts or lies. In the few lessons that have no fault, nobody writes. */
+/** Nobody crashes, cuts or lies. In the few lessons that have no fault, nobody writes or gives an input. */
 function withoutFault(lesson: Lesson): Lesson {
   const hasFault = actionsOf(lesson).some(isFault);
   const steps = lesson.steps.map((step) => ({

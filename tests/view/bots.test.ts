@@ -1,6 +1,7 @@
 /** Which bot gives up its seat, and how many bots a room needs. */
 import { describe, expect, test } from 'vitest';
-import { givingBot, giveSeat, seatsEnough, withoutAtFirst } from '#lib/view/controls/bots.ts';
+import { seatsEnough } from '#protocols/registry.ts';
+import { givingBot, giveSeat, withoutAtFirst } from '#lib/view/controls/bots.ts';
 import type { LobbyMember } from '#lib/view/types.ts';
 import { devicesOf } from '#lib/view/links/link-quality.ts';
 import { idOf, seatOf, summaryOf } from '../components/fixtures.ts';

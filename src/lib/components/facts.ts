@@ -23,7 +23,7 @@ export function factsOf(
   const facts: (Fact | null)[] = [
     { label: 'Role', value: terms.roles[role] },
     { label: capital(terms.era), value: `${term}`, era: term },
-    { label: terms.leaderKnown, value: name(summary.leader) },
+    summary.instances ? null : { label: terms.leaderKnown, value: name(summary.leader) },
     terms.votedFor === null ? null : { label: terms.votedFor, value: name(summary.votedFor) },
     role !== 'candidate'
       ? null
@@ -31,11 +31,12 @@ export function factsOf(
           label: terms.votesFor,
           value: `${terms.votes(votes.length, quorum)}: ${list(votes.map(nameOf), 31)}`,
         },
-    { label: terms.logs, value: `to ${terms.entry} ${lastIndex}` },
+    summary.instances ? null : { label: terms.logs, value: `to ${terms.entry} ${lastIndex}` },
     { label: capital(terms.done), value: `to ${terms.entry} ${commitIndex}` },
   ];
   const works = progress(summary);
-  return [...facts, works && { label: 'Works on', value: works.text }].filter(
-    (fact) => fact !== null,
-  );
+  return [
+    ...facts,
+    works && { label: summary.instances ? 'Now' : 'Works on', value: works.text },
+  ].filter((fact) => fact !== null);
 }

@@ -170,6 +170,11 @@ export const glossary: readonly Word[] = [
     'two-ledgers',
     'In a fork, honest replicas have committed different commands at the same place.',
   ),
+  word(
+    'instance',
+    'one-list',
+    'An instance is one run of a protocol that decides a single value; the next one starts afresh.',
+  ),
   word('block', 'is-it-final', 'A block holds some commands and names the block before it.'),
   word(
     'certificate, certified',

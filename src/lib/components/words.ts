@@ -7,6 +7,7 @@ import type { Terms } from '#protocols/contract/terms.ts';
 import { pathWords } from '../view/links/path-words.ts';
 import { count } from './amounts.ts';
 import type { ProtocolScreen } from '../view/protocol-screen.ts';
+import { instanceSentence } from '../view/instances.ts';
 import { isUnheard } from '../view/pictures.ts';
 import type { Slowness } from '../view/links/slowness.ts';
 import type { AbsenceView } from '../view/controls/facilitation.ts';
@@ -85,6 +86,10 @@ export function leaderSentence(seats: readonly SeatView[], terms: Terms): string
   return claims.join(' ');
 }
 
+/** The caption of the ring: who leads, or without a log how the newest instance stands. */
+export const clusterSentence = (seats: readonly SeatView[], { terms, instances }: ProtocolScreen) =>
+  instances ? instanceSentence(seats, instances, terms.entry) : leaderSentence(seats, terms);
+
 /** The text below a node: its problem, or else its role. */
 export function standing(seat: SeatView, { roles }: Terms): string {
   if (seat.condition !== 'running' && seat.condition !== 'frozen') {
@@ -98,7 +103,8 @@ export function standing(seat: SeatView, { roles }: Terms): string {
   const role = seat.membership === 'voter' ? own : seat.membership;
   if (seat.condition === 'frozen' && seat.waiting === undefined)
     return `${role ?? 'replica'}, frozen`;
-  if (seat.heardLaterMs > 0) return `${role}, log heard ${duration(seat.heardLaterMs)} later`;
+  if (seat.heardLaterMs > 0 && !seat.summary?.instances)
+    return `${role}, log heard ${duration(seat.heardLaterMs)} later`;
   const late = slow ? `, ${slowWords.late} ${duration(slow.ms)}` : '';
   return `${role ?? conditionWords.unknown}${late}`;
 }
@@ -158,7 +164,10 @@ export function storeSentence({ entries, total, holder }: StoreView): string {
 }
 
 /** `log to 7, committed to 5`. */
-export function reach({ lastIndex, commitIndex }: ReplicaSummary, { log, done }: Terms): string {
+export function reach(summary: ReplicaSummary, { log, done, entry }: Terms): string {
+  const { lastIndex, commitIndex, instances } = summary;
+  if (instances)
+    return commitIndex === 0 ? `nothing ${done}` : `${done} to ${entry} ${commitIndex}`;
   return `${log} to ${lastIndex}, ${done} to ${commitIndex}`;
 }
 
@@ -205,17 +214,20 @@ export function thawSentence({ facilitator, facilitatorName, facilitation }: Roo
 
 /** What the numbers of `vitalsSentence` mean for the room. `lying`: how many heard replicas declare that they lie. */
 export function outlook(
-  { alive, quorum, voters, unheard }: RoomHeader,
-  { spare, may }: Terms,
+  { alive, quorum, voters, unheard, switches }: RoomHeader,
+  { spare, may, decision }: Terms,
   lying: number,
 ): { tone: 'plain' | 'ok' | 'unknown' | 'fail'; text: string } {
   if (unheard > 0 && alive + unheard >= quorum) {
     return { tone: 'plain', text: `${unheard} not heard yet` };
   }
   if (alive < quorum) {
-    return { tone: 'fail', text: `cannot commit: ${quorum - alive} more must be heard` };
+    return {
+      tone: 'fail',
+      text: `cannot ${decision ? 'decide' : 'commit'}: ${quorum - alive} more must be heard`,
+    };
   }
-  const left = Math.max(0, spare(alive - lying, voters));
+  const left = Math.max(0, spare(alive - lying, voters, switches));
   if (left === 0) return { tone: 'unknown', text: `no more may ${may}` };
   return { tone: 'ok', text: `${left} more may ${may}` };
 }
@@ -267,8 +279,8 @@ export function faultWords(fault: LinkFaultView): string {
 }
 
 /** The word in front of an event, and beside its mark on the time bar; empty for plain ones. */
-export const toneWord = (tone: EventLine['tone'], { change }: Terms): string =>
-  tone === 'plain' ? '' : tone === 'election' ? change : tone;
+export const toneWord = (tone: EventLine['tone'], { change, decision }: Terms): string =>
+  ({ plain: '', election: change, commit: decision })[tone as string] ?? tone;
 
 /** `10:41:07`, in the reader's own time zone; `1.62 s` in a simulated run, which begins at 0. */
 export function clock(at: number): string {

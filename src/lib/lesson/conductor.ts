@@ -58,7 +58,7 @@ export interface Surroundings {
 
 const unheard: ReplicaReport = {
   ...{ condition: 'starting', leads: false, follows: null, term: 0, committed: 0, voters: [] },
-  ...{ log: [], store: {}, answers: [], notes: [], messages: 0 },
+  ...{ log: [], store: {}, decisions: [], answers: [], notes: [], messages: 0 },
 };
 
 export const noProgress: Progress = {

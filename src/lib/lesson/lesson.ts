@@ -1,5 +1,6 @@
 /** What a file in `lessons/` consists of. In every text, `{L}` stands for the name of whoever plays the role L. */
 import type { Command, Served } from '#protocols/contract/client.ts';
+import type { Bit } from '#protocols/contract/instances.ts';
 import type { ProfileName } from '#protocols/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { Note, ReplicaReport, Role } from './messages.ts';
@@ -95,6 +96,10 @@ export type Lever = 'crash' | 'restart' | 'restartWiped' | 'pause' | 'wake' | 'h
 export type Action =
   | { readonly pull: Lever }
   | { readonly send: LessonCommand }
+  /** Without a log. It waits until its replica wants an input. */
+  | { readonly input: Bit }
+  /** Flips the coin that its replica waits for. */
+  | { readonly toss: true }
   /** The rest waits until its replica reports this event. A command before it does not wait for its answer. */
   | { readonly on: string }
   | { readonly links: Who; readonly cut?: 'both' | 'in' | 'out'; readonly delayMs?: number }
@@ -164,6 +169,7 @@ export const put = (key: string, value: string): Action => ({ send: { op: 'put',
 export const get = (key: string, read: Served = 'log'): Action => ({
   send: { op: 'get', key, read },
 });
+export const input = (value: Bit): Action => ({ input: value });
 /** Writes `count = 1` and so on, one after the other. */
 export const countTo = (length: number): readonly Action[] =>
   Array.from({ length }, (_, i) => put('count', String(i + 1)));

@@ -124,6 +124,8 @@ const replicaSchema = v.strictObject({
   /** The texts of its newest entries. */
   log: list(text),
   store: v.record(text, text),
+  /** Without a log: the words for what it has decided in its newest instances, oldest first. */
+  decisions: list(text),
   /** To each command of the lesson in this epoch; `null` while it waits. */
   answers: list(
     v.nullable(v.strictObject({ ok: v.boolean(), value: v.nullable(text), ms: integerSchema })),

@@ -6,7 +6,7 @@ import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Act, Action, Lesson, Who } from './lesson.ts';
-import { noFaults, type Machine, type MachineState } from './machine.ts';
+import { noFaults, reportOn, short, type Machine, type MachineState } from './machine.ts';
 import {
   listMax,
   type Note,
@@ -31,6 +31,8 @@ import {
 const readingMs = 3_000;
 /** The pause before it repeats a request to the leader, in ms. */
 const againMs = 3_000;
+/** An input waits for this like for an event. */
+const wantsInput: Note = { note: 'wants input' };
 const conditionAfter = {
   crash: 'crashed',
   restartWiped: 'wiped',
@@ -93,9 +95,10 @@ export class Participant {
     return isSettled && (state.condition !== condition || !areAsWanted);
   }
 
-  /** A press can be taken back while others have yet to act, unless it has sent a command. */
+  /** A press can be taken back while others have yet to act, unless it has given a command or an input. */
   get mayUndo(): boolean {
-    const isSent = this.#isPerformed && this.act?.does.some((one) => 'send' in one);
+    const isSent =
+      this.#isPerformed && this.act?.does.some((one) => 'send' in one || 'input' in one);
     return this.actedBy === 'person' && this.#run.phase === 'act' && !isSent;
   }
 
@@ -114,6 +117,7 @@ export class Participant {
     if (this.#isReloaded && this.isAstray) this.#restore();
     this.#isReloaded &&= state.condition === 'starting';
     this.#lead(state, ms);
+    if (state.summary.instances?.open.wantsInput) this.note(wantsInput);
     if (run.phase !== 'act' && run.phase !== 'watch') return;
     if (this.#sentBefore === null) {
       [this.#sentBefore, this.#notes] = [this.#sent(state), []];
@@ -140,7 +144,7 @@ export class Participant {
 
   /** Its replica has reported an event. */
   note(note: Note): void {
-    this.#notes = [...this.#notes.slice(1 - listMax), note];
+    if (note !== wantsInput) this.#notes = [...this.#notes.slice(1 - listMax), note];
     const awaited = this.#awaited;
     if (!awaited || awaited.on !== note.note) return;
     this.#awaited = null;
@@ -219,6 +223,12 @@ export class Participant {
         if (answers === this.#answers && !goesOn) this.#perform(rest);
       });
     }
+    if ('input' in action) {
+      const open = this.#state?.summary.instances?.open;
+      if (!open?.wantsInput) return this.#perform([{ on: wantsInput.note }, action, ...rest]);
+      machine.operate({ type: 'propose', instance: open.instance, value: action.input });
+    }
+    if ('toss' in action) machine.operate({ type: 'toss' });
     if ('pull' in action) machine.pull(action.pull);
     if ('play' in action) machine.play?.(...action.play);
     if ('links' in action) {
@@ -274,26 +284,13 @@ export class Participant {
   #replica(): ReplicaReport | null {
     const state = this.#state;
     if (!state) return null;
-    const { role, leader, term, commitIndex, log, configuration } = state.summary;
     // A command that waits for the others to press counts as unanswered.
     const isDue = !this.#isPerformed && this.act?.does.some((one) => 'send' in one);
     return {
-      condition: state.condition,
-      leads: role === 'leader',
-      follows: leader,
-      term,
-      committed: commitIndex,
-      voters: configuration.voters,
-      log: log.map(({ text }) => text),
-      store: Object.fromEntries(
-        state.store.slice(0, listMax).map(([key, value]) => [key, short(value)]),
-      ),
+      ...reportOn(state, clusterOf(this.#lesson, this.#run).protocol),
       answers: isDue ? [...this.#answers, null] : [...this.#answers],
       notes: this.#notes,
       messages: Math.max(0, this.#sent(state) - (this.#sentBefore ?? Infinity)),
     };
   }
 }
-
-/** People can write long values with the other controls. */
-const short = (text: string): string => text.slice(0, 40);

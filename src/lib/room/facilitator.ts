@@ -1,7 +1,7 @@
 /**
  * The orders of a room's facilitator. Each is a new charter. The signaling server gets locks, removals and take-overs.
  */
-import { protocols, type ProtocolName } from '#protocols/registry.ts';
+import { protocolNamed, protocols, type ProtocolName } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { switchesProblem, withSwitch } from '#protocols/contract/switches.ts';
 import type { PaceChoice } from '#protocols/contract/timing.ts';
@@ -166,16 +166,18 @@ export class Facilitator {
     const charter = this.#session.charter;
     if (!charter) return { ok: false, error: 'The room is not open yet.' };
     const problem =
-      rosterProblem(plan.protocol, plan.seats.length) ??
+      rosterProblem(plan.protocol, plan.seats.length, plan.switches) ??
       switchesProblem(plan.switches, protocols[plan.protocol].switches) ??
       shareKeysProblem(plan);
     if (problem) return { ok: false, error: problem };
     const running = charter.genesis?.genesis ?? null;
     let carried: Genesis['carried'] = null;
     if (running && plan.state === 'carried') {
-      const end = await this.#end(running);
-      if (!end) return { ok: false, error: cannotEnd };
-      carried = { cluster: genesisDigest(running), index: end.index, state: end.state };
+      // An epoch without a log cannot change the state. It passes on the one that it got.
+      const hasLog = !protocolNamed(running.protocol).instances;
+      const end = hasLog ? await this.#end(running) : running.carried;
+      if (!end && hasLog) return { ok: false, error: cannotEnd };
+      carried = end && { cluster: genesisDigest(running), index: end.index, state: end.state };
     }
     await this.#order(async (before) => {
       const genesis: Genesis = {

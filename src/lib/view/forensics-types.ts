@@ -6,7 +6,7 @@ import type { Genesis } from '../room/epoch/genesis.ts';
 
 /** An epoch as one member sees it: in a room, in a saved run or in a simulated cluster. */
 export interface Cast {
-  readonly genesis: Pick<Genesis, 'protocol' | 'roster'>;
+  readonly genesis: Pick<Genesis, 'protocol' | 'roster' | 'switches'>;
   /** `null`: the screen belongs to no member. */
   readonly self: MemberId | null;
   readonly name: (id: MemberId) => string;

@@ -58,7 +58,9 @@ export function forensicsOf(facts: ForensicsFacts): ForensicsView {
 
 /** How many liars the protocol tolerates: one fewer than the equal answers that a client needs. */
 function tolerated({ genesis, voters }: ForensicsFacts): number {
-  return protocolNamed(genesis.protocol).repliesNeeded(voters.length, []) - 1;
+  const { repliesNeeded, instances } = protocolNamed(genesis.protocol);
+  // With a log, a switch may ask for more answers, but it never changes f.
+  return repliesNeeded(voters.length, instances ? genesis.switches : []) - 1;
 }
 
 /** `lies (PB1, PB5)` or `lost its disk`; empty for an honest replica. */
@@ -81,7 +83,7 @@ function budgetOf(facts: ForensicsFacts): BudgetView {
   });
   const warning =
     declared.length > f ? `More than ${title} tolerates: errors are now expected.` : '';
-  const crashes = voters.length - quorum(voters.length);
+  const crashes = voters.length - quorum(voters.length, genesis.switches);
   return { f, crashes, declared, text: declaredText(declared.length, { f, title }), warning };
 }
 

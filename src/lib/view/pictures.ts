@@ -162,7 +162,7 @@ export function headerOf(
     voters: voters.length,
     learners: seats.filter(({ membership }) => membership === 'learner').length,
     alive: voters.filter((seat) => isAlive(seat) && !seat.summary?.isRecovering).length,
-    quorum: protocol.quorum(voters.length),
+    quorum: protocol.quorum(voters.length, switches),
     unheard: voters.filter(isUnheard).length,
     signaling,
     seated: run?.seated ?? false,
@@ -230,7 +230,7 @@ export function whyNotStart(session: RoomSession): string | null {
   if (unlinked.length > 0) {
     return `Waiting for a link to ${list(unlinked.map(({ name }) => name))}.`;
   }
-  return rosterProblem(charter?.protocol ?? defaultProtocol, seats.length);
+  return rosterProblem(charter?.protocol ?? defaultProtocol, seats.length, charter?.switches);
 }
 
 export function vitalsOf(session: RoomSession, folds: SeatFolds, storage: string): Vitals {

@@ -1,6 +1,7 @@
 /** What screens draw for each protocol. All have their own terms; some also have a picture. */
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { votesCollected as progress } from './hotstuff/progress.ts';
+import { instanceProgress } from './instances.ts';
 import { progressOf } from './pbft/slots.ts';
 import type { Picture, ProtocolScreen } from './protocol-screen.ts';
 
@@ -18,7 +19,8 @@ const pictures: Readonly<Record<string, Partial<Picture>>> = {
 };
 
 export function screenOf(name: ProtocolName): ProtocolScreen {
-  const { terms } = protocolNamed(name);
-  const { closeUp = null, progress = () => null } = pictures[name] ?? {};
-  return { terms, closeUp, progress };
+  const { terms, instances = null } = protocolNamed(name);
+  const progress: Picture['progress'] = (summary) =>
+    instances && instanceProgress(summary, instances);
+  return { terms, instances, closeUp: null, mine: null, progress, ...pictures[name] };
 }

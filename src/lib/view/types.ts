@@ -291,6 +291,6 @@ export interface ControlsView extends Pick<
 > {
   readonly header: Pick<
     RoomHeader,
-    'epoch' | 'protocol' | 'ways' | 'voters' | 'unseatedBecause' | 'tabUrl'
+    'epoch' | 'protocol' | 'switches' | 'ways' | 'voters' | 'unseatedBecause' | 'tabUrl'
   >;
 }

@@ -1,11 +1,17 @@
 /** The same script under several protocols: every figure is measured, and its link plays the same run. */
 import { describe, expect, test } from 'vitest';
 import { variantNamed } from '#protocols/checking/harness.ts';
-import { compared, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { compared, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#lib/simulator/playback.ts';
 import { scriptIn } from '#lib/simulator/script-link.ts';
 import { faults, measure, type Measures } from '#lib/view/world/comparison.ts';
-import { addressOf, columnOf, comparisonAt, rowTitles } from '#lib/view/world/side-by-side.ts';
+import {
+  addressOf,
+  columnOf,
+  comparable,
+  comparisonAt,
+  rowTitles,
+} from '#lib/view/world/side-by-side.ts';
 
 async function measured(name: ProtocolName, path: string, bug: string | null = null) {
   const harness = await protocolNamed(name).harness();
@@ -19,7 +25,7 @@ const cellOf = (run: Measures, title: string) =>
 
 const allHeld = { invariants: true, linearizable: true, answered: true, equal: true };
 
-test.each(protocolNames)('%s keeps its promises when the leader crashes', async (name) => {
+test.each(comparable)('%s keeps its promises when the leader crashes', async (name) => {
   const { held, stop } = await measured(name, 'leader-crashes/4');
   expect(held).toEqual(allHeld);
   expect(stop.ticks).toBeLessThan(10_000);

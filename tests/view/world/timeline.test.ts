@@ -1,7 +1,7 @@
 /** A person acts on a simulated cluster, goes back, and carries on differently. */
 import { describe, expect, test } from 'vitest';
 import { stepsAt, type Action } from '#protocols/checking/schedule.ts';
-import { protocolNames } from '#protocols/registry.ts';
+import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { Random } from '#lib/simulator/random.ts';
 import { partitionForecast } from '#lib/view/controls/forecast.ts';
 import { partitioning, pulling } from '#lib/view/world/actions.ts';
@@ -120,9 +120,14 @@ describe('by hand', () => {
 });
 
 describe.each(protocolNames)('%s alone', (protocol) => {
+  const { instances } = protocolNamed(protocol);
   test.each(['lecture', 'wifi', 'fast'] as const)('commits at the pace %s', async (profile) => {
     const timeline = await begun(protocol, { profile });
     timeline.advance(4 * timeline.simulation.timing.electionTicksMax);
+    if (instances) {
+      const decided = timeline.last.replicas.map(({ summary }) => summary?.commitIndex);
+      return expect(new Set(decided)).toEqual(new Set([1]));
+    }
     const [command] = timeline.last.commands;
     expect(command?.state).toBe('done');
     expect(command?.latencyMs).toBeGreaterThan(2 * timeline.simulation.timing.flightTicks);
@@ -144,7 +149,7 @@ describe.each(protocolNames)('%s alone', (protocol) => {
         'release',
       ] as const);
       const choices: (readonly Action[])[] = [
-        [put(machine, `${i}`)],
+        instances ? [{ type: 'propose', machine, value: i % 2 ? 1 : 0 }] : [put(machine, `${i}`)],
         [{ type: random.pick(['freeze', 'freeze', 'unfreeze', 'deliverAll'] as const) }],
         pulling(
           last,
@@ -158,7 +163,9 @@ describe.each(protocolNames)('%s alone', (protocol) => {
       timeline.advance(timeline.now + random.between(0, 30));
     }
     const digests = timeline.frames.map(digestOf);
-    expect(timeline.story.violation).toBeNull();
+    // A person who drops messages breaks what a synchronous protocol assumes, but never its other rules.
+    const mayBreak = timeline.harness.timing === 'synchronous' ? /^(|BGI[123])$/ : /^$/;
+    expect(timeline.story.violation?.id ?? '').toMatch(mayBreak);
     expect(new Set(digests).size).toBeGreaterThan(100);
     for (const same of [undefined, { of: timeline, until: timeline.now >> 1 }]) {
       const again = await played(JSON.parse(JSON.stringify(timeline.script)), same);

@@ -49,4 +49,4 @@
     <SwitchPicker protocol={chosen} chosen={switches} {onTurn} {fixed} />
   </Fold>
 {/if}
-{#if seats > 0}<SizeFigures size={screenOf(chosen).terms.size(seats)} />{/if}
+{#if seats > 0}<SizeFigures size={screenOf(chosen).terms.size(seats, switches)} />{/if}

@@ -22,7 +22,7 @@
   const tones: readonly { tone: Tone | 'all'; label: string }[] = $derived([
     { tone: 'all', label: 'All' },
     { tone: 'election', label: room.screen.terms.changes },
-    { tone: 'commit', label: 'Commits' },
+    { tone: 'commit', label: room.screen.instances ? 'Decisions' : 'Commits' },
     { tone: 'fault', label: 'Faults' },
     { tone: 'room', label: 'Room' },
     { tone: 'warning', label: 'Warnings' },

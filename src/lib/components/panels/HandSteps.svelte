@@ -63,10 +63,10 @@
       </li>
     {:else}
       <li class="none small soft">
-        {#if !seat}You have no seat, but you can send a command.
+        {#if !seat}You have no seat{room.screen.instances ? '' : ', but you can send a command'}.
         {:else if seat.condition !== 'frozen'}Your replica does not run.
-        {:else}No message waits. Send a command, or look at the ring: a number at a replica counts
-          its waiting messages.{/if}
+        {:else}No message waits. {room.screen.instances ? 'Look' : 'Send a command, or look'} at the ring:
+          a number at a replica counts its waiting messages.{/if}
       </li>
     {/each}
     {#if hand.messages.length > 1}

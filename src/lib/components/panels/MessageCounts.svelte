@@ -10,7 +10,11 @@
   }
   const { counts }: Props = $props();
   const room = roomProtocol();
-  const words = $derived(room.screen.terms);
+  const { per } = $derived(counts);
+  const words = $derived({
+    ...room.screen.terms,
+    ...(per && { entry: per, anEntry: `a ${per}`, entries: `${per}s` }),
+  });
   const each = (sent: number) => (counts.decisions === 0 ? '–' : rate(sent / counts.decisions));
 </script>
 
@@ -59,7 +63,7 @@
       {/each}
     </dl>
   {/if}
-  <h4>Not counted above, since the epoch began</h4>
+  {#if counts.apart.length > 0}<h4>Not counted above, since the epoch began</h4>{/if}
   <dl class="number">
     {#each counts.apart as { title, count: sent } (title)}
       <div>

@@ -30,7 +30,8 @@
 {#if seat === null}
   <p class="watching">
     <strong>You watch.</strong>
-    <Explained text={unseatedBecause} /> Your commands count like everybody’s.
+    <Explained text={unseatedBecause} />
+    {room.screen.instances ? '' : 'Your commands count like everybody’s.'}
   </p>
 {:else}
   <p class="small soft number">

@@ -3,7 +3,7 @@ import type { Terms } from '#protocols/contract/terms.ts';
 import type { CountsView } from '../../view/measured/measured-types.ts';
 
 /** The words for what a protocol decides one by one: entries, slots or blocks. */
-export type Decided = Pick<Terms, 'entry' | 'anEntry' | 'entries'>;
+export type Decided = Pick<Terms, 'entry' | 'anEntry' | 'entries' | 'decision'>;
 
 /** The measured counts and what theory predicts. */
 type Measurement = Pick<CountsView, 'n' | 'decisions' | 'all' | 'perRound' | 'theory'>;
@@ -16,7 +16,8 @@ export function rate(messages: number): string {
 /** `Measured: 8.0 messages for each of the last 12 entries.` */
 export function measuredSentence({ n, decisions, all }: Measurement, words: Decided): string {
   if (n < 2) return 'One replica alone sends no messages.';
-  if (decisions === 0) return 'Nothing is decided yet: send a command.';
+  if (decisions === 0)
+    return `Nothing is decided yet: ${words.decision ? 'give an input' : 'send a command'}.`;
   const each =
     decisions === 1 ? `the only ${words.entry}` : `each of the last ${decisions} ${words.entries}`;
   return `Measured: ${rate(all / decisions)} messages for ${each}.`;
@@ -25,7 +26,7 @@ export function measuredSentence({ n, decisions, all }: Measurement, words: Deci
 /** Compares the measured counts with theory; empty before anything was measured. */
 export function comparedSentence(
   { n, decisions, all, perRound, theory }: Measurement,
-  { anEntry, entries }: Decided,
+  { anEntry, entries, decision }: Decided,
 ): string {
   const [most, least] = [theory[0], theory.at(-1)];
   if (n < 2 || decisions === 0 || !most || !least) return '';
@@ -34,9 +35,9 @@ export function comparedSentence(
   const same = theory.find((formula) => all === decisions * formula.all);
   if (same) return `As theory predicts ${inWords(same)}.`;
   if (all > decisions * most.all) {
-    return `Theory predicts ${inWords(most)}. More was sent: one is in progress, or a leader has changed.`;
+    return `Theory predicts ${inWords(most)}. More was sent: one is in progress, or ${decision ? 'messages were repeated' : 'a leader has changed'}.`;
   }
-  if (perRound >= 1.1) {
+  if (perRound >= 1.1 && !decision) {
     return `${rate(perRound)} ${entries} on average shared a round of messages, and its cost. Theory predicts ${inWords(least)}.`;
   }
   const said = [...new Set([inWords(least), inWords(most)])].join('; ');

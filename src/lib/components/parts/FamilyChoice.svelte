@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Family, ProtocolName } from '#protocols/registry.ts';
 
-  /** The protocols by name, in two groups by the faults that they tolerate. The value of each is its first form. */
+  /** The protocols by name, in groups by what they are for. The value of each is its first form. */
   interface Props {
     readonly families: readonly Family[];
     readonly chosen: ProtocolName;
@@ -9,9 +9,11 @@
   }
   const { families, chosen, onChoose }: Props = $props();
   const group = $props.id();
+  const logs = $derived(families.filter(({ hasLog }) => hasLog));
   const groups = $derived([
-    { legend: 'For replicas that may crash', all: families.filter(({ signed }) => !signed) },
-    { legend: 'For replicas that may also lie', all: families.filter(({ signed }) => signed) },
+    { legend: 'For replicas that may crash', all: logs.filter(({ signed }) => !signed) },
+    { legend: 'For replicas that may also lie', all: logs.filter(({ signed }) => signed) },
+    { legend: 'For single decisions', all: families.filter(({ hasLog }) => !hasLog) },
   ]);
 </script>
 

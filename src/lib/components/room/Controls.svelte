@@ -7,6 +7,7 @@
   import CommandList from '../panels/CommandList.svelte';
   import Fork from '../panels/Fork.svelte';
   import Leadership from '../panels/Leadership.svelte';
+  import MyInput from '../panels/MyInput.svelte';
   import MyReplica from '../panels/MyReplica.svelte';
   import Icon from '../parts/Icon.svelte';
   import Panel from '../parts/Panel.svelte';
@@ -33,7 +34,9 @@
   const mine = $derived(view.seats.find((seat) => seat.mine) ?? null);
   const peers = $derived(view.seats.filter((seat) => !seat.mine));
   const waiting = $derived(view.commands.filter((command) => command.state === 'waiting').length);
-  const quorum = $derived(protocolNamed(view.header.protocol).quorum(view.header.voters));
+  const quorum = $derived(
+    protocolNamed(view.header.protocol).quorum(view.header.voters, view.header.switches),
+  );
   let results: CommandList | undefined = $state();
 </script>
 
@@ -58,25 +61,35 @@
     </div>
   {/if}
   {@render first()}
-  <div data-panel="write">
-    <Panel title="Commands" summary={waiting === 0 ? '' : `${waiting} waiting`}>
-      <fieldset disabled={past !== null}>
-        <CommandBar
-          ways={view.header.ways}
-          onSend={(command) => {
-            actions.send(command);
-            results?.showNewest();
-          }}
+  {#if room.screen.instances}
+    <div data-panel="mine write state">
+      <Panel title="My part">
+        <fieldset disabled={past !== null}>
+          <MyInput {view} instances={room.screen.instances} operate={actions.operate} />
+        </fieldset>
+      </Panel>
+    </div>
+  {:else}
+    <div data-panel="write">
+      <Panel title="Commands" summary={waiting === 0 ? '' : `${waiting} waiting`}>
+        <fieldset disabled={past !== null}>
+          <CommandBar
+            ways={view.header.ways}
+            onSend={(command) => {
+              actions.send(command);
+              results?.showNewest();
+            }}
+          />
+        </fieldset>
+        <CommandList
+          bind:this={results}
+          whyWaiting={whyWaiting((past ?? view).seats, past?.header.quorum ?? quorum)}
+          commands={(past ?? view).commands}
+          now={view.commands}
         />
-      </fieldset>
-      <CommandList
-        bind:this={results}
-        whyWaiting={whyWaiting((past ?? view).seats, past?.header.quorum ?? quorum)}
-        commands={(past ?? view).commands}
-        now={view.commands}
-      />
-    </Panel>
-  </div>
+      </Panel>
+    </div>
+  {/if}
   <div data-panel="mine">
     <Panel
       title="My replica"

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { MemberId } from '#protocols/contract/ids.ts';
+  import { votersMinOf } from '#protocols/contract/switches.ts';
   import { protocolNamed } from '#protocols/registry.ts';
   import type { EpochPlan, LobbyMember, RoomHeader, SeatView } from '../../view/types.ts';
   import { withoutAtFirst } from '../../view/controls/bots.ts';
@@ -32,8 +33,11 @@
   let without = $state(notAsked());
 
   const chosen = $derived(members.map((member) => member.id).filter((id) => !without.includes(id)));
-  const { votersMin, title } = $derived(protocolNamed(plan.protocol));
-  const stuck = $derived(header.alive + header.unheard < header.quorum);
+  const next = $derived(protocolNamed(plan.protocol));
+  const { title } = $derived(next);
+  const votersMin = $derived(votersMinOf(next, plan.switches));
+  const hasLog = $derived(!protocolNamed(header.protocol).instances);
+  const stuck = $derived(hasLog && header.alive + header.unheard < header.quorum);
 
   function toggle(id: MemberId) {
     without = without.includes(id) ? without.filter((other) => other !== id) : [...without, id];
@@ -42,8 +46,9 @@
 
 <Sheet title="Epoch {header.epoch + 1}" {onClose}>
   <p class="soft small">
-    The running cluster first commits its own end. Then the next one begins. Nobody has to join
-    again.
+    {hasLog
+      ? 'The running cluster first commits its own end. Then the next one begins.'
+      : 'The running cluster stops at once, and the next one begins.'} Nobody has to join again.
   </p>
 
   <fieldset>
@@ -83,7 +88,11 @@
         checked={plan.state === 'carried'}
         onchange={() => (plan.state = 'carried')}
       />
-      <span>Carried over: the new cluster begins with every key and value</span>
+      <span>
+        Carried over: {next.instances
+          ? 'all keys and values wait for a later epoch that uses them'
+          : 'the new cluster begins with every key and value'}
+      </span>
     </label>
     <label>
       <input

@@ -12,7 +12,7 @@
   });
 </script>
 
-{#if wasCut && !isCut}
+{#if wasCut && !isCut && !seats.some(({ summary }) => summary?.instances)}
   <section class="small" aria-label="After the partition">
     <p>No link is cut now. Did anybody get a wrong answer?</p>
     <button type="button" onclick={onCheck}>Find out</button>

@@ -2,6 +2,7 @@
   import LegendLetters from './LegendLetters.svelte';
   import LegendMarks from './LegendMarks.svelte';
   import LegendNodes from './LegendNodes.svelte';
+  import { roomProtocol } from '../protocol.ts';
   import Sheet from '../parts/Sheet.svelte';
 
   /** Explains every mark on the screen and every keyboard shortcut. */
@@ -9,19 +10,21 @@
     readonly onClose: () => void;
   }
   const { onClose }: Props = $props();
-  const keys = [
+  const room = roomProtocol();
+  const all = [
     ['Space', 'play or pause'],
     ['← →', 'one event back or on; with Shift, to an important event'],
     ['Home', 'to the start'],
     ['End', 'back to live, or to the end'],
     ['?', 'this legend'],
     ['c', 'to the command line'],
-    ['m', 'message counts, and a check of the answers'],
+    ['m', 'what was measured'],
     ['w', 'steps and messages of all replicas'],
     ['f', 'freeze or resume the room (facilitator)'],
     ['Tab', 'from replica to replica; Enter opens one'],
     ['Esc', 'closes what is open; then like End'],
   ] as const;
+  const keys = $derived(all.filter(([key]) => key !== 'c' || !room.screen.instances));
 </script>
 
 <Sheet title="Legend" {onClose} wide>

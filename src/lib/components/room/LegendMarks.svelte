@@ -4,7 +4,7 @@
 
   /** Explains links, entries, terms, and messages without letters. */
   const room = roomProtocol();
-  const terms = $derived(room.screen.terms);
+  const { terms, instances } = $derived(room.screen);
 </script>
 
 <ul>
@@ -49,10 +49,13 @@
     Link with delay or loss
   </li>
   <li>
-    <span class="entry solid">put x = 1</span>
+    <span class="entry solid">{instances?.values[1] ?? 'put x = 1'}</span>
     <span><span class="word">{terms.done}</span>, as this replica reports</span>
   </li>
-  <li><span class="entry">put x = 1</span> In the {terms.log}, not yet {terms.done}</li>
+  <li>
+    <span class="entry">{instances ? 'open' : 'put x = 1'}</span>
+    {instances ? 'Begun' : `In the ${terms.log}`}, not yet {terms.done}
+  </li>
   <li>
     <span class="terms">
       {#each { length: eraColours } as _, i (i)}<i

@@ -29,7 +29,7 @@
     },
     {
       ...{ kind: 'measured', icon: 'gauge', label: 'Measured', key: 'm' },
-      title: 'Messages counted, answers checked',
+      title: 'Measured',
     },
     { kind: 'vitals', icon: 'pulse', label: 'Health', title: 'Health' },
     { kind: 'legend', icon: 'help', label: 'Legend', title: 'Legend', key: '?' },

@@ -14,6 +14,7 @@
   import Legend from './Legend.svelte';
   import MessageCounts from '../panels/MessageCounts.svelte';
   import type { RoomView, SeatView } from '../../view/types.ts';
+  import { roomProtocol } from '../protocol.ts';
   import SeatSheet from './SeatSheet.svelte';
   import SpaceTime from '../space-time/SpaceTime.svelte';
   import Sheet from '../parts/Sheet.svelte';
@@ -33,6 +34,7 @@
   const seat = $derived(
     sheet?.kind === 'seat' ? seats.find((one) => one.id === sheet.seat) : undefined,
   );
+  const room = roomProtocol();
   const lookBack = getLookBack();
 
   function show(moment: number) {
@@ -50,7 +52,11 @@
 {:else if sheet?.kind === 'measured' || sheet?.kind === 'answers'}
   <Sheet title="Measured in this room" {onClose} wide>
     {#if view.counts && sheet.kind === 'measured'}<MessageCounts counts={view.counts} />{/if}
-    <AnswersCheck inquiry={view.inquiry} onInquire={actions.inquire} onShow={show} />
+    {#if !room.screen.instances}<AnswersCheck
+        inquiry={view.inquiry}
+        onInquire={actions.inquire}
+        onShow={show}
+      />{/if}
   </Sheet>
 {:else if sheet?.kind === 'steps' && view.steps}
   <Sheet title="Steps and messages" {onClose} full>

@@ -12,7 +12,8 @@
     readonly onChoose: (tab: TabId) => void;
   }
   const { chosen, without, onChoose }: Props = $props();
-  const { screen } = roomProtocol();
+  const room = roomProtocol();
+  const { screen } = $derived(room);
   const all: readonly { id: TabId; label: string }[] = $derived([
     { id: 'mine', label: 'Mine' },
     { id: 'write', label: 'Write' },
@@ -22,7 +23,8 @@
     { id: 'room', label: 'Room' },
     { id: 'run', label: 'Run' },
   ]);
-  const tabs = $derived(all.filter((tab) => !without.includes(tab.id)));
+  const left = $derived(screen.instances ? [...without, 'write', 'state'] : without);
+  const tabs = $derived(all.filter((tab) => !left.includes(tab.id)));
 </script>
 
 <nav aria-label="Panels">

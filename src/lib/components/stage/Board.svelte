@@ -5,7 +5,7 @@
   import { roomProtocol, setRoomProtocol } from '../protocol.ts';
   import CloseUp from './CloseUp.svelte';
   import LogNotes from './LogNotes.svelte';
-  import LogTable from './LogTable.svelte';
+  import DecisionTable from './DecisionTable.svelte';
   import Ring from './Ring.svelte';
 
   /** The ring, and beside it what decides. A phone shows only one of them. */
@@ -18,7 +18,9 @@
   const { header, seats, flights, convictions } = $derived(picture);
   setRoomProtocol(() => header.protocol);
   const room = roomProtocol();
-  const isEmpty = $derived(seats.every(({ summary }) => !summary?.lastIndex));
+  const isEmpty = $derived(
+    seats.every(({ summary }) => !summary?.lastIndex && !summary?.instances),
+  );
   const closeUp = $derived(look === 'logs' || isEmpty ? null : room.screen.closeUp);
   let width = $state(0);
   const zoom = $derived(Math.max(1, width / (large ? Math.max(1_000, 150 * seats.length) : 1_250)));
@@ -35,7 +37,7 @@
     {:else if closeUp}
       <CloseUp load={closeUp} of={picture} />
     {:else}
-      <LogTable {seats} rowsMax={8} />
+      <DecisionTable {seats} rowsMax={8} />
       <LogNotes {seats} />
     {/if}
   </section>

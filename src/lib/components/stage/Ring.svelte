@@ -10,7 +10,7 @@
   import RingNode from './RingNode.svelte';
   import { roomProtocol } from '../protocol.ts';
   import { getLookBack } from '../time/context.ts';
-  import { leaderSentence } from '../words.ts';
+  import { clusterSentence } from '../words.ts';
   import Explained from '../parts/Explained.svelte';
 
   /** The replicas of the epoch in a ring, as this screen knows them, and the messages between them. */
@@ -40,7 +40,7 @@
   const lookBack = getLookBack();
   const clock = $derived(lookBack().clock);
   const room = roomProtocol();
-  const said = $derived(leaderSentence(seats, room.screen.terms));
+  const said = $derived(clusterSentence(seats, room.screen));
 </script>
 
 <div class="ring">

@@ -2,7 +2,7 @@
   import type { ReplicaId } from '#protocols/contract/ids.ts';
   import EventList from '../panels/EventList.svelte';
   import LogNotes from './LogNotes.svelte';
-  import LogTable from './LogTable.svelte';
+  import DecisionTable from './DecisionTable.svelte';
   import Panel from '../parts/Panel.svelte';
   import { roomProtocol, setRoomProtocol } from '../protocol.ts';
   import CloseUp from './CloseUp.svelte';
@@ -32,7 +32,7 @@
   );
 </script>
 
-<div class="stage" class:close={closeUp !== null}>
+<div class="stage" class:close={closeUp !== null} class:bare={room.screen.instances}>
   <section class="ring" aria-label="Cluster">
     <Ring seats={shown.seats} flights={shown.flights} quorum={shown.header.quorum} {onOpen} />
   </section>
@@ -40,17 +40,21 @@
     <Panel title="Events" fill><EventList {events} /></Panel>
   </div>
   <div class="log" data-panel="log">
-    <Panel title={words.logs} summary="{words.done} to {words.entry} {committed}" fill>
+    <Panel
+      title={words.logs}
+      summary={room.screen.instances ? '' : `${words.done} to ${words.entry} ${committed}`}
+      fill
+    >
       {#if closeUp}<CloseUp load={closeUp} of={shown} />{/if}
-      <LogTable seats={shown.seats} removed={past?.removed} />
+      <DecisionTable seats={shown.seats} removed={past?.removed} />
       <LogNotes seats={shown.seats} />
     </Panel>
   </div>
-  <div class="store" data-panel="state">
-    <Panel title="State" summary={storeSentence(shown.store)} fill>
-      <StorePanel store={shown.store} now={past && past !== view ? view.store : undefined} />
-    </Panel>
-  </div>
+  {#if !room.screen.instances}<div class="store" data-panel="state">
+      <Panel title="State" summary={storeSentence(shown.store)} fill>
+        <StorePanel store={shown.store} now={past && past !== view ? view.store : undefined} />
+      </Panel>
+    </div>{/if}
 </div>
 
 <style>
@@ -74,6 +78,10 @@
       'events log'
       'events store';
     grid-template-rows: minmax(0, 1.85fr) minmax(0, 0.4fr) minmax(0, 0.6fr);
+  }
+
+  .bare .log {
+    grid-row-end: store;
   }
 
   .close .log :global(.content) {
@@ -124,6 +132,17 @@
 
     .stage.close {
       grid-template-rows: minmax(380px, 1.3fr) minmax(440px, 1.6fr) 220px 200px;
+    }
+  }
+
+  @media (max-width: 1160px) {
+    .stage.bare {
+      grid-template-areas: 'ring' 'log' 'events';
+      grid-template-rows: minmax(380px, 1.3fr) minmax(440px, 1.6fr) 220px;
+    }
+
+    .bare .log {
+      grid-row-end: log;
     }
   }
 

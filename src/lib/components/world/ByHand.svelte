@@ -6,7 +6,7 @@
   import type { World } from '../../view/world/world.svelte.ts';
   import { roomProtocol } from '../protocol.ts';
   import { logRows } from '../stage/logs.ts';
-  import LogTable from '../stage/LogTable.svelte';
+  import DecisionTable from '../stage/DecisionTable.svelte';
   import HandPacket from './HandPacket.svelte';
   import HandReplica from './HandReplica.svelte';
   import HandTimers from './HandTimers.svelte';
@@ -17,7 +17,8 @@
   const { frame, machines } = $derived(world);
   const waiting = $derived(waitingOf(frame, world.lookBack.position, world.cast));
   const free = $derived(frame.transit.filter(({ isHeld }) => !isHeld).length);
-  const entries = $derived(logRows(machines, 4));
+  const { terms, instances } = $derived(room.screen);
+  const entries = $derived(instances ? [] : logRows(machines, 4));
   let table: HTMLElement;
 
   /** The button that was pressed may vanish. The keyboard then continues with the next message. */
@@ -34,11 +35,11 @@
 </script>
 
 <div class="table" bind:this={table}>
-  <div class="logs" style:--column="68px"><LogTable seats={machines} rowsMax={4} /></div>
+  <div class="logs" style:--column="68px"><DecisionTable seats={machines} rowsMax={4} /></div>
   <header class="small">
     <h2>
-      {room.screen.terms.logs}
-      <span>number: {room.screen.terms.era}; dashed: not {room.screen.terms.done}</span>
+      {instances ? 'Replicas' : terms.logs}
+      <span>number: {terms.era}{instances ? '' : `; dashed: not ${terms.done}`}</span>
     </h2>
     <div>
       <h2>Messages</h2>

@@ -5,8 +5,8 @@
   import type { World } from '../../view/world/world.svelte.ts';
   import Choice from '../parts/Choice.svelte';
   import { roomProtocol } from '../protocol.ts';
-  import LogTable from '../stage/LogTable.svelte';
-  import { leaderSentence } from '../words.ts';
+  import DecisionTable from '../stage/DecisionTable.svelte';
+  import { clusterSentence } from '../words.ts';
   import Decided from './Decided.svelte';
 
   /** The ends of two branches side by side: the one on the stage, and another of its epoch. */
@@ -54,9 +54,9 @@
         {@const lines = timeline.run.events.filter(({ moment }) => moment >= parting)}
         <section aria-label="Branch {number}" style:order={number}>
           <h3>The end of branch {number}</h3>
-          <p>{leaderSentence(seats, room.screen.terms)}</p>
+          <p>{clusterSentence(seats, room.screen)}</p>
           <div>
-            <LogTable {seats} rowsMax={8} label="{room.screen.terms.logs}, ending {number}" />
+            <DecisionTable {seats} rowsMax={8} label="{room.screen.terms.logs}, ending {number}" />
           </div>
           {#if isAsked}<Decided
               {world}

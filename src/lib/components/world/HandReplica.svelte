@@ -22,7 +22,7 @@
   }
   const { world, seat, entries, act, onOpen }: Props = $props();
   const room = roomProtocol();
-  const { terms, progress } = $derived(room.screen);
+  const { terms, progress, instances } = $derived(room.screen);
   const { summary, index, faults } = $derived(seat);
   const { condition, lying = [] } = $derived(
     world.frame.replicas[index] ?? { condition: 'wiped', lying: [] },
@@ -34,6 +34,7 @@
     isCutOff(seat, world.machines) ? 'cut off' : faults.length > 0 && 'faulty links',
   ]);
 
+  const bits = [0, 1] as const;
   const foods = ['pizza', 'soup', 'rice', 'curry', 'salad', 'tea', 'cake', 'fish'];
   const value = $derived(foods[(world.frame.commands.at(-1)?.id ?? 0) % foods.length] ?? '');
   const [lever, label]: [LeverId, string] = $derived(
@@ -58,13 +59,28 @@
     {summary ? terms.eraMark(summary.term) : '–'}
   </button>
   <p><strong>{seat.name}</strong> <span class="soft">{notes.filter(Boolean).join(', ')}</span></p>
-  <button
-    type="button"
-    disabled={condition !== 'running'}
-    onclick={() => act(sending(index, { op: 'put', key: 'x', value }))}
-  >
-    Write {value}
-  </button>
+  {#if instances}
+    <span>
+      {#each summary?.instances?.open.wantsInput ? bits : [] as value (value)}
+        <button
+          type="button"
+          aria-label="Input of {seat.name}: {instances.values[value]}"
+          disabled={condition !== 'running'}
+          onclick={() => act({ type: 'propose', machine: index, value })}
+        >
+          {instances.values[value]}
+        </button>
+      {/each}
+    </span>
+  {:else}
+    <button
+      type="button"
+      disabled={condition !== 'running'}
+      onclick={() => act(sending(index, { op: 'put', key: 'x', value }))}
+    >
+      Write {value}
+    </button>
+  {/if}
   <button
     type="button"
     disabled={condition === 'wiped'}

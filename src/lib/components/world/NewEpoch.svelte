@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { votersMinOf } from '#protocols/contract/switches.ts';
   import { protocolNamed } from '#protocols/registry.ts';
   import { alone, aloneNames } from '../../view/world/scenarios.ts';
   import type { World } from '../../view/world/world.svelte.ts';
@@ -11,13 +12,15 @@
   let rules = $state<Rules>({ protocol, profile, switches, bug: null });
   let wanted = $state(Math.min(roster.length, aloneNames.length));
   let isCarried = $state(true);
-  const { votersMin } = $derived(protocolNamed(rules.protocol));
+  const next = $derived(protocolNamed(rules.protocol));
+  const votersMin = $derived(votersMinOf(next, rules.switches));
   const nodes = $derived(Math.max(votersMin, wanted));
-  const { store } = $derived(world.picture);
+  const store = $derived(protocolNamed(protocol).instances ? world.kept : world.picture.store);
 
   function start() {
-    const entries = isCarried ? store.entries.toReversed() : [];
-    void world.open(alone(rules.protocol, { ...$state.snapshot(rules), nodes, entries }));
+    world.kept = isCarried ? store : null;
+    const written = next.instances ? {} : { entries: world.kept?.entries.toReversed() ?? [] };
+    void world.open(alone(rules.protocol, { ...$state.snapshot(rules), nodes, ...written }));
     onClose();
   }
 </script>
@@ -27,10 +30,12 @@
   <input type="range" min={votersMin} max={aloneNames.length} bind:value={wanted} />
 </label>
 <RulesPicker bind:rules seats={nodes} />
-<div class="cards">
-  <label>
-    <input type="checkbox" bind:checked={isCarried} />
-    Write the keys and values that {store.holder} holds into the new cluster
-  </label>
-</div>
+{#if store}<div class="cards">
+    <label>
+      <input type="checkbox" bind:checked={isCarried} />
+      {next.instances
+        ? `Keep the keys and values that ${store.holder} holds for a later epoch`
+        : `Write the keys and values that ${store.holder} holds into the new cluster`}
+    </label>
+  </div>{/if}
 <button class="primary" type="button" onclick={start}>Start epoch {world.epochs.length + 1}</button>

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { list } from '#protocols/contract/words.ts';
-  import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+  import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import { pauses } from '../../room/recording/text.ts';
   import { faults, measure, type Measures } from '../../view/world/comparison.ts';
-  import { columnOf, seeds, sizesFor } from '../../view/world/side-by-side.ts';
+  import { columnOf, comparable, seeds, sizesFor } from '../../view/world/side-by-side.ts';
   import type { Cell, Comparison } from '../../view/world/side-by-side.ts';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
@@ -69,7 +69,7 @@
   </div>
   <Fold title="Protocols" chosen="{list(titles)}.">
     <div class="chips" role="group" aria-label="Protocols">
-      {#each protocolNames as name (name)}
+      {#each comparable as name (name)}
         {@const checked = protocols.includes(name)}
         {@const disabled = checked && protocols.length === 1}
         <label>
@@ -78,6 +78,9 @@
         </label>
       {/each}
     </div>
+    <p class="small soft">
+      Protocols without a log take no commands, so they cannot play this script.
+    </p>
   </Fold>
   <p class="script">
     A client writes ten commands a second to {nodes} replicas. <strong>{fault.text}</strong> Every

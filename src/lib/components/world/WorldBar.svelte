@@ -29,7 +29,7 @@
         : ' and disks'}.
     </p>
   </div>
-  {#if page.route.id === '/alone/[protocol]'}
+  {#if page.route.id === '/alone/[protocol]' && !world.timeline.harness.protocol.instances}
     <a class="button primary small" href="#/lessons/who-takes-over">Start here: crash the leader</a>
   {/if}
   <div class="choices">

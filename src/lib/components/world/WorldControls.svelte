@@ -5,6 +5,7 @@
     healing,
     operating,
     partitioning,
+    proposing,
     pulling,
     sending,
   } from '../../view/world/actions.ts';
@@ -31,7 +32,10 @@
 
   const actions: ControlActions = {
     pull: (lever) => world.act(...pulling(frame, machine, lever)),
-    operate: (operation) => world.act(operating(frame, machine, operation)),
+    operate: (operation) =>
+      operation.type === 'propose'
+        ? world.act(...proposing(frame, machine, operation.value))
+        : world.act(operating(frame, machine, operation)),
     setFault: (fault) => world.act(faulting(frame, machine, fault)),
     send: (command) => world.act(sending(machine % world.branch.script.world.clients, command)),
     behave(behaviours) {
@@ -62,6 +66,9 @@
         chosen={machine}
         onChoose={(index) => (world.machine = index)}
       />
+      {#if protocol.instances?.inputs === 'all'}
+        <p class="small soft">When you give an input, the others get random ones.</p>
+      {/if}
     </div>
   {/snippet}
   {#snippet last()}
@@ -80,7 +87,7 @@
         {/each}
         <Partition
           seats={world.picture.seats}
-          quorum={protocol.quorum(view.header.voters)}
+          quorum={protocol.quorum(view.header.voters, switches)}
           onCut={(sides) => world.act(...partitioning(frame, sides))}
         />
         <button type="button" disabled={heals.length === 0} onclick={() => world.act(...heals)}>

@@ -60,14 +60,14 @@
   {@const counts = sheet === 'measured' && countsAt(timeline, frame)}
   <Sheet title="Measured in this run" {onClose} wide>
     {#if counts}<MessageCounts {counts} />{/if}
-    <AnswersCheck
-      {inquiry}
-      onShow={(moment) => {
-        world.lookBack.show(moment);
-        onClose();
-      }}
-      onInquire={(local) => inquire(timeline, local, (view) => (inquiry = view))}
-    />
+    {#if !timeline.harness.protocol.instances}<AnswersCheck
+        {inquiry}
+        onShow={(moment) => {
+          world.lookBack.show(moment);
+          onClose();
+        }}
+        onInquire={(local) => inquire(timeline, local, (view) => (inquiry = view))}
+      />{/if}
   </Sheet>
 {:else if sheet === 'epoch'}
   <Sheet title="Epoch {world.epochs.length + 1}" {onClose}><NewEpoch {world} {onClose} /></Sheet>

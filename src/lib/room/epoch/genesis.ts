@@ -4,7 +4,7 @@ import { canonical } from '#protocols/kit/encoding.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { digestSchema, sha256Hex } from '#protocols/kit/digest.ts';
 import { limits } from '#protocols/contract/limits.ts';
-import { switchesProblem } from '#protocols/contract/switches.ts';
+import { switchesProblem, votersMinOf } from '#protocols/contract/switches.ts';
 import { paceSchema, timingOf } from '#protocols/contract/timing.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { nameSchema } from '#signaling/names.ts';
@@ -115,8 +115,13 @@ export function versionProblem({ protocol, protocolVersion }: Genesis): string |
 }
 
 /** Why an epoch with this roster cannot start, in words, or `null`. */
-export function rosterProblem(protocol: Genesis['protocol'], seats: number): string | null {
-  const { title, votersMin, votersMax } = protocolNamed(protocol);
+export function rosterProblem(
+  protocol: Genesis['protocol'],
+  seats: number,
+  on: readonly string[] = [],
+): string | null {
+  const { title, votersMax } = protocolNamed(protocol);
+  const votersMin = votersMinOf(protocolNamed(protocol), on);
   if (seats < votersMin)
     return `${title} needs at least ${votersMin === 1 ? 'one seat' : `${votersMin} seats`}; there are ${seats}.`;
   if (seats > votersMax) return `${title} takes at most ${votersMax} seats; there are ${seats}.`;

@@ -33,6 +33,10 @@ interface Bot extends Member {
   readonly visit: Visit;
   /** It had a seat in the running epoch. */
   seated: boolean;
+  /** The instance for which its replica waits for an input. */
+  wants: number | null;
+  /** The incarnation and the instance of its last input. */
+  given: string;
 }
 
 export class Bots {
@@ -44,6 +48,8 @@ export class Bots {
   /** Bots are added and removed one after the other. */
   #working: Promise<void> = Promise.resolve();
   #left = false;
+  /** The newest instance of this epoch for which somebody has given an input. */
+  #begun = 0;
 
   constructor(options: BotsOptions) {
     this.#options = options;
@@ -169,7 +175,7 @@ export class Bots {
     const { session, mesh } = member;
     const leave = (reason: string): void => session.leave(reason);
     const visit: Visit = { ...person.visit, session, leave };
-    const bot: Bot = { ...member, seat, visit, seated: false };
+    const bot: Bot = { ...member, seat, visit, seated: false, wants: null, given: '' };
     await session.begin();
     session.listen((news) => this.#watch(bot, news));
     this.#bots = [...this.#bots, bot];
@@ -197,6 +203,13 @@ export class Bots {
   }
 
   #onNews(news: SessionNews): void {
+    if (news.type === 'epoch') this.#begun = 0;
+    const instances = news.type === 'steps' ? news.batch.summary.instances : undefined;
+    if (instances) {
+      const last = [...instances.past, instances.open].findLast(({ input }) => input !== null);
+      this.#begun = Math.max(this.#begun, last?.instance ?? 0);
+      this.#giveInputs();
+    }
     if (news.type === 'charter') {
       const known = new Set(news.before?.bots.map(({ id }) => id));
       this.#meet(news.charter.bots.map(({ id }) => id).filter((id) => !known.has(id)));
@@ -209,12 +222,30 @@ export class Bots {
 
   /** Removes a bot whose seat was given away, but only once that change is committed: its vote may be needed for it. */
   #watch(bot: Bot, news: SessionNews): void {
-    if (news.type === 'epoch') bot.seated = false;
+    if (news.type === 'epoch') [bot.seated, bot.wants, bot.given] = [false, null, ''];
     if (news.type !== 'steps' || news.from !== bot.seat.id) return;
-    const { configuration, commitIndex, lastIndex } = news.batch.summary;
+    const { configuration, commitIndex, lastIndex, instances } = news.batch.summary;
+    bot.wants = instances?.open.wantsInput ? instances.open.instance : null;
+    this.#giveInputs();
     const { voters, votersOld, learners } = configuration;
     if ([...voters, ...votersOld, ...learners].includes(news.from)) bot.seated = true;
     else if (bot.seated && commitIndex === lastIndex) void this.remove(news.from);
+  }
+
+  /** Bots follow a person into an instance, with random inputs. In a lesson they do only what its steps say. */
+  #giveInputs(): void {
+    if (this.#person?.session.charter?.lessons) return;
+    for (const bot of this.#bots) {
+      const machine = bot.session.run?.machine;
+      const given = `${machine?.incarnation} ${bot.wants}`;
+      if (bot.wants === null || bot.wants > this.#begun || bot.given === given) continue;
+      bot.given = given;
+      machine?.operate({
+        type: 'propose',
+        instance: bot.wants,
+        value: Math.random() < 0.5 ? 0 : 1,
+      });
+    }
   }
 
   #charted(): Charter['bots'] {

@@ -1,12 +1,7 @@
 /** What a screen says about bots, and what the facilitator can do with them, with a forecast. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Operation } from '#protocols/contract/replica.ts';
-import {
-  defaultProtocol,
-  protocolNamed,
-  protocols,
-  type ProtocolName,
-} from '#protocols/registry.ts';
+import { defaultProtocol, protocols, seatsEnough } from '#protocols/registry.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import type { Bots } from '../../room/seats/bots.ts';
 import { botsMax } from '../../room/charter.ts';
@@ -50,14 +45,6 @@ export function botWords({ charter, gossip, id: own }: RoomSession, id: MemberId
     : `a bot in ${gossip.members.get(tab)?.name || 'a'}’s tab`;
 }
 
-/** The smallest number of seats with which one may fail. */
-export function seatsEnough(protocol: ProtocolName): number {
-  const { votersMin, quorum } = protocolNamed(protocol);
-  let seats = votersMin;
-  while (quorum(seats) >= seats) seats++;
-  return seats;
-}
-
 /** `own`: the bots of this tab, if its owner may control them. */
 export function botsOf(
   session: RoomSession,
@@ -71,7 +58,7 @@ export function botsOf(
 function botsView({ charter, gossip }: RoomSession): BotsView {
   const charted = charter?.bots ?? [];
   const taken = gossip.members.present().filter(({ wantsSeat }) => wantsSeat).length;
-  const enough = seatsEnough(charter?.protocol ?? defaultProtocol);
+  const enough = seatsEnough(charter?.protocol ?? defaultProtocol, charter?.switches);
   return {
     bots: charted.map(({ id }) => ({ id, name: gossip.members.get(id)?.name ?? '' })),
     enough,
@@ -97,8 +84,8 @@ function giftsOf(
   const waiting = gossip.members
     .present()
     .filter(({ id, wantsSeat }) => wantsSeat && !placed.has(id));
-  const { operations } = protocols[run.setting.protocol];
-  const leader = seats.find((seat) => operations.length > 0 && leads(seat) && here.has(seat.id));
+  const mayAdmit = protocols[run.setting.protocol].operations.includes('changeMembership');
+  const leader = seats.find((seat) => mayAdmit && leads(seat) && here.has(seat.id));
   return waiting.map(({ id, name }) => ({
     person: { id, name },
     bot,

@@ -59,7 +59,7 @@ export function leversOf(prospect: Prospect): readonly LeverView[] {
   const condition = machine?.condition ?? 'starting';
   const up = condition === 'running';
   const without = up ? alive - 1 : alive;
-  const election = ` ${words.withoutLeader(prospect.electionMsMax)}`;
+  const election = ` ${words.withoutLeader(prospect.electionMsMax)}`.trimEnd();
   const lost = outlook(without, quorum) + (leads && without >= quorum ? election : '');
   const back = outlook(up ? alive : alive + 1, quorum);
   const still = prospect.frozen ? 'The room is frozen.' : null;
@@ -82,7 +82,7 @@ export function leversOf(prospect: Prospect): readonly LeverView[] {
       id: 'restartWiped',
       label: 'Wipe the disk and come back',
       forecast:
-        `Comes back as a newcomer with a new key: the old seat must not vote with an empty log. ` +
+        `Comes back as a newcomer with a new key: the old seat must not vote with an empty disk. ` +
         `You watch until the next epoch. ${lost}`,
       disabledBecause: prospect.diskKeptBecause ?? (isDown ? null : 'Crash it first.'),
     },

@@ -48,7 +48,14 @@ export function handOf(session: RoomSession): HandView | null {
 
 function cardOf({ id, what, text }: WaitingMessage, sender: string, terms: Terms): MessageCard {
   if (what === 'requests') return { id, title: `A command of ${sender}`, text, era: null };
-  if (what === 'operation') return { id, title: 'Your order as the leader', text, era: null };
+  if (what === 'operation') {
+    return {
+      id,
+      title: terms.decision ? 'Your choice' : 'Your order as the leader',
+      text,
+      era: null,
+    };
+  }
   const { name, term } = what;
   const fields = text === '' && term !== null ? `${terms.era} ${term}` : text;
   const title = `${sender} ${terms.says?.(what) ?? `sends ${name}`}`;

@@ -55,7 +55,7 @@ export function leadershipIn(
 /** `null` if this tab's replica does not lead, or if the protocol has no operations for a leader. */
 export function leadershipOf(options: LeadershipOptions): readonly LeadershipMember[] | null {
   const { seats, newcomers, membership, protocol } = options;
-  if (protocol.operations.length === 0) return null;
+  if (protocol.operations.length === 0 || protocol.instances) return null;
   const own = seats.find(({ mine }) => mine);
   if (own?.condition !== 'running' || own.summary?.role !== 'leader') return null;
   const changing = membership.votersOld.length > 0 ? 'A change is under way.' : null;

@@ -10,6 +10,8 @@ export interface CountedView {
 export interface CountsView {
   /** Members of the cluster. */
   readonly n: number;
+  /** What is counted instead of decisions. */
+  readonly per: 'phase' | 'round' | null;
   /** Log entries in the measurement. The following fields are about their messages. */
   readonly decisions: number;
   readonly all: number;

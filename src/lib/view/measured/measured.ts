@@ -82,12 +82,12 @@ export class Measured {
   }
 }
 
-/** Messages per decision of the other protocols that run with `n` members, by their first formula. */
+/** Messages per decision of the other protocols with a log that run with `n` members, by their first formula. */
 function elsewhere(own: ProtocolName, n: number): CountsView['elsewhere'] {
   return protocolNames.flatMap((name) => {
-    const { title, counts, votersMin } = protocolNamed(name);
+    const { title, counts, votersMin, instances } = protocolNamed(name);
     const [formula] = counts?.formulas ?? [];
-    if (name === own || !formula || n < votersMin) return [];
+    if (name === own || !formula || instances || n < votersMin) return [];
     const all = Object.values(formula.perDecision(n)).reduce((sum, count) => sum + count, 0);
     return [{ title, text: formula.text, all }];
   });

@@ -66,7 +66,7 @@ export class Meter {
     const since = this.#since();
     const decisions = decided - since.decided;
     const sent = (id: string): number => (totals[id] ?? 0) - (since.totals[id] ?? 0);
-    const { kinds, apart, formulas } = this.#counts;
+    const { kinds, apart, formulas, per = null } = this.#counts;
     const all = kinds.reduce((sum, { id }) => sum + sent(id), 0);
     const rounds = n > 1 ? sent(kinds[0]?.id ?? '') / (n - 1) : 0;
     const theory = formulas.map(({ title, text, perDecision }) => {
@@ -76,6 +76,7 @@ export class Meter {
     });
     return {
       n,
+      per,
       decisions,
       all,
       perRound: rounds === 0 ? 0 : decisions / rounds,

@@ -35,7 +35,12 @@ export function pictureOf(genesis: Genesis, scene: Scene): Picture {
   });
   const { entries, total, from } = fold.store ?? { entries: [], total: 0, from: null };
   return {
-    header: { epoch, protocol, switches, quorum: protocolNamed(protocol).quorum(voters.length) },
+    header: {
+      epoch,
+      protocol,
+      switches,
+      quorum: protocolNamed(protocol).quorum(voters.length, switches),
+    },
     seats,
     flights: [],
     commands: [],

@@ -23,6 +23,7 @@ export class Asked {
   }
 
   take({ heard, steps }: Cut, { events, turnOf }: AnyProtocol): void {
+    if (!turnOf) return;
     for (const step of steps) {
       const { from, event } = step;
       if (event.cause.type === 'operate' && this.#isOurs(from)) {
@@ -31,7 +32,7 @@ export class Asked {
       }
       for (const effect of event.effects) {
         if (!this.#open || effect.type !== 'note') continue;
-        const turn = turnOf?.(effect.note, from, this.#open) ?? null;
+        const turn = turnOf(effect.note, from, this.#open);
         if (turn === null) continue;
         this.text = events.tell(effect.note, sceneOf(step, this.#name))?.text ?? this.text;
         if (turn === 'over') this.#open = null;

@@ -73,7 +73,8 @@ export class EventWriter {
     const state = genesis.carried
       ? `It keeps the previous epoch’s state, up to ${genesis.carried.index}.`
       : 'It starts empty.';
-    const text = `Epoch ${genesis.epoch} begins with ${names}. ${state}`;
+    const hasLog = !protocolNamed(genesis.protocol).instances;
+    const text = `Epoch ${genesis.epoch} begins with ${names}${hasLog ? `. ${state}` : ''}`;
     this.#book.add(text, 'room', []);
     const on = protocolNamed(genesis.protocol).switches.filter(({ name }) =>
       genesis.switches.includes(name),

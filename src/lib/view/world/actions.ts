@@ -1,6 +1,7 @@
 /** What people do to a simulated cluster, as steps of its script. */
 import type { Action, Script } from '#protocols/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { Bit } from '#protocols/contract/instances.ts';
 import type { Operation } from '#protocols/contract/replica.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
 import type { Sides } from '../../room/charter.ts';
@@ -73,6 +74,17 @@ export function sending(client: number, command: ClientCommand): Action {
   return command.op === 'get' && command.read !== 'log'
     ? { type: 'query', client, key: command.key, read: command.read }
     : { type: 'request', client, command: withoutWay(command) };
+}
+
+/** An input for `machine`, and random ones for all others that wait for one in the same instance. */
+export function proposing({ replicas }: Frame, machine: number, value: Bit): readonly Action[] {
+  const openAt = (i: number) => replicas[i]?.summary?.instances?.open;
+  return replicas.flatMap(({ condition }, i): Action | [] => {
+    if (i === machine) return { type: 'propose', machine, value };
+    const waits = openAt(i)?.wantsInput && openAt(i)?.instance === openAt(machine)?.instance;
+    if (!waits || condition !== 'running') return [];
+    return { type: 'propose', machine: i, value: Math.random() < 0.5 ? 0 : 1 };
+  });
 }
 
 export function operating(frame: Frame, machine: number, operation: Operation): Action {

@@ -25,7 +25,8 @@ export function controlsOf(frame: Frame, cast: WorldCast): ControlsView {
   const membership = membershipOf(frame, cast.genesis);
   const { voters, members } = membership;
   const levers = leversOf({
-    ...{ voters: voters.length, quorum: protocol.quorum(voters.length), words: protocol.terms },
+    ...{ voters: voters.length, words: protocol.terms },
+    quorum: protocol.quorum(voters.length, switches),
     alive: seats.filter((seat) => voters.includes(seat.id) && takesPart(seat, seats)).length,
     machine: { condition: condition === 'wiped' ? 'crashed' : condition },
     ...{ leads: summary?.role === 'leader', faulty: faults.length > 0, frozen: false },
@@ -41,7 +42,10 @@ export function controlsOf(frame: Frame, cast: WorldCast): ControlsView {
   });
   const ways = ['log', ...protocol.reads(switches)] as const;
   return {
-    header: { protocol: name, epoch, ways, voters: voters.length, unseatedBecause: '', tabUrl: '' },
+    header: {
+      ...{ protocol: name, switches, epoch, ways },
+      ...{ voters: voters.length, unseatedBecause: '', tabUrl: '' },
+    },
     ...{ seats, faults, forensics, commands: frame.commands, asked: frame.asked },
     // A replica without its disk would come back as a new machine.
     levers: condition === 'wiped' ? [] : levers.filter(({ id }) => id !== 'restartWiped'),

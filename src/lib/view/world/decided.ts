@@ -4,11 +4,13 @@
  * binary search finds an event after which they all do, and before which one does not. This is a test, not a proof.
  */
 import { stepsAt, type Action, type Script } from '#protocols/checking/schedule.ts';
+import type { Bit } from '#protocols/contract/instances.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
 import { standsStill } from '../../simulator/faults/inject.ts';
 import { judgeHistory } from '../../simulator/checks/history.ts';
 import { playbackOf } from '../../simulator/playback.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
+import { begunBy } from '../instances.ts';
 import { describeCommand } from '../story/commands.ts';
 import { healing, ringing } from './actions.ts';
 import type { Frame } from './frame.ts';
@@ -49,8 +51,8 @@ export function* whatDecided(timeline: Timeline, other: Timeline | null): Work<D
     violation && !other?.story.violation
       ? violated
       : other && (yield* differenceOf(timeline, other));
-  if (!end)
-    return { at: null, text: 'Both branches end with the same commands and the same leader.' };
+  const same = timeline.harness.protocol.instances ? 'decisions' : 'commands and the same leader';
+  if (!end) return { at: null, text: `Both branches end with the same ${same}.` };
   const firsts = healOf(timeline) ? [null] : [null, ...timeline.simulation.machines.keys()];
   const futures = firsts.flatMap((first) =>
     (end.isDurable ? [false, true] : [false]).map((isHarsh) => ({ first, isHarsh })),
@@ -108,9 +110,32 @@ function commandsOf({ watch }: Simulation): readonly string[] {
   return [...new Set(texts)].filter((text) => text !== describeCommand(probe));
 }
 
+/** By instance: what an honest replica has decided. */
+function decisionsOf(simulation: Simulation): ReadonlyMap<number, Bit> {
+  const begun = simulation.machines.flatMap(({ self }, i) =>
+    simulation.liars.has(self) ? [] : begunBy(simulation.summary(i)),
+  );
+  return new Map(
+    begun.flatMap(({ instance, decision }) => (decision === null ? [] : [[instance, decision]])),
+  );
+}
+
 function* differenceOf(timeline: Timeline, other: Timeline): Work<End | null> {
   const ours = yield* played(timeline, timeline.now, calm, 0);
   const theirs = yield* played(other, other.now, calm, 0);
+  const { instances, terms } = timeline.harness.protocol;
+  if (instances) {
+    const decisions = decisionsOf(ours);
+    const others = decisionsOf(theirs);
+    const instance = [...decisions.keys(), ...others.keys()].find(
+      (one) => decisions.get(one) !== others.get(one),
+    );
+    if (instance === undefined) return null;
+    const value = decisions.get(instance);
+    const outcome = value === undefined ? 'stays open' : `ends with ${instances.values[value]}`;
+    const isReached = (one: Simulation) => decisionsOf(one).get(instance) === value;
+    return { text: `${terms.entry} ${instance} ${outcome}`, isReached, isDurable: false };
+  }
   const [commands, others] = [commandsOf(ours), commandsOf(theirs)];
   const place = [...commands, undefined].findIndex((text, i) => text !== others[i]);
   const command = commands[place];

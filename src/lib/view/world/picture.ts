@@ -54,7 +54,12 @@ export function pictureOf(
   const own = (frame.replicas.find(({ id }) => id === cast.self) ??
     frame.replicas[0]) as ReplicaFrame;
   return {
-    header: { epoch, protocol, switches, quorum: protocolNamed(protocol).quorum(voters.length) },
+    header: {
+      epoch,
+      protocol,
+      switches,
+      quorum: protocolNamed(protocol).quorum(voters.length, switches),
+    },
     seats: machines.filter(({ id }) => members.includes(id)),
     flights: [],
     commands: frame.commands,

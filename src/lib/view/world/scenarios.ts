@@ -70,7 +70,7 @@ export const aloneNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa', 'Uma
 export interface AlonePlan extends Pick<EpochPlan, 'protocol' | 'profile' | 'bug' | 'switches'> {
   /** At most as many as there are {@link aloneNames}. */
   readonly nodes: number;
-  /** A client writes these first. */
+  /** A client writes these first. Without a log, replicas get inputs instead, unless this is empty. */
   readonly entries: StoreView['entries'];
 }
 
@@ -88,12 +88,17 @@ export function alone(protocol: ProtocolName, plan: Partial<AlonePlan> = {}): Op
     ...{ ...quietWorld, nodes, clients: nodes, pace, switches: [...switches] },
     ...{ names: aloneNames.slice(0, nodes), network: { ...quietWorld.network, ...delays } },
   };
-  const steps = entries.map((entry): Step => ({
+  const { instances } = protocolNamed(protocol);
+  const inputs = Array.from({ length: instances?.inputs === 'all' ? nodes : 1 }, (_, machine) => {
+    return { type: 'propose', at: 0, machine, value: machine % 2 === 0 ? 1 : 0 } as const;
+  });
+  const writes = entries.map((entry): Step => ({
     type: 'request',
     at: 0,
     client: 0,
     command: { op: 'put', ...entry },
   }));
+  const steps = instances && entries.length > 0 ? inputs : writes;
   const title = `${protocolNamed(protocol).title}, ${nodes} ${nodes === 1 ? 'replica' : 'replicas'}`;
   return { scenario: scenarioOf({ title, protocol, bug, world, steps, until: 0 }), at: 'running' };
 }

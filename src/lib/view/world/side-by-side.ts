@@ -6,6 +6,9 @@ import { linkTo } from '../../simulator/script-link.ts';
 import { delayTicks, faults, type Fault, type Measures, type Messages } from './comparison.ts';
 import { nameIn } from './words.ts';
 
+/** The script writes commands, so it needs a log. */
+export const comparable = protocolNames.filter((name) => !protocolNamed(name).instances);
+
 /** Timeouts are random, so each protocol plays the script with each of these. */
 export const seeds = [1, 2, 3, 4, 5];
 
@@ -25,7 +28,7 @@ export const addressOf = ({ fault, nodes, protocols }: Comparison): string =>
 /** Reads what follows `#/compare/`. A part that is missing or impossible gets its default. */
 export function comparisonAt(path: string): Comparison {
   const [name, size, names = ''] = path.split('/');
-  const known = protocolNames.filter((one) => names.split(',').includes(one));
+  const known = comparable.filter((one) => names.split(',').includes(one));
   const protocols = known.length > 0 ? known : compared;
   const nodes = sizesFor(protocols).find((n) => n >= Number(size)) ?? 5;
   return { fault: faults.find((one) => one.name === name) ?? faults[0], nodes, protocols };

@@ -6,6 +6,7 @@ import type { Scenario, Stop, Version } from '#protocols/checking/scenario.ts';
 import { stepsAt, type Action, type Script } from '#protocols/checking/schedule.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
 import { pauses } from '../../room/recording/text.ts';
+import type { StoreView } from '../store.ts';
 import { LookBack } from '../time/look-back.svelte.ts';
 import type { PastPicture } from '../time/run.ts';
 import { partingOf, type Branch } from './branches.ts';
@@ -37,6 +38,8 @@ export class World {
   /** Whether the stage shows only what that machine can know. */
   isSubjective = $state(false);
   isByHand = $state(false);
+  /** The state that an epoch without a log passes on to the next. */
+  kept = $state.raw<StoreView | null>(null);
   /** The share of long work that is done, from 0 to 1; `null`: there is none. */
   progress = $state<number | null>(null);
   problem = $state('');

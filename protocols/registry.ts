@@ -2,6 +2,7 @@
 import { more } from '#more-protocols';
 import type { Form, Protocol } from './contract/protocol.ts';
 import { votersMinOf } from './contract/switches.ts';
+import { generals } from './generals/protocol.ts';
 import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
 import { fastPaxos, multiPaxos, paxos } from './paxos/protocol.ts';
 import { pbft } from './pbft/protocol.ts';
@@ -20,6 +21,7 @@ export const protocols = {
   hotstuff: hotStuff,
   jolteon,
   basichotstuff: basicHotStuff,
+  generals,
   ...more,
 } as const;
 

@@ -1,0 +1,27 @@
+/** The disk of a general: one record for each instance that it keeps. */
+import type { DurableState, Json, Write } from '../contract/replica.ts';
+import type { GeneralsState, Instance } from './state.ts';
+
+export const keyOf = (number: number): string => `instance/${String(number).padStart(16, '0')}`;
+
+export const writing = (instance: Instance): Write => ({
+  type: 'put',
+  key: keyOf(instance.number),
+  value: { ...instance, heard: [...instance.heard] } as unknown as Json,
+});
+
+export const forgetting = (number: number): Write[] => [
+  { type: 'put', key: 'forgotten', value: number },
+  { type: 'deleteRange', from: keyOf(0), to: keyOf(number + 1) },
+];
+
+export function recover(state: GeneralsState, durable: DurableState): void {
+  for (const [key, value] of durable) {
+    if (key === 'forgotten') state.forgotten = value as number;
+    else {
+      const instance = value as unknown as Instance;
+      state.instances.push({ ...instance, heard: [...instance.heard] });
+    }
+  }
+  state.instances.sort((a, b) => a.number - b.number);
+}

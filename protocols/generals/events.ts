@@ -1,0 +1,39 @@
+/** What a general reports to screens. */
+import { event, eventTable, number, optional, replica, replicas } from '../contract/events.ts';
+import type { NoteOf } from '../contract/events.ts';
+import type { Instances } from '../contract/instances.ts';
+import { instanceEvents, valueField } from '../instances/events.ts';
+import { reasons } from './reasons.ts';
+import type { Order } from './rules.ts';
+
+export const instances: Instances = { values: ['retreat', 'attack'], inputs: 'first' };
+export const wordFor = (order: Order): string => instances.values[order];
+
+const order = valueField(instances);
+const told = { instance: number, order, from: replica, about: optional(replica) };
+
+const kinds = {
+  ...instanceEvents(instances, 'round'),
+  heard: event('plain', told, '{from} tells {who}: “[{about} said: ]{order}”', { rule: 'BG2' }),
+  silence: event(
+    'fault',
+    { instance: number, round: number, from: replicas() },
+    '{who} misses an order from {from} in round {round}, and counts that as retreat',
+    { rule: 'BG3' },
+  ),
+  late: event(
+    'warning',
+    told,
+    '{who} ignores “{order}” from {from}: its round is over. Either {from} is faulty, or the network is slower than assumed',
+    { once: ['instance', 'from'], rule: 'BG3' },
+  ),
+  orderRefused: event(
+    'warning',
+    { from: replica },
+    '{who} refuses an order from {from}: it cannot have come that way',
+    { rule: 'BG1' },
+  ),
+};
+
+export type GeneralsNote = NoteOf<typeof kinds>;
+export const generalsEvents = eventTable(kinds, reasons);

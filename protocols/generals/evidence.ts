@@ -1,0 +1,58 @@
+/** What proves that a commander lied. Oral orders carry no statements, so they convict nobody. */
+import { StatementWatch } from '../kit/evidence-watch.ts';
+import type { Accountability, EvidenceKind } from '../kit/evidence.ts';
+import type { Signed } from '../kit/signed.ts';
+import { wordFor } from './events.ts';
+import { statementSchema, type OrderStatement } from './messages.ts';
+import { detailOf } from './summary.ts';
+
+/** E1. A lieutenant may sign both orders: it only confirms that it got them. */
+const twoOrders: EvidenceKind<OrderStatement> = {
+  id: 'E1',
+  title: 'two different orders',
+  convicts([first, second], { voters }) {
+    if (!first || !second || first.signer !== voters[0] || second.signer !== voters[0]) return null;
+    const [a, b] = [first.body, second.body];
+    if (a.instance !== b.instance || a.order === b.order) return null;
+    return `signed both attack and retreat in instance ${a.instance}`;
+  },
+};
+
+const kinds = [twoOrders];
+const statementsIn = (statement: Signed<OrderStatement>) => [statement];
+const nameOf = (instance: number, order: OrderStatement['order']) => ({
+  place: `instance ${instance}`,
+  digest: wordFor(order),
+});
+
+export const accountability: Accountability<OrderStatement> = {
+  statement: statementSchema,
+  kinds,
+  statementsIn,
+  subjectOf: ({ instance, order, before }) => ({
+    ...nameOf(instance, order),
+    act: before.length === 0 ? 'proposal' : 'vote',
+  }),
+  proposalsIn(summary) {
+    const { instance, heard } = detailOf(summary);
+    return heard.flatMap(({ path, order }) =>
+      order === null
+        ? []
+        : { ...nameOf(instance, order), text: wordFor(order), isReceived: path.length === 1 },
+    );
+  },
+  createWatch: (verification) =>
+    new StatementWatch(
+      {
+        ...{ kinds, statementsIn, topicOf: ({ instance }) => `${instance}` },
+        ...{ isLarge: () => false, rivalsAmong: () => 'none', areRivals: () => false },
+      },
+      verification,
+    ),
+  // Nobody votes, so there are no certificates and no forks to examine.
+  decidedBy: () => null,
+  decisionOf: () => [],
+  certificateProblem: () => 'the generals have no certificates',
+  conflictOf: () => null,
+  whoLied: () => ({ verdict: 'cannot tell', evidence: [], because: 'nobody votes' }),
+};

@@ -1,0 +1,51 @@
+/** The one message of the generals, oral or signed. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import { bitSchema } from '../contract/instances.ts';
+import { signedSchema, type Signed } from '../kit/signed.ts';
+import type { Order } from './rules.ts';
+import { generalsMax } from './setting.ts';
+
+/** BG8: m is at most 2. */
+export const roundsMax = 3;
+
+const instance = v.pipe(integerSchema, v.minValue(1));
+const places = v.pipe(
+  v.array(v.pipe(integerSchema, v.maxValue(generalsMax - 1))),
+  v.maxLength(roundsMax),
+);
+
+/** What a general signs. `before`: the places of those who signed before it; empty for the commander. */
+export interface OrderStatement {
+  readonly kind: 'ORDER';
+  readonly instance: number;
+  readonly order: Order;
+  readonly before: readonly number[];
+}
+export const statementSchema = signedSchema<OrderStatement>(
+  v.strictObject({ kind: v.literal('ORDER'), instance, order: bitSchema, before: places }),
+);
+
+/**
+ * | field | meaning |
+ * |---|---|
+ * | `path` | who told whom, the commander first. The link proves only the last of them (K9) |
+ * | `chain` | with signed orders, a statement of each general on the path; empty with oral ones |
+ */
+export interface OrderMessage {
+  readonly type: 'ORDER';
+  readonly instance: number;
+  readonly order: Order;
+  readonly path: readonly number[];
+  readonly chain: readonly Signed<OrderStatement>[];
+}
+
+export const messageSchema: v.GenericSchema<unknown, OrderMessage> = v.variant('type', [
+  v.strictObject({
+    type: v.literal('ORDER'),
+    instance,
+    order: bitSchema,
+    path: places,
+    chain: v.pipe(v.array(statementSchema), v.maxLength(roundsMax)),
+  }),
+]);

@@ -1,0 +1,81 @@
+/** The Byzantine generals as the registry knows them. */
+import { signedRequestSchema } from '../contract/client.ts';
+import type { Protocol } from '../contract/protocol.ts';
+import type { SizeView, Terms } from '../contract/terms.ts';
+import { delayBoundOf } from '../contract/timing.ts';
+import { seconds } from '../contract/words.ts';
+import { instanceTerms } from '../instances/terms.ts';
+import { generalsEvents, instances, type GeneralsNote } from './events.ts';
+import { accountability } from './evidence.ts';
+import { messageSchema, type OrderMessage } from './messages.ts';
+import { createReplica } from './replica.ts';
+import { generalsMax, settingOf, signedOrders, timers, tolerated, twoLiars } from './setting.ts';
+import type { GeneralsState } from './state.ts';
+import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
+
+function size(n: number, on?: readonly string[]): SizeView {
+  const { isSigned, m } = settingOf(on);
+  const f = tolerated(n, on);
+  const liars = m === 1 ? 'one liar' : 'two liars';
+  return {
+    figures: [
+      { symbol: 'n', value: n, meaning: n === 1 ? 'general' : 'generals' },
+      { symbol: 'f', value: f, meaning: 'may fail or lie' },
+      { symbol: 'rounds', value: m + 1, meaning: 'for each order' },
+    ],
+    text:
+      f === 0
+        ? `With oral orders, ${liars} can defeat ${n} generals. It takes ${3 * m + 1} generals, or signatures.`
+        : `With ${isSigned ? 'signed' : 'oral'} orders, ${n} generals tolerate ${liars}. The first seat is the commander.`,
+  };
+}
+
+const terms: Terms = {
+  ...instanceTerms('round'),
+  roles: { leader: 'commander', follower: 'lieutenant', candidate: '', stopped: 'stopped' },
+  emptyLog: 'The commander has given no order yet.',
+  onDisk: 'all that it has heard',
+  pace: (timing) =>
+    `Assumption: every message arrives within Δ = ${seconds(delayBoundOf(timing))}.`,
+  size,
+  spare: (alive, n, on) => Math.max(0, tolerated(n, on) - (n - alive)),
+  dots: [{ shape: 'request', heavy: true, means: 'An order, in the colour of its round' }],
+  legend: {
+    leader: 'Commander, with its round',
+    candidate: null,
+    follower: 'Lieutenant; the arc is the time left in its round',
+  },
+  says: ({ name, term }) => `${term === 1 ? 'orders' : 'reports'}: ${name.toLowerCase()}`,
+  patience: timers.slice(0, 1),
+  timers: Object.fromEntries(timers.map((name) => [name, { does: 'End the round' }])),
+};
+
+export const generals: Protocol<OrderMessage, GeneralsState, GeneralsNote> = {
+  name: 'generals',
+  title: 'Byzantine generals',
+  promise:
+    'A commander orders attack or retreat. All honest generals do the same, even if the commander lies.',
+  terms,
+  instances,
+  version: 1,
+  message: messageSchema,
+  counts,
+  clientMessage: signedRequestSchema,
+  events: generalsEvents,
+  // Oral orders contain no statements, so nothing of them is signed.
+  signed: true,
+  accountability,
+  // Three are too few for oral orders. That is what they show.
+  votersMin: 3,
+  votersMax: generalsMax,
+  quorum: (n, on) => n - tolerated(n, on),
+  switches: [signedOrders, twoLiars],
+  repliesNeeded: (n, on) => tolerated(n, on) + 1,
+  reads: () => [],
+  operations: ['propose'],
+  create: (context) => createReplica(context),
+  harness: async () => (await import('./testing/index.ts')).generalsHarness,
+  detail: detailSchema,
+  summarize,
+  summarizeMessage,
+};

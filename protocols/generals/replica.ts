@@ -1,0 +1,68 @@
+/** One general: hands each event to its handler. */
+import type { ReplicaContext } from '../contract/protocol.ts';
+import type { Event, Operation, Replica } from '../contract/replica.ts';
+import { recover } from './durable.ts';
+import type { GeneralsNote } from './events.ts';
+import type { OrderMessage } from './messages.ts';
+import { arm, command, endRound, onOrder, passOn } from './rounds.ts';
+import { commander, rules as honest, type Rules } from './rules.ts';
+import { settingOf } from './setting.ts';
+import { nextInstance, type GeneralsState, type Step } from './state.ts';
+
+export type General = Replica<OrderMessage, GeneralsState, GeneralsNote>;
+
+export function createReplica(
+  { self, voters, timing, switches }: Omit<ReplicaContext, 'service'>,
+  rules: Rules = honest,
+): General {
+  const { isSigned, m } = settingOf(switches);
+  const place = { self: voters.indexOf(self), n: voters.length, m: rules.depthFor(m) };
+  const state: GeneralsState = {
+    ...{ self, voters, place, isSigned },
+    ...{ instances: [], forgotten: 0, waiting: voters.map(() => []) },
+  };
+  return {
+    state,
+    step(event) {
+      const step: Step = { state, rules, timing, effects: [] };
+      if (place.self >= 0) handle(step, event);
+      return step.effects;
+    },
+  };
+}
+
+function handle(step: Step, event: Event<OrderMessage>): void {
+  const { state } = step;
+  switch (event.type) {
+    case 'start':
+      recover(state, event.durable);
+      // A crash may have stopped its messages.
+      for (const one of state.instances) if (one.decision === null) passOn(step, one, 0);
+      return resume(step);
+    case 'wake':
+      return resume(step);
+    case 'receive': {
+      const sender = state.voters.indexOf(event.from);
+      return sender < 0 ? undefined : onOrder(step, sender, event.message);
+    }
+    case 'timeout': {
+      const instance = state.instances.find(({ timer }) => timer === event.timer);
+      return instance && endRound(step, instance);
+    }
+    case 'operate':
+      return onOperation(step, event.operation);
+  }
+}
+
+/** K13: a general who was away has broken the bound on delay, and counts as faulty. It begins its rounds again. */
+function resume(step: Step): void {
+  for (const instance of step.state.instances) if (instance.timer !== null) arm(step, instance);
+}
+
+function onOperation(step: Step, operation: Operation): void {
+  if (operation.type !== 'propose') return;
+  const { instance, value } = operation;
+  if (instance === nextInstance(step.state)) return command(step, instance, value);
+  const reason = step.state.place.self === commander ? 'not-open' : 'not-asked';
+  step.effects.push({ type: 'note', note: { note: 'inputRefused', instance, reason } });
+}

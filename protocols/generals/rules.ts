@@ -1,0 +1,111 @@
+/**
+ * The rules of OM(m) and SM(m) (Lamport, Shostak and Pease 1982, §3 and §4), as pure functions. Generals are their
+ * places on the roster; the commander has place 0.
+ */
+
+export const retreat = 0;
+export const attack = 1;
+export type Order = typeof retreat | typeof attack;
+
+/** Who told whom, one digit for each general. `02`: general 2 says that the commander said it. */
+export type Path = string;
+
+export const commander = 0;
+
+/** What a general heard on one path. */
+export interface Heard {
+  readonly path: Path;
+  /** `null`: nothing came in time. */
+  readonly order: Order | null;
+}
+
+/** One general among `n`, in an algorithm for `m` liars. */
+export interface Place {
+  readonly self: number;
+  readonly n: number;
+  readonly m: number;
+}
+
+export const generalsOn = (path: Path): number[] => [...path].map(Number);
+
+/** BG8: how often an order is passed on. That is the number of liars that the generals expect. */
+export const depthFor = (liars: number): number => liars;
+
+/** BG1: the commander comes first and the sender last, nobody comes twice, and the receiver not at all. */
+export function isPath(path: Path, sender: number, { self, n, m }: Place): boolean {
+  const generals = generalsOn(path);
+  return (
+    generals[0] === commander &&
+    generals.at(-1) === sender &&
+    generals.length <= m + 1 &&
+    generals.every((one, i) => one < n && one !== self && generals.indexOf(one) === i)
+  );
+}
+
+/** BG2, BG5: everybody else who is not on the path. */
+export function othersThan(path: Path, { self, n }: Place): number[] {
+  const all = Array.from({ length: n }, (_, i) => i);
+  return all.filter((one) => one !== self && !path.includes(`${one}`));
+}
+
+/** BG1: the paths on which a lieutenant expects an oral order in this round. */
+export function pathsOf(round: number, place: Place): Path[] {
+  if (round === 1) return [`${commander}`];
+  return pathsOf(round - 1, place).flatMap((path) =>
+    othersThan(path, place).map((one) => `${path}${one}`),
+  );
+}
+
+/** BG3: what did not come counts as retreat. */
+export const orderOn = (path: Path, heard: readonly Heard[]): Order =>
+  heard.find((one) => one.path === path)?.order ?? retreat;
+
+/** BG4: a tie is retreat. `own` is what the general heard itself. */
+export function majority(own: Order, others: readonly Order[], _place: Place): Order {
+  const votes = [own, ...others];
+  return 2 * votes.filter((vote) => vote === attack).length > votes.length ? attack : retreat;
+}
+
+/** BG4: what the last general on `path` said, by the majority of all that was heard about it. */
+export function valueOf(
+  path: Path,
+  heard: readonly Heard[],
+  place: Place,
+  rules = { orderOn, majority },
+): Order {
+  const own = rules.orderOn(path, heard);
+  if (path.length > place.m) return own;
+  const others = othersThan(path, place).map((one) => valueOf(path + one, heard, place, rules));
+  return rules.majority(own, others, place);
+}
+
+/** BG5: an order with k signatures counts until round k ends. Then there is time to pass it on. */
+export const isInTime = (path: Path, round: number): boolean => path.length >= round;
+
+/** BG5: only an order that the general does not know yet is passed on. */
+export const isNews = (order: Order, heard: readonly Heard[]): boolean =>
+  heard.every((one) => one.order !== order);
+
+/** BG6: obey the only signed order. With none, or with both, retreat. */
+export function choice(heard: readonly Heard[]): Order {
+  return heard.length > 0 && heard.every(({ order }) => order === attack) ? attack : retreat;
+}
+
+/**
+ * BG7, oral: so many lieutenants must speak of an order before a lieutenant believes that there is one. One of m + 1 is
+ * honest. With too few generals, all other lieutenants must do.
+ */
+export const witnessesNeeded = ({ n, m }: Place): number => Math.min(m + 1, n - 2);
+
+/**
+ * BG7, oral: round 2 is timed from the moment at which so many generals have spoken, the own voice included. Then m + 1
+ * honest ones have spoken to everybody, so all honest lieutenants follow within 3Δ.
+ */
+export const speakersNeeded = ({ n, m }: Place): number => n - m;
+
+/** The rules that a planted bug or an exhibit may replace. */
+export const rules = {
+  ...{ depthFor, isPath, orderOn, majority, isInTime, isNews, choice },
+  ...{ witnessesNeeded, speakersNeeded },
+};
+export type Rules = typeof rules;

@@ -1,0 +1,47 @@
+/** The state of one general. */
+import type { ReplicaId } from '../contract/ids.ts';
+import type { Effect } from '../contract/replica.ts';
+import type { Timing } from '../contract/timing.ts';
+import type { GeneralsNote } from './events.ts';
+import type { OrderMessage } from './messages.ts';
+import type { Heard, Order, Place, Rules } from './rules.ts';
+
+/** One order of the commander, and all talk about it. It is durable as a whole. */
+export interface Instance {
+  /** From 1; the commander counts. */
+  readonly number: number;
+  /** 1 to m + 1. */
+  round: number;
+  /** The timer that ends the round; `null` after the decision, and while oral round 2 lacks speakers (BG7). */
+  timer: string | null;
+  /** Oral: at most one for each path. Signed: at most one for each order. The commander has its own on the empty path. */
+  readonly heard: (Heard & Pick<OrderMessage, 'chain'>)[];
+  decision: Order | null;
+}
+
+export interface GeneralsState {
+  readonly self: ReplicaId;
+  readonly voters: readonly ReplicaId[];
+  readonly place: Place;
+  readonly isSigned: boolean;
+  /** By rising number, at most `instancesMax`. */
+  readonly instances: Instance[];
+  /** The instances up to this one are forgotten, and their messages ignored. */
+  forgotten: number;
+  /** By the sender's place: oral messages about instances that this general does not believe in yet (BG7). */
+  readonly waiting: OrderMessage[][];
+}
+
+/** What a handler works with. */
+export interface Step {
+  readonly state: GeneralsState;
+  readonly rules: Rules;
+  readonly timing: Timing;
+  readonly effects: Effect<OrderMessage, GeneralsNote>[];
+}
+
+/** The instance for which the commander may give an order now; `null` for lieutenants, and while the last one runs. */
+export function nextInstance({ place, instances }: Readonly<GeneralsState>): number | null {
+  const last = instances.at(-1);
+  return place.self !== 0 || last?.decision === null ? null : (last?.number ?? 0) + 1;
+}

@@ -1,0 +1,84 @@
+/** What screens show of a general and of its messages. */
+import * as v from 'valibot';
+import { integerSchema } from '../contract/client.ts';
+import type { Counts } from '../contract/counts.ts';
+import { bitSchema } from '../contract/instances.ts';
+import { limits } from '../contract/limits.ts';
+import { textSchema, type Frozen } from '../contract/summary.ts';
+import type { MessageSummary, ReplicaSummary } from '../contract/summary.ts';
+import { wordFor } from './events.ts';
+import { roundsMax, type OrderMessage } from './messages.ts';
+import { commander, generalsOn, pathsOf } from './rules.ts';
+import { generalsMax, messagesIn } from './setting.ts';
+import { nextInstance, type GeneralsState, type Instance } from './state.ts';
+
+const heardSchema = v.strictObject({ path: textSchema(roundsMax), order: v.nullable(bitSchema) });
+
+/** The newest instance of a general, and all that it heard there. */
+export const detailSchema = v.strictObject({
+  instance: integerSchema,
+  heard: v.pipe(v.array(heardSchema), v.maxLength(generalsMax ** 2)),
+});
+export type GeneralsDetail = Frozen<v.InferOutput<typeof detailSchema>>;
+
+export const detailOf = (summary: ReplicaSummary | null): GeneralsDetail =>
+  (summary?.detail as GeneralsDetail | undefined) ?? { instance: 0, heard: [] };
+
+const resultOf = ({ number, heard, decision, round }: Instance) => ({
+  ...{ instance: number, decision, phase: round },
+  input: heard.find(({ path }) => path === '')?.order ?? null,
+});
+
+export function summarize(state: Readonly<GeneralsState>): ReplicaSummary {
+  const { instances, voters, place, isSigned } = state;
+  const newest = instances.at(-1);
+  const current = newest?.decision === null ? newest : undefined;
+  const next = Math.min(limits.integerMax, (newest?.number ?? 0) + 1);
+  const open = current
+    ? resultOf(current)
+    : { instance: next, input: null, decision: null, phase: 0 };
+  const past = instances.filter((one) => one !== current).slice(-limits.instancesKept);
+  const isListening = current && !isSigned && place.self !== commander;
+  const missing = (isListening ? pathsOf(current.round, place) : [])
+    .filter((path) => current?.heard.every((one) => one.path !== path))
+    .map((path) => generalsOn(path).at(-1));
+  const waitsFor = voters.filter((_, i) => missing.includes(i));
+  const wantsInput = nextInstance(state) !== null;
+  const decided = instances.findLast(({ decision }) => decision !== null)?.number ?? 0;
+  const heard = newest?.heard.map(({ path, order }) => ({ path, order })) ?? [];
+  return {
+    role: place.self === commander ? 'leader' : 'follower',
+    ...{ term: newest?.round ?? 0, leader: voters[commander] ?? null, votedFor: null, votes: [] },
+    ...{ commitIndex: decided, lastIndex: decided, log: [], match: {}, snapshotIndex: 0 },
+    configuration: { voters, votersOld: [], learners: [] },
+    assumptionBroken: null,
+    instances: {
+      past: past.map(resultOf),
+      open: { ...open, wantsInput, value: null, tallies: [], waitsFor },
+    },
+    detail: { instance: newest?.number ?? 0, heard },
+  };
+}
+
+export const summarizeMessage = ({ order, path }: OrderMessage): MessageSummary => ({
+  name: wordFor(order).toUpperCase(),
+  ...{ term: path.length, shape: 'request', heavy: true },
+});
+
+const upTo = (rounds: number) => (n: number) =>
+  Object.fromEntries([1, 2, 3].slice(0, rounds).map((round) => [round, messagesIn(round, n)]));
+
+export const counts: Counts<OrderMessage> = {
+  kinds: [
+    { id: '1', title: 'orders of the commander' },
+    { id: '2', title: 'passed on once' },
+    { id: '3', title: 'passed on twice' },
+  ],
+  apart: [],
+  formulas: [
+    { title: 'of OM(2)', text: '(n − 1)(1 + (n − 2)²)', perDecision: upTo(3) },
+    { title: 'of OM(1) or SM', text: '(n − 1)²', perDecision: upTo(2) },
+  ],
+  decided: ({ commitIndex }) => commitIndex,
+  sorter: () => ({ begin: () => undefined, sort: (_, { path }) => `${path.length}` }),
+};

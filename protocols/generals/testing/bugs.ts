@@ -1,0 +1,111 @@
+/** The classic mistakes. Each is the honest protocol with a rule replaced: the checkers must notice. */
+import type { Bug } from '../../checking/harness.ts';
+import type { GeneralsNote } from '../events.ts';
+import type { OrderMessage } from '../messages.ts';
+import { createReplica } from '../replica.ts';
+import { attack, commander, majority, retreat, rules, type Rules } from '../rules.ts';
+import type { GeneralsState } from '../state.ts';
+import { ana, attackWith, ben, eva, ida, lie } from './schedules.ts';
+
+type GeneralsBug = Bug<OrderMessage, GeneralsState, GeneralsNote>;
+
+interface Mistake extends Pick<GeneralsBug, 'name' | 'title' | 'seenIn' | 'switches'> {
+  readonly replaced: Partial<Rules>;
+  /** The size of a cluster, and the lies that show the mistake there. */
+  readonly shownBy?: readonly [number, ...ReturnType<typeof lie>[]];
+}
+
+export const mistakes: readonly Mistake[] = [
+  {
+    name: 'silence-repeats',
+    title: 'Silence counts as the order that was heard last',
+    seenIn: 'BG3',
+    replaced: {
+      orderOn: (path, heard) =>
+        heard.find((one) => one.path === path)?.order ??
+        heard.findLast(({ order }) => order !== null)?.order ??
+        retreat,
+    },
+    shownBy: [4, lie(ana, 'GL1', { to: [eva] }), lie(ana, 'GL3', { to: [ida] })],
+  },
+  {
+    name: 'own-copy-left-out',
+    title: 'A lieutenant counts only the reports of the others',
+    seenIn: 'BG4',
+    replaced: { majority: (_, [first = retreat, ...rest], place) => majority(first, rest, place) },
+    shownBy: [4, lie(ben, 'GL2')],
+  },
+  {
+    name: 'tie-attacks',
+    title: 'One lieutenant attacks on a tie',
+    seenIn: 'BG4',
+    replaced: {
+      majority: (own, others, place) =>
+        majority(own, place.self === 1 && others.length % 2 ? [...others, attack] : others, place),
+    },
+    shownBy: [5, lie(ana, 'GL1')],
+  },
+  {
+    name: 'no-reports',
+    title: 'A lieutenant obeys without asking the others',
+    seenIn: 'OM(0), §3',
+    replaced: { depthFor: () => 0 },
+    shownBy: [4, lie(ana, 'GL1')],
+  },
+  {
+    name: 'two-rounds-only',
+    title: 'The generals expect two liars, but stop after two rounds',
+    seenIn: 'BG8',
+    switches: ['two-liars'],
+    replaced: { depthFor: () => 1 },
+    shownBy: [7, lie(ana, 'GL5', { to: [2, 3] }), lie(ben, 'GL5', { to: [2, 3] })],
+  },
+  {
+    name: 'any-first-signature',
+    title: 'A signed order counts without the signature of the commander',
+    seenIn: 'BG5',
+    switches: ['signed'],
+    replaced: {
+      isPath: (path, sender, place) =>
+        rules.isPath(path.startsWith(`${commander}`) ? path : commander + path, sender, place),
+    },
+    shownBy: [3, lie(ben, 'GL8')],
+  },
+  {
+    name: 'passes-on-again',
+    title: 'A lieutenant passes on a signed order that it knows already',
+    seenIn: 'BG5',
+    switches: ['signed', 'two-liars'],
+    replaced: { isNews: () => true },
+    shownBy: [4],
+  },
+  {
+    name: 'short-chain-late',
+    title: 'An order with one signature counts in the last round too',
+    seenIn: 'BG5',
+    switches: ['signed'],
+    replaced: { isInTime: () => true },
+  },
+  {
+    name: 'one-witness',
+    title: 'The word of one lieutenant starts the clock',
+    seenIn: 'BG7',
+    replaced: { witnessesNeeded: () => 1 },
+    shownBy: [4, lie(ben, 'GL6', { to: [eva, ida] })],
+  },
+  {
+    name: 'clock-starts-alone',
+    title: 'A lieutenant times round 2 before the others have begun',
+    seenIn: 'BG7',
+    replaced: { speakersNeeded: () => 0 },
+  },
+];
+
+export const bugs = mistakes.map(({ replaced, shownBy, ...mistake }): GeneralsBug => {
+  const [nodes, ...lies] = shownBy ?? [];
+  return {
+    ...{ ...mistake, breaks: 'safety' },
+    scripts: nodes ? [attackWith(mistake.title, nodes, [...(mistake.switches ?? [])], lies)] : [],
+    create: (context) => createReplica(context, { ...rules, ...replaced }),
+  };
+});

@@ -1,0 +1,167 @@
+/** The lies of a general. A liar can sign anything in its own name, and nothing in another's. */
+import { accomplicesOf, audiences, editSends, halfOf, send } from '../../byzantine/edits.ts';
+import { victimsOf } from '../../byzantine/edits.ts';
+import { pace } from '../../byzantine/pace.ts';
+import { silence } from '../../byzantine/silence.ts';
+import type { BehaviourKind, LiarsRoom } from '../../checking/behaviour.ts';
+import type { ReplicaId } from '../../contract/ids.ts';
+import { otherThan } from '../../contract/instances.ts';
+import type { Effect } from '../../contract/replica.ts';
+import { say } from '../../kit/signed.ts';
+import type { GeneralsNote } from '../events.ts';
+import type { OrderMessage } from '../messages.ts';
+import { commander } from '../rules.ts';
+import { roundTicks } from '../setting.ts';
+import type { GeneralsState } from '../state.ts';
+
+type Kind = BehaviourKind<OrderMessage, GeneralsState, GeneralsNote>;
+type Effects = Effect<OrderMessage, GeneralsNote>[];
+
+/** `message` with other fields. The signatures of others no longer fit what they are said to have signed. */
+function changed(
+  message: OrderMessage,
+  self: ReplicaId,
+  fields: Partial<Pick<OrderMessage, 'instance' | 'order'>>,
+): OrderMessage {
+  const chain = message.chain.map((one) => {
+    const body = { ...one.body, ...fields };
+    return one.signer === self ? say(self, body) : { ...one, body };
+  });
+  return { ...message, ...fields, chain };
+}
+
+const opposite = (message: OrderMessage, self: ReplicaId): OrderMessage =>
+  changed(message, self, { order: otherThan(message.order) });
+
+const outcome = (within: string) => (room: LiarsRoom) =>
+  room.liars <= room.f
+    ? within
+    : 'These generals are too few for so many liars: honest ones may act differently, or disobey.';
+
+const twoOrders: Kind['begin'] = (behaviour, liar) => {
+  const [victims, accomplices] = [halfOf(behaviour, liar), accomplicesOf(behaviour, liar)];
+  return editSends(liar.voters, (message, to) => {
+    if (message.path.length > 1) return send(to, message);
+    const [first, second] = audiences(to, victims, accomplices);
+    return [...send(first, message), ...send(second, opposite(message, liar.self))] as Effects;
+  });
+};
+
+/** BGS5 with oral orders, BGS8 with signed ones. */
+const together: Kind['begin'] = (behaviour, liar) => {
+  const { self, voters, state } = liar;
+  const [victims, accomplices] = [halfOf(behaviour, liar), accomplicesOf(behaviour, liar)];
+  if (state.place.self === commander) {
+    return editSends(voters, (message, to) => {
+      const second = state.isSigned ? accomplices : victims;
+      const first = to.filter((id) => state.isSigned || !victims.includes(id));
+      return [...send(first, message), ...send(second, opposite(message, self))] as Effects;
+    });
+  }
+  return editSends(voters, (message, to) => {
+    const [others, some] = audiences(to, victims, []);
+    if (!state.isSigned) {
+      return [...send(others, message), ...send(some, opposite(message, self))] as Effects;
+    }
+    const known = state.instances.find(({ number }) => number === message.instance)?.heard;
+    return send(known?.[0]?.order === message.order ? to : some, message);
+  });
+};
+
+const lateTimer = 'byzantine late';
+
+/** Each message waits for another share of the time that all rounds take. */
+const late: Kind['begin'] = (behaviour, liar) => {
+  const round = roundTicks(liar.timing, liar.state);
+  const held = new Map<string, Effects>();
+  let count = 0;
+  const edit = editSends<OrderMessage, GeneralsNote>(halfOf(behaviour, liar), (message, to) => {
+    const timer = `${lateTimer} ${count++ % 64}`;
+    held.set(timer, send(to, message));
+    const ticksMax = (liar.state.place.m + 2) * round;
+    return [{ type: 'setTimer', timer, ticksMin: 1, ticksMax }];
+  });
+  return (event, step) => (event.type === 'timeout' && held.get(event.timer)) || edit(event, step);
+};
+
+const own: readonly Kind[] = [
+  {
+    id: 'GL1',
+    title: 'As the commander, order some to attack and others to retreat',
+    forecast: outcome('The lieutenants compare what they heard, and all do the same.'),
+    convictedBy: ['E1'],
+    begin: twoOrders,
+  },
+  {
+    id: 'GL2',
+    title: 'As a lieutenant, report the opposite of what you heard',
+    forecast: outcome(
+      'The honest reports outweigh an oral lie. A signed one is refused as forged.',
+    ),
+    convictedBy: [],
+    begin: (behaviour, liar) =>
+      editSends(victimsOf(behaviour, liar), (message, to) =>
+        send(to, message.path.length > 1 ? opposite(message, liar.self) : message),
+      ),
+  },
+  {
+    id: 'GL3',
+    title: 'Speak only to some',
+    forecast: outcome('The others learn it from those who heard you. All still do the same.'),
+    convictedBy: [],
+    begin: (behaviour, liar) => editSends(halfOf(behaviour, liar), () => []),
+  },
+  {
+    id: 'GL4',
+    title: 'Say nothing',
+    forecast: outcome(
+      'A silent lieutenant changes nothing. With a silent commander, nobody begins.',
+    ),
+    convictedBy: [],
+    begin: (behaviour, liar) => editSends(victimsOf(behaviour, liar), () => []),
+  },
+  {
+    id: 'GL5',
+    title: 'With an accomplice, lead some to the other order',
+    forecast: outcome('The honest generals have enough rounds to compare. All do the same.'),
+    convictedBy: ['E1'],
+    begin: together,
+  },
+  {
+    id: 'GL6',
+    title: 'Speak of the next order before it is given',
+    forecast: outcome('One lieutenant cannot start the clocks of the others.'),
+    convictedBy: ['E1'],
+    begin: (behaviour, liar) =>
+      editSends(halfOf(behaviour, liar), (message, to) => {
+        const next = changed(message, liar.self, { instance: message.instance + 1 });
+        return [...send(to, message), ...send(to, next)] as Effects;
+      }),
+  },
+  {
+    id: 'GL7',
+    title: 'Tell some only later',
+    forecast: outcome('What comes after its round counts as silence. All still do the same.'),
+    convictedBy: [],
+    begin: late,
+  },
+  {
+    id: 'GL8',
+    title: 'As a lieutenant, give the opposite order yourself',
+    forecast: () => 'Everybody refuses it: an order must begin with the commander.',
+    convictedBy: [],
+    begin: (behaviour, { self, state, voters }) =>
+      editSends(victimsOf(behaviour, { self, voters }), (message, to) => {
+        if (message.path.length === 1) return send(to, message);
+        const { instance, order } = opposite(message, self);
+        const statement = say(self, { kind: 'ORDER', instance, order, before: [] } as const);
+        const chain = state.isSigned ? [statement] : [];
+        return send(to, { ...message, order, path: [state.place.self], chain });
+      }),
+  },
+];
+
+const general = [...silence, ...pace].filter(({ id }) => ['G4', 'G15', 'G18'].includes(id));
+
+export const cards = own.map(({ id }) => id);
+export const behaviours = [...own, ...(general as readonly unknown[] as readonly Kind[])];

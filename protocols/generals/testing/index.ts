@@ -1,0 +1,20 @@
+/** What tests, the simulator and liars need from the generals. */
+import { harnessOf } from '../../checking/harness.ts';
+import { milestoneOf } from '../../instances/testing.ts';
+import { generals } from '../protocol.ts';
+import { tolerated } from '../setting.ts';
+import { bugs } from './bugs.ts';
+import { behaviours, cards } from './byzantine.ts';
+import { GeneralsInvariants } from './invariants.ts';
+import { scenarios } from './scenarios.ts';
+
+export const generalsHarness = harnessOf(generals, {
+  ...{ bugs, scenarios, behaviours, cards },
+  milestoneOf: (note) => milestoneOf(note),
+  messageNames: ['ATTACK', 'RETREAT'],
+  plots: [['GL5'], ['GL5', 'GL7'], ['GL1', 'GL7'], ['GL1', 'GL2', 'GL3']],
+  liarsTolerated: tolerated,
+  timing: 'synchronous',
+  convergence: 'none',
+  createChecker: (diskOf) => new GeneralsInvariants(diskOf),
+});

@@ -1,0 +1,110 @@
+/** BGI1 to BGI5, checked from outside. A general who has ever lied, crashed or slept is not loyal. */
+import type { Checker, DiskOf, Violation } from '../../checking/checker.ts';
+import type { ReplicaId } from '../../contract/ids.ts';
+import type { Effect, Event } from '../../contract/replica.ts';
+import { keyOf } from '../durable.ts';
+import { wordFor, type GeneralsNote } from '../events.ts';
+import type { OrderMessage } from '../messages.ts';
+import { commander, valueOf, type Order, type Place } from '../rules.ts';
+import type { GeneralsState, Instance } from '../state.ts';
+
+type Effects = readonly Effect<OrderMessage, GeneralsNote>[];
+
+interface Decided {
+  readonly by: ReplicaId;
+  readonly instance: Instance;
+}
+
+export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, GeneralsNote> {
+  readonly #diskOf: DiskOf;
+  readonly #faulty = new Set<ReplicaId>();
+  /** By instance: the commander's order, and the decisions of lieutenants. */
+  readonly #orders = new Map<number, Order>();
+  readonly #decided = new Map<number, Decided[]>();
+  /** What each has sent: its instance, path and order. */
+  readonly #sent = new Set<string>();
+
+  constructor(diskOf: DiskOf) {
+    this.#diskOf = diskOf;
+  }
+
+  *check(state: Readonly<GeneralsState>, effects: Effects, event: Event<OrderMessage>) {
+    const { self, instances } = state;
+    if (event.type === 'wake') this.#faulty.add(self);
+    if (this.#faulty.has(self)) return;
+    for (const effect of effects) {
+      if (effect.type === 'send') yield* this.#checkOnce(state, effect.message);
+      if (effect.type !== 'note') continue;
+      const { note } = effect;
+      if (note.note === 'inputTaken') this.#orders.set(note.instance, note.value);
+      if (note.note !== 'instanceDecided' || state.place.self === commander) continue;
+      const instance = instances.find(({ number }) => number === note.instance) as Instance;
+      yield* this.#checkDecision(state, instance);
+    }
+  }
+
+  /** K2 */
+  *checkSent(self: ReplicaId, effect: Effects[number]): Iterable<Violation> {
+    if (effect.type !== 'send') return;
+    const { instance, path } = effect.message;
+    const kept = this.#diskOf(self).get(keyOf(instance)) as Instance | undefined;
+    if (kept?.heard.some((one) => one.path === path.slice(0, -1).join(''))) return;
+    yield { id: 'K2', text: `${self} passes on an order that is not on its disk` };
+  }
+
+  markCrashed(self: ReplicaId): void {
+    this.#faulty.add(self);
+  }
+
+  markByzantine(self: ReplicaId): void {
+    this.#faulty.add(self);
+  }
+
+  /** BGI4: a lieutenant passes on each oral path once, and each signed order. */
+  *#checkOnce({ self, isSigned }: GeneralsState, { instance, path, order }: OrderMessage) {
+    const key = `${self} ${instance} ${isSigned ? order : path.join('')}`;
+    if (this.#sent.has(key)) yield { id: 'BGI4', text: `${self} passes on an order twice` };
+    this.#sent.add(key);
+  }
+
+  *#checkDecision(state: GeneralsState, instance: Instance): Iterable<Violation> {
+    const { self, voters, isSigned } = state;
+    const { number } = instance;
+    const does = (who: ReplicaId, { decision }: Instance) =>
+      `${who} decided ${wordFor(decision as Order)}`;
+    const others = (this.#decided.get(number) ?? []).filter(({ by }) => !this.#faulty.has(by));
+    this.#decided.set(number, [...others, { by: self, instance }]);
+    const first = voters[commander] as ReplicaId;
+    const ordered = this.#orders.get(number);
+    if (!this.#faulty.has(first) && ordered !== instance.decision) {
+      const order = ordered === undefined ? 'nothing' : wordFor(ordered);
+      yield {
+        id: 'BGI2',
+        text: `${does(self, instance)}, but the honest ${first} ordered ${order}`,
+      };
+    }
+    for (const other of others) {
+      if (other.instance.decision !== instance.decision) {
+        yield {
+          id: 'BGI1',
+          text: `${does(self, instance)}, but ${does(other.by, other.instance)}`,
+        };
+      } else if (isSigned && ordersIn(other.instance) !== ordersIn(instance)) {
+        yield { id: 'BGI5', text: `${self} and ${other.by} know different signed orders` };
+      } else if (!isSigned) yield* this.#checkValues(state, instance, other);
+    }
+  }
+
+  /** BGI3: what a loyal lieutenant got from the commander is what the others conclude about it. */
+  *#checkValues({ self, voters, place }: GeneralsState, instance: Instance, other: Decided) {
+    const theirs: Place = { ...place, self: voters.indexOf(other.by) };
+    const own = instance.heard.find(({ path }) => path === `${commander}`)?.order ?? 0;
+    const isWithinBound = this.#faulty.size <= place.m && place.n > 3 * place.m;
+    if (!isWithinBound || place.m === 0) return;
+    if (valueOf(`${commander}${place.self}`, other.instance.heard, theirs) === own) return;
+    yield { id: 'BGI3', text: `${other.by} is wrong about what ${self} heard` };
+  }
+}
+
+const ordersIn = ({ heard }: Instance): string =>
+  [...new Set(heard.map(({ order }) => order))].sort().join();

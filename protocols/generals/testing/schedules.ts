@@ -1,0 +1,48 @@
+/** The scenarios of the README as scripts. Messages take 0.1 s, and time runs. */
+import type { Behaviour } from '../../checking/behaviour.ts';
+import { quietWorld, stepsAt, type Action, type Script } from '../../checking/schedule.ts';
+import { attack } from '../rules.ts';
+
+const names = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa'];
+export const [ana, ben, eva, ida] = [0, 1, 2, 3];
+
+export const lie = (machine: number, what: string, more: Partial<Behaviour> = {}): Action => ({
+  type: 'turn',
+  machine,
+  behaviour: { what, to: null, with: [], when: null, ...more },
+});
+
+/** After the `faults`, the commander orders the attack at tick 100. */
+export function attackWith(
+  title: string,
+  nodes: number,
+  switches: string[],
+  faults: readonly Action[],
+): Script {
+  const network = { ...quietWorld.network, delayMin: 100 };
+  const world = { ...quietWorld, nodes, clients: nodes, switches, network, pace: 'wifi' as const };
+  const order = stepsAt(100, { type: 'propose', machine: ana, value: attack });
+  return {
+    ...{ title, protocol: 'generals', bug: null, until: 6_000 },
+    world: { ...world, names: names.slice(0, nodes) },
+    steps: [...stepsAt(0, ...faults), ...order],
+  };
+}
+
+const accomplices = [
+  lie(ana, 'GL5', { to: [eva], with: [ben] }),
+  lie(ben, 'GL5', { to: [eva], with: [ana] }),
+];
+const slow = (from: number, to: number): Action => ({ type: 'clog', from, to, ticks: 4_000 });
+
+export const threeGenerals = attackWith('Three generals, and one lies', 3, [], [lie(ben, 'GL2')]);
+export const fourGenerals = attackWith('A fourth general', 4, [], [lie(ben, 'GL2')]);
+export const twoOrders = attackWith('Two signed orders', 3, ['signed'], [lie(ana, 'GL1')]);
+export const lastRound = attackWith('A lie in the last round', 4, ['signed'], accomplices);
+export const oneMoreRound = attackWith('One more round', 4, ['signed', 'two-liars'], accomplices);
+export const slowNetwork = attackWith(
+  'Nobody lies, but the network is slow',
+  4,
+  [],
+  [slow(ana, ben), slow(eva, ida)],
+);

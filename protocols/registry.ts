@@ -1,5 +1,6 @@
 /** The only place that names concrete protocols: one line each. */
 import { more } from '#more-protocols';
+import { benOr } from './benor/protocol.ts';
 import type { Form, Protocol } from './contract/protocol.ts';
 import { votersMinOf } from './contract/switches.ts';
 import { generals } from './generals/protocol.ts';
@@ -22,6 +23,7 @@ export const protocols = {
   jolteon,
   basichotstuff: basicHotStuff,
   generals,
+  benor: benOr,
   ...more,
 } as const;
 

@@ -171,6 +171,11 @@ export const glossary: readonly Word[] = [
     'In a fork, honest replicas have committed different commands at the same place.',
   ),
   word(
+    'instance',
+    'one-list',
+    'An instance is one run of a protocol that decides a single value; the next one starts afresh.',
+  ),
+  word(
     'batch, batches',
     'nobody-to-slow-down',
     'A batch is a list of commands that travel together.',

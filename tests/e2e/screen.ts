@@ -19,7 +19,7 @@ export interface Node {
 }
 
 const nodeLabel =
-  /^(.+?)(?: \(.+?\))?, (.+?)(?:, (?:term|view|epoch) (\d+).*, (?:log|slots|chain) to (\d+), (?:committed|executed) to (\d+))?$/;
+  /^(.+?)(?: \(.+?\))?, (.+?)(?:, (?:term|view|slot|epoch) (\d+).*, (?:log|slots|chain) to (\d+), (?:committed|executed) to (\d+))?$/;
 
 /** The nodes of the ring. */
 export async function nodes(page: Page): Promise<Node[]> {

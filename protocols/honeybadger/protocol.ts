@@ -38,7 +38,7 @@ const terms: Terms = {
   ...{ logs: 'Slots', log: 'slots', entry: 'slot', anEntry: 'a slot', entries: 'slots' },
   ...{ done: 'executed', noop: 'no command', stillLeads: null, patience: [] },
   nobodyLeads: 'Nobody leads: every replica proposes a batch for every slot.',
-  emptyLog: 'No slot is used yet. Write something, and watch the replicas agree.',
+  emptyLog: 'No slot is executed yet.',
   position: (index) => `command ${index}`,
   executed: (index, command) => `Agreed and executed: ${command} (command ${index})`,
   executedMany: (count, upTo) =>

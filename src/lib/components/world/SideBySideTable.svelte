@@ -107,7 +107,7 @@
 
     td {
       display: grid;
-      grid-template-columns: 6.5rem minmax(0, 1fr);
+      grid-template-columns: 7.5rem minmax(0, 1fr);
       align-items: baseline;
       gap: var(--s2);
       border-top: 0;

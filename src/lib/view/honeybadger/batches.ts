@@ -71,7 +71,7 @@ export function sentenceOf(
     return `${taken.length} batches are taken, which is enough. A replica that still lacks a batch now votes against it. Still open: ${list(open)}.`;
   }
   const out = of(({ output }) => output === 0);
-  const subset = `The common subset has ${out.length > 0 ? `all batches except from ${list(out)}` : `all ${n} batches`}.`;
+  const subset = `The common subset has ${out.length > 0 ? `the batches of all but ${list(out)}` : `all ${n} batches`}.`;
   return proposals.some(({ output, text }) => output === 1 && text === null)
     ? `${subset} Only now do the replicas give their shares to decrypt them.`
     : `${subset} They are executed from top to bottom.`;

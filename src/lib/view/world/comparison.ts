@@ -65,7 +65,7 @@ export const faults: readonly [Fault, ...Fault[]] = [
   {
     name: 'slow-leader',
     title: 'Whoever leads is slow',
-    text: 'For 10 s, an attacker holds back the messages of whoever leads, until it no longer leads. While nobody leads, it takes one replica after the other, for 2 s each. It loses no message.',
+    text: 'For 10 s, an attacker holds back the messages of whoever leads, until it no longer leads. While nobody leads, it takes one replica after the other, for 2 s each, also the client’s. No message is lost.',
     ...{ does: 'slow', ticks: 10_000, hits: (all) => all.slice(0, 1) },
   },
   {

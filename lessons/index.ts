@@ -12,6 +12,7 @@ import { iAmHealthy } from './i-am-healthy.ts';
 import { isItFinal } from './is-it-final.ts';
 import { keepThemFromDeciding } from './keep-them-from-deciding.ts';
 import { noAnswerYet } from './no-answer-yet.ts';
+import { oneCoinForAll } from './one-coin-for-all.ts';
 import { oneLiar } from './one-liar.ts';
 import { oneList } from './one-list.ts';
 import { onlyOneSawIt } from './only-one-saw-it.ts';
@@ -52,6 +53,7 @@ export const lessons: readonly Lesson[] = [
   isItFinal,
   emptySeat,
   whoTalks,
+  oneCoinForAll,
   freshReads,
   patchNight,
   fourCompanies,

@@ -175,6 +175,16 @@ export const glossary: readonly Word[] = [
     'one-list',
     'An instance is one run of a protocol that decides a single value; the next one starts afresh.',
   ),
+  word(
+    'share',
+    'one-coin-for-all',
+    'A share is one replica’s part of a signature: any f + 1 shares give the whole, and fewer tell nothing.',
+  ),
+  word(
+    'CONF',
+    'one-coin-for-all',
+    'With CONF, a replica tells which values it has seen in the votes. It waits for n − f of these before it gives its share.',
+  ),
   word('block', 'is-it-final', 'A block holds some commands and names the block before it.'),
   word(
     'certificate, certified',

@@ -16,6 +16,10 @@ const pictures: Readonly<Record<string, Partial<Picture>>> = {
   hotstuff: { closeUp: () => import('./hotstuff/ChainedTree.svelte'), progress },
   jolteon: { closeUp: () => import('./hotstuff/JolteonTree.svelte'), progress },
   basichotstuff: { closeUp: () => import('./hotstuff/BasicTree.svelte'), progress },
+  commoncoin: {
+    closeUp: () => import('./commoncoin/Rounds.svelte'),
+    mine: () => import('./commoncoin/MyShare.svelte'),
+  },
 };
 
 export function screenOf(name: ProtocolName): ProtocolScreen {

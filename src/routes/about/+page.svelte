@@ -33,6 +33,11 @@
       with n². There are three forms: chained, basic and Jolteon.
     </li>
     <li>
+      Agreement with a common coin, without a leader or a timeout. Rabin had the idea in 1983: a
+      dealer hands out shares of a list of coins, and all open the next one together. Here a
+      threshold signature makes each coin, and the tab that starts the epoch deals its key.
+    </li>
+    <li>
       Controls for your own replica. You can crash and restart it, pause and wake it, or wipe its
       disk. You can cut its links, and delay, lose, duplicate or reorder what your tab sends.
     </li>

@@ -23,7 +23,7 @@
   const { chosen, seats, onChoose, switches, onTurn, fixed = false }: Props = $props();
 
   const { title, promise, forms } = $derived(familyOf(chosen));
-  const { switches: offered } = $derived(protocolNamed(chosen));
+  const { switches: offered, isDealt } = $derived(protocolNamed(chosen));
   const form = $derived(forms.length > 1 ? forms.find(({ name }) => name === chosen) : undefined);
   const on = $derived(offered.filter(({ name }) => switches.includes(name)));
   const details = $derived(
@@ -40,6 +40,12 @@
   <legend>Protocol</legend>
   {#if !fixed}<FamilyChoice {families} chosen={forms[0].name} {onChoose} />{/if}
   <p class="small"><strong>{title}:</strong> {promise}</p>
+  {#if isDealt}
+    <p class="small soft">
+      The tab that starts the epoch deals the keys, encrypted to each seat, and forgets them. If it
+      kept them, it could know all coins.
+    </p>
+  {/if}
 </fieldset>
 {#if form || (fixed ? on : offered).length > 0}
   <Fold title="Details" chosen="{form ? `${form.title}, ` : ''}{details}.">

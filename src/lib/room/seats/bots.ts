@@ -227,6 +227,9 @@ export class Bots {
     const { configuration, commitIndex, lastIndex, instances } = news.batch.summary;
     bot.wants = instances?.open.wantsInput ? instances.open.instance : null;
     this.#giveInputs();
+    if (instances?.open.wantsToss && !bot.session.charter?.lessons) {
+      bot.session.run?.machine?.operate({ type: 'toss' });
+    }
     const { voters, votersOld, learners } = configuration;
     if ([...voters, ...votersOld, ...learners].includes(news.from)) bot.seated = true;
     else if (bot.seated && commitIndex === lastIndex) void this.remove(news.from);

@@ -60,7 +60,7 @@ test('[CC7] [CL3] two true shares open the coin, also after a reload; a false on
     await expect.poll(async () => (await ownOf(tab))?.past[0]?.decision, { timeout: patienceMs }).toBe(1);
   }
 
-  expect(await verifyTranscript(ana.page)).toMatchObject({ status: 0, stdout: /Dan/ });
+  expect(await verifyTranscript(ana.page)).toMatchObject({ status: 0, report: expect.stringContaining('Dan') as string });
   const { lives } = await replayed(await saveRun(ana.page));
   expect(lives.map(({ difference }) => difference)).toEqual([null, null, null, null]);
 });

@@ -1,4 +1,4 @@
-/** Moments that people ask about. `tests/protocols/commoncoin/simulated.test.ts` checks what the captions say. */
+/** Moments that people ask about. `tests/view/world/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, Stop } from '../../checking/scenario.ts';
 import { aloneWithTea, attack, falseShare, partTicks } from './schedules.ts';
 
@@ -20,7 +20,7 @@ export const scenarios: readonly Scenario[] = [
     title: attack.title,
     intro:
       'Ana and Ben want tea, and Eva wants soup. Ida lies, and she also chooses the order of all messages. Both versions get the same moves and the same coins.',
-    script: attack,
+    script: { ...attack, bug: 'no-conf' },
     showsPicture: true,
     versions: [
       {
@@ -73,7 +73,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'only-tea-is-left',
     title: aloneWithTea.title,
     intro: 'Ana and Ben want tea, Eva and Ida want soup. Nobody lies.',
-    script: aloneWithTea,
+    script: { ...aloneWithTea, bug: 'decides-without-coin' },
     showsPicture: true,
     versions: [
       {

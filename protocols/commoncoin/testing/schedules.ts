@@ -1,16 +1,16 @@
 /** Scripts in which the network delivers single messages while time stands still. */
-import { quietWorld, stepsAt, type Action, type Script } from '../../checking/schedule.ts';
+import { quietWorld, stepsAt, type Action, type Script, type World } from '../../checking/schedule.ts';
 import type { Bit } from '../../contract/instances.ts';
 import { afterTheCoin, beforeTheCoin, inputs, movesIn, plot, theRest } from './attack.ts';
 import type { Move } from './cluster.ts';
 
-const world = { ...quietWorld, seed: 17, nodes: 4, clients: 4, names: ['Ana', 'Ben', 'Eva', 'Ida'] };
+const world: World = { ...quietWorld, pace: 'fast', seed: 17, nodes: 4, clients: 4, names: ['Ana', 'Ben', 'Eva', 'Ida'] };
 /** The first coins of this seed. */
 export const coins: readonly Bit[] = [1, 0, 1, 0];
 const [ana, ben, eva, ida] = [0, 1, 2, 3];
 
 /** Each part of a script takes this long. Its stops are at the ends of its parts. */
-export const partTicks = 2_000;
+export const partTicks = 4_000;
 const pick = (move: Move): Action => ({ type: 'pick', ...move, fate: 'deliver' });
 const oneByOne = (moves: readonly Move[]) => moves.map((move) => [pick(move)]);
 const inWaves = (round: number) => theRest(round).map((wave) => wave.map(pick));

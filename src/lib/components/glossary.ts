@@ -176,14 +176,14 @@ export const glossary: readonly Word[] = [
     'An instance is one run of a protocol that decides a single value; the next one starts afresh.',
   ),
   word(
-    'share',
+    'shares',
     'one-coin-for-all',
-    'A share is one replica’s part of a signature: any f + 1 shares give the whole, and fewer tell nothing.',
+    'Shares are the parts of one signature: each replica makes its own, and too few tell nothing about the whole.',
   ),
   word(
     'CONF',
     'one-coin-for-all',
-    'With CONF, a replica tells which values it has seen in the votes. It waits for n − f of these before it gives its share.',
+    'With CONF, replicas tell each other which values they have seen in the votes, before anybody helps to open the coin.',
   ),
   word('block', 'is-it-final', 'A block holds some commands and names the block before it.'),
   word(

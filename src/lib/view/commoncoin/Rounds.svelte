@@ -36,7 +36,7 @@
       <table style:min-width="{90 + 62 * seats.length}px">
         <thead>
           <tr>
-            <th scope="col" class="first">Round, coin</th>
+            <th scope="col" class="first">Round</th>
             {#each seats as { id, name, liar } (id)}
               <th scope="col">
                 {name}{#if liar}<span class="tone-fail">, lies</span>{/if}

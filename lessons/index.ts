@@ -19,6 +19,7 @@ import { patchNight } from './patch-night.ts';
 import { powerCut } from './power-cut.ts';
 import { threeCustomers } from './three-customers.ts';
 import { threeOfFive } from './three-of-five.ts';
+import { tossForIt } from './toss-for-it.ts';
 import { twoAreLeft } from './two-are-left.ts';
 import { twoLedgers } from './two-ledgers.ts';
 import { twoStubbornProposers } from './two-stubborn-proposers.ts';
@@ -52,6 +53,7 @@ export const lessons: readonly Lesson[] = [
   isItFinal,
   emptySeat,
   whoTalks,
+  tossForIt,
   freshReads,
   patchNight,
   fourCompanies,

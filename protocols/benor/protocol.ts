@@ -1,8 +1,9 @@
 /** Ben-Or as the registry knows it. */
 import { signedRequestSchema } from '../contract/client.ts';
 import type { Protocol } from '../contract/protocol.ts';
-import { crashTerms, type SizeView, type Terms } from '../contract/terms.ts';
+import type { SizeView, Terms } from '../contract/terms.ts';
 import { seconds } from '../contract/words.ts';
+import { instanceTerms } from '../instances/terms.ts';
 import { benOrEvents, type BenOrNote } from './events.ts';
 import { accountability } from './evidence.ts';
 import { messageSchema, votersMax, type BenOrMessage } from './messages.ts';
@@ -33,13 +34,10 @@ function size(n: number, on?: readonly string[]): SizeView {
 }
 
 const terms: Terms = {
-  ...crashTerms,
-  roles: { ...crashTerms.roles, follower: 'voter' },
-  era: 'phase',
-  eras: 'phases',
-  votedFor: null,
+  ...instanceTerms('phase'),
   changes: 'Coins',
   change: 'coin',
+  may: 'fail',
   onDisk: 'its input and its votes',
   pace: ({ heartbeatTicks }) =>
     `No timeout decides anything. A replica asks for lost messages after ${seconds(3 * heartbeatTicks)}.`,
@@ -56,7 +54,6 @@ const terms: Terms = {
     { message: 'DECIDED', letters: 'D', name: 'decided', means: 'its sender has decided' },
   ],
   dots: [{ shape: 'request', heavy: false, means: 'Asks for lost messages' }],
-  legend: { leader: null, candidate: null, follower: 'A replica, with its phase' },
   says: ({ name }) =>
     ({
       REPORT: 'reports its value',
@@ -64,12 +61,10 @@ const terms: Terms = {
       DECIDED: 'has decided',
       STATUS: 'asks for lost messages',
     })[name],
-  patience: [],
   timers: {
     [timers.status]: { does: 'Ask for lost messages' },
     [timers.toss]: { does: 'Flip the coin' },
   },
-  countsCommands: false,
 };
 
 export const benOr: Protocol<BenOrMessage, BenOrState, BenOrNote> = {

@@ -21,7 +21,7 @@ export const switches: readonly Switch[] = [
     name: tossSwitch,
     title: 'Flip by hand',
     gives: 'People flip their replica’s coin themselves.',
-    costs: 'A replica waits for its person. After the longest timeout, it flips by itself.',
+    costs: 'A replica waits for its person. Only after a while does it flip by itself, as bots do.',
   },
 ];
 

@@ -122,7 +122,7 @@ function needValue(benOr: BenOr): void {
 }
 
 export function armToss({ context, effects }: BenOr): void {
-  const ticks = context.timing.electionTicksMax;
+  const ticks = 3 * context.timing.electionTicksMax;
   effects.push({ type: 'setTimer', timer: timers.toss, ticksMin: ticks, ticksMax: ticks });
 }
 

@@ -52,10 +52,8 @@ test('each lesson is one file, and stands in the README under its chapter', () =
   }
 });
 
-test('only the chapter on randomized consensus has no lesson', () => {
-  expect(chapters.filter((_, i) => !lessons.some(({ chapter }) => chapter === i))).toEqual([
-    'Randomized consensus',
-  ]);
+test('every chapter has a lesson', () => {
+  expect(chapters.filter((_, i) => !lessons.some(({ chapter }) => chapter === i))).toEqual([]);
 });
 
 test.each([...agendas])(

@@ -2,16 +2,19 @@
 import { harnessOf } from '../../checking/harness.ts';
 import { quietWorld } from '../../checking/schedule.ts';
 import { milestoneOf } from '../../instances/testing.ts';
+import type { BenOrNote } from '../events.ts';
+import type { BenOrMessage } from '../messages.ts';
 import { benOr } from '../protocol.ts';
 import { faultsOf } from '../rules.ts';
 import { modelOf } from '../setting.ts';
+import type { BenOrState } from '../state.ts';
 import { bugs, variants } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
 import { BenOrInvariants } from './invariants.ts';
 import { findLivelock } from './livelock.ts';
 import { scenarios } from './scenarios.ts';
 
-export const benOrHarness = harnessOf(benOr, {
+export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr, {
   questions: ['STATUS'],
   bugs,
   variants,

@@ -175,6 +175,11 @@ export const glossary: readonly Word[] = [
     'one-list',
     'An instance is one run of a protocol that decides a single value; the next one starts afresh.',
   ),
+  word(
+    'coin',
+    'toss-for-it',
+    'A coin is a random choice between two values, which the network cannot foresee.',
+  ),
   word('block', 'is-it-final', 'A block holds some commands and names the block before it.'),
   word(
     'certificate, certified',

@@ -16,6 +16,10 @@ const pictures: Readonly<Record<string, Partial<Picture>>> = {
   hotstuff: { closeUp: () => import('./hotstuff/ChainedTree.svelte'), progress },
   jolteon: { closeUp: () => import('./hotstuff/JolteonTree.svelte'), progress },
   basichotstuff: { closeUp: () => import('./hotstuff/BasicTree.svelte'), progress },
+  benor: {
+    closeUp: () => import('./benor/Votes.svelte'),
+    mine: () => import('./benor/MyCoin.svelte'),
+  },
 };
 
 export function screenOf(name: ProtocolName): ProtocolScreen {

@@ -33,6 +33,11 @@
       with n². There are three forms: chained, basic and Jolteon.
     </li>
     <li>
+      Ben-Or, which decides between two values without a leader or a timeout: its replicas flip
+      coins. The book prints only its thresholds for crashes; liars need other ones, and n = 5f + 1
+      seats.
+    </li>
+    <li>
       Controls for your own replica. You can crash and restart it, pause and wake it, or wipe its
       disk. You can cut its links, and delay, lose, duplicate or reorder what your tab sends.
     </li>

@@ -6,7 +6,9 @@
 <TextPage title="Scenarios">
   <p>
     Each scenario runs the real protocol in a simulated cluster, and stops where there is something
-    to see. You can go back, and carry on differently.
+    to see. You can go back, and carry on differently. Or play <a href="#/network">
+      You are the network
+    </a>.
   </p>
   <h2 class="unseen">By protocol</h2>
   <Gallery />

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { splitterMean, splitterSurvives } from '#protocols/benor/chances.ts';
 import { variantNamed } from '#protocols/checking/harness.ts';
+import { phasesExpected } from '#lessons/toss-for-it.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { cases, chiSquare, exact, meanOf, played, type Case } from './distribution.ts';
 
@@ -22,6 +23,11 @@ test.each(cases)('n = $n, f = $f: a fair network gives the exact distribution', 
   expect(rounded.map(Number)).toEqual(table[cases.indexOf(one)]);
   const { value, limit } = chiSquare(chances, played(one, 'fair', runs), runs);
   expect(value).toBeLessThan(limit);
+});
+
+test('the lesson names the exact means', () => {
+  const means = [4, 5, 6, 7].map((n) => meanOf(exact({ n, f: (n - 1) >> 1, ones: n >> 1 })));
+  expect(Object.values(phasesExpected)).toEqual(means.map((mean) => Number(mean.toFixed(1))));
 });
 
 test('the test notices a coin that shows 1 in two of three flips', () => {

@@ -154,6 +154,23 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['leads 5: pizza | pizza | pizza | soup | soup'],
     [`leads 5: ${Array(5).fill('pizza! soup!').join(' | ')}`, /^Values collide in slot 1/],
   ],
+  'never-decided Without a coin': [
+    ['- | - | -', /S3 proposes nothing in phase 1/],
+    ['- | - | -', /S3 proposes nothing in phase 2/],
+  ],
+  'never-decided With coins': [
+    ['- | - | -', /S1 flips a coin in phase 1: soup/, /S3 flips a coin in phase 1: tea/],
+    ['- | - | -', /S3 flips a coin in phase 2: soup/],
+    ['- | - | -', ...[1, 2, 3].map((i) => RegExp(`S${i} decides soup in instance 1, phase 3`))],
+  ],
+  'one-liar-of-six Thresholds for crashes': [
+    ['- | - | - | - | - | -', /S6 lies/],
+    ['- | - | - | - | - | -', /S1 decides tea/, /S2 decides soup/, /^Violation/],
+  ],
+  'one-liar-of-six Thresholds for liars': [
+    ['- | - | - | - | - | -', /S6 lies/],
+    ['- | - | - | - | - | -', /S1 decides soup/, /S2 decides soup/],
+  ],
   'next-leader': [
     ['leads 4: teal! | teal! | teal! | teal!'],
     ['teal! plum | teal! plum | teal! plum | down: teal!', /gives up view/],

@@ -19,6 +19,14 @@
   </p>
 </section>
 
+<section aria-label="A game">
+  <h2><a href="#/network">You are the network</a></h2>
+  <p class="soft small">
+    A game: choose which message arrives first, and keep three replicas from ever deciding. Then
+    give them a coin.
+  </p>
+</section>
+
 <section aria-label="Lessons">
   <h2>Lessons, by chapter of the book</h2>
   <p class="soft small">Guess what will happen, then try it. They work alone, and in a room.</p>

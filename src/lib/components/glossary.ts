@@ -176,6 +176,11 @@ export const glossary: readonly Word[] = [
     'An instance is one run of a protocol that decides a single value; the next one starts afresh.',
   ),
   word(
+    'coin',
+    'toss-for-it',
+    'A coin is a random choice between two values, which the network cannot foresee.',
+  ),
+  word(
     'shares',
     'one-coin-for-all',
     'Shares are the parts of one signature: each replica makes its own, and too few tell nothing about the whole.',

@@ -24,6 +24,18 @@ const beforeTheChoice: Claim[] = [
 const onlyOneKnows: Claim = ['leads 0: pizza! | pizza | pizza'];
 const pizzaUnknown = 'pizza | down: pizza | - | pizza | -';
 
+/** Without a log, only the events tell. */
+const said = (...lines: RegExp[]): Claim => ['- | - | - | -', ...lines];
+const never = (text: string) => RegExp(`(?<![^])(?![^]*${text})`);
+const noDecision = never(' decides ');
+const left = (name: string, values: string, round: number) =>
+  RegExp(`^${name} is left with ${values} in round ${round}`);
+const coin = (round: number, side: string) => RegExp(`coin of round ${round} is open: it shows ${side}`);
+const decide = (what: string, ...names: string[]) => names.map((name) => RegExp(`^${name} decides ${what}`));
+const unbound = /^Violation: .*after its coin could be known/;
+const idaLooks = said(left('Ana', 'tea and soup', 1), left('Ben', 'tea and soup', 1), coin(1, 'soup'));
+const onlyTea = said(left('Ana', 'only tea', 1), noDecision);
+
 const claims: Readonly<Record<string, readonly Claim[]>> = {
   'figure-8 Without the rule': [
     ...ab,
@@ -170,6 +182,33 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
   'one-liar-of-six Thresholds for liars': [
     ['- | - | - | - | - | -', /S6 lies/],
     ['- | - | - | - | - | -', /S1 decides soup/, /S2 decides soup/],
+  ],
+  'attack Without CONF': [
+    idaLooks,
+    said(left('Eva', 'only tea', 1), unbound),
+    said(coin(2, 'tea'), left('Eva', 'only soup', 2), unbound, noDecision),
+    said(coin(4, 'tea'), left('Eva', 'only soup', 4), unbound, noDecision),
+  ],
+  'attack With CONF': [
+    idaLooks,
+    said(never('Eva is left')),
+    said(left('Eva', 'tea and soup', 1)),
+    said(coin(2, 'tea'), ...decide('soup in instance 1, round 3', 'Ana', 'Ben', 'Eva')),
+  ],
+  'only-tea-is-left Decide at once': [
+    onlyTea,
+    said(...decide('tea', 'Ana'), left('Ben', 'tea and soup', 1), coin(1, 'soup')),
+    said(...decide('soup', 'Ben', 'Eva', 'Ida'), /^Violation/),
+  ],
+  'only-tea-is-left Only if the coin agrees': [
+    onlyTea,
+    said(left('Ben', 'tea and soup', 1), coin(1, 'soup'), noDecision),
+    said(...decide('soup', 'Ben', 'Eva', 'Ida'), never('Ana decides')),
+  ],
+  'false-share': [
+    said(left('Ida', 'only soup', 1), never('is open')),
+    said(/^Ana finds a false share .* from Ida/, /Ida.*share that is none of its key/),
+    said(...decide('soup in instance 1, round 1', 'Ana', 'Ben', 'Eva')),
   ],
   'next-leader': [
     ['leads 4: teal! | teal! | teal! | teal!'],

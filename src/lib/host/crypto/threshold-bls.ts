@@ -154,12 +154,15 @@ export class ThresholdBls implements ThresholdScheme {
 
   /** The pairing of the label's signature with r·G equals that of r·H(label) with the cluster's key. */
   encrypt(label: Label, text: string): string {
-    this.#encryptionKey ??= G2.Point.fromHex(this.#commitments.DECRYPT[0] ?? '');
-    const r = randomScalar();
-    const point = hashedForShare(shareText(this.#domain, label)).multiply(r);
-    const shared = Fp12.toBytes(pairing(point, this.#encryptionKey));
-    const sealed = cipherOf('batch', shared).encrypt(utf8ToBytes(text));
-    return G2.Point.BASE.multiply(r).toHex() + bytesToHex(sealed);
+    const ciphertext = orNull(() => {
+      this.#encryptionKey ??= G2.Point.fromHex(this.#commitments.DECRYPT[0] ?? '');
+      const r = randomScalar();
+      const point = hashedForShare(shareText(this.#domain, label)).multiply(r);
+      const shared = Fp12.toBytes(pairing(point, this.#encryptionKey));
+      const sealed = cipherOf('batch', shared).encrypt(utf8ToBytes(text));
+      return G2.Point.BASE.multiply(r).toHex() + bytesToHex(sealed);
+    });
+    return ciphertext ?? '';
   }
 
   decrypt(signature: string, ciphertext: string): string | null {

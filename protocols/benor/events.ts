@@ -5,28 +5,29 @@ import { reasons } from './reasons.ts';
 import { instances } from './setting.ts';
 
 const value = valueField(instances);
-const phase = number;
+const place = { instance: number, phase: number };
+const where = 'in phase {phase} of instance {instance}';
 
 const kinds = {
   ...instanceEvents(instances, 'phase'),
   proposed: event(
     'plain',
-    { phase, value: optional(value, 'nothing') },
-    '{who} proposes {value} in phase {phase}',
+    { ...place, value: optional(value, 'nothing') },
+    `{who} proposes {value} ${where}`,
     { rule: 'BO2' },
   ),
-  adopted: event('plain', { phase, value }, '{who} adopts {value} in phase {phase}', {
+  adopted: event('plain', { ...place, value }, `{who} adopts {value} ${where}`, {
     rule: 'BO3',
   }),
-  tossAwaited: event('election', { phase }, '{who} has a coin to flip in phase {phase}', {
+  tossAwaited: event('election', place, `{who} has a coin to flip ${where}`, {
     rule: 'BO4',
   }),
-  flipped: event('election', { phase, value }, '{who} flips a coin in phase {phase}: {value}', {
+  flipped: event('election', { ...place, value }, `{who} flips a coin ${where}: {value}`, {
     rule: 'BO4',
   }),
   recovered: event(
     'plain',
-    { instance: number, phase },
+    place,
     '{who} resumes phase {phase} of instance {instance}, and repeats its votes',
     { rule: 'BO7' },
   ),

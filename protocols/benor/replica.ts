@@ -16,7 +16,14 @@ import type { BenOrNote } from './events.ts';
 import type { BenOrMessage, Status, Vote } from './messages.ts';
 import { honest, type Rules } from './rules.ts';
 import { instances, modelOf, timers } from './setting.ts';
-import { phaseOf, type BenOr, type BenOrState, type OwnVotes, type Statistics } from './state.ts';
+import {
+  phaseOf,
+  placeOf,
+  type BenOr,
+  type BenOrState,
+  type OwnVotes,
+  type Statistics,
+} from './state.ts';
 import {
   armStatus,
   armToss,
@@ -122,8 +129,7 @@ function onReceive(benOr: BenOr, from: ReplicaId, message: BenOrMessage): void {
 /** BO8. */
 function askForMissing(benOr: BenOr): void {
   const { state, effects } = benOr;
-  const { instance } = state.series.open;
-  const message = { type: 'STATUS', instance, phase: phaseOf(state) } as const;
+  const message = { type: 'STATUS', ...placeOf(state) } as const;
   effects.push({ type: 'send', to: othersOf(benOr), message });
   armStatus(benOr);
 }

@@ -55,6 +55,11 @@ export interface BenOr {
 /** 0 until the replica has an input. */
 export const phaseOf = ({ own }: Readonly<BenOrState>): number => own.length;
 
+export const placeOf = (state: Readonly<BenOrState>) => ({
+  instance: state.series.open.instance,
+  phase: phaseOf(state),
+});
+
 /** The votes of this kind that count in the present phase: the replica's own, and the first others up to n − f. */
 export function counted(state: Readonly<BenOrState>, kind: Vote['kind']): Signed<Vote>[] {
   const { series, heard, thresholds } = state;

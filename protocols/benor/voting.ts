@@ -12,7 +12,7 @@ import {
 import { say, type Signed } from '../kit/signed.ts';
 import type { BenOrStatement, Said, Vote } from './messages.ts';
 import { timers, tossSwitch } from './setting.ts';
-import { counted, phaseOf, resultsMax, type BenOr, type OwnVotes } from './state.ts';
+import { counted, phaseOf, placeOf, resultsMax, type BenOr, type OwnVotes } from './state.ts';
 
 export const statisticsKey = 'statistics';
 
@@ -84,11 +84,10 @@ const valuesOf = (votes: readonly Signed<Vote>[]) => votes.map(({ body }) => bod
 /** BO2. */
 function onReports(benOr: BenOr, reports: readonly Signed<Vote>[]): void {
   const { state, rules, effects } = benOr;
-  const { instance } = state.series.open;
-  const phase = phaseOf(state);
+  const { instance, phase } = placeOf(state);
   const value = rules.proposalOf(valuesOf(reports), state.thresholds);
   const [report] = state.own[phase - 1] as OwnVotes;
-  effects.push({ type: 'note', note: { note: 'proposed', phase, value } });
+  effects.push({ type: 'note', note: { note: 'proposed', instance, phase, value } });
   vote(benOr, { kind: 'PROPOSAL', instance, phase, value }, [report, value], reports);
 }
 
@@ -103,7 +102,7 @@ function onProposals(benOr: BenOr, proposals: readonly Signed<Vote>[]): void {
     announce(benOr, value, proposals);
     if (haltIfKnown(benOr, { instance, value })) return;
   } else if (decision === null) {
-    effects.push({ type: 'note', note: { note: 'adopted', phase: phaseOf(state), value } });
+    effects.push({ type: 'note', note: { note: 'adopted', ...placeOf(state), value } });
   }
   beginPhase(benOr, value);
 }
@@ -111,13 +110,12 @@ function onProposals(benOr: BenOr, proposals: readonly Signed<Vote>[]): void {
 /** BO4: the flip comes only after the proposals, so that the network cannot know it earlier. */
 function needValue(benOr: BenOr): void {
   const { state, rules, context, effects } = benOr;
-  const phase = phaseOf(state);
   const reports = valuesOf(counted(state, 'REPORT')) as Bit[];
   const value = rules.nextValue(reports);
   if (value !== 'flip') return beginPhase(benOr, value);
   if (!context.switches?.includes(tossSwitch)) return flip(benOr);
   state.step = 'toss';
-  effects.push({ type: 'note', note: { note: 'tossAwaited', phase } });
+  effects.push({ type: 'note', note: { note: 'tossAwaited', ...placeOf(state) } });
   armToss(benOr);
 }
 
@@ -141,7 +139,7 @@ function flip({ state, effects }: BenOr): void {
 export function onFlipped(benOr: BenOr, value: Bit): void {
   const { state, effects } = benOr;
   if (state.step !== 'flip') return;
-  effects.push({ type: 'note', note: { note: 'flipped', phase: phaseOf(state), value } });
+  effects.push({ type: 'note', note: { note: 'flipped', ...placeOf(state), value } });
   beginPhase(benOr, value);
   state.hasFlipped = true;
 }

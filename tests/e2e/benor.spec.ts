@@ -70,7 +70,7 @@ test('on a phone and by keyboard, the network wins without the coin and loses wi
   await expect(stands).toContainText('Phase 3 began exactly like phase 1');
   await expectAccessible(page);
 
-  await press(page.getByRole('radio', { name: 'Coin on' }));
+  await press(choice(/^Turn the coin on/));
   await choice(/^Play this phase/).focus();
   // Three flips agree in one phase of four.
   for (let phase = 0; phase < 200 && !/decides/.test(await stands.innerText()); phase++) {

@@ -5,7 +5,7 @@ import { forge, type Mutator } from '../../byzantine/mutator.ts';
 import type { BehaviourKind, LiarsRoom } from '../../checking/behaviour.ts';
 import { otherThan, type Bit } from '../../contract/instances.ts';
 import { limits } from '../../contract/limits.ts';
-import { say } from '../../kit/signed.ts';
+import { notYetSigned, say } from '../../kit/signed.ts';
 import type { BenOrNote } from '../events.ts';
 import type { BenOrMessage, BenOrStatement, Said } from '../messages.ts';
 import type { BenOrState } from '../state.ts';
@@ -17,7 +17,9 @@ function changed(
   message: Said,
   fields: Partial<Record<'instance' | 'phase', number>> & { value?: Bit },
 ): Said {
-  const { signer, body } = message.statement;
+  const { signer, body, signature } = message.statement;
+  // Another lie has forged it, and the liar cannot sign in that name.
+  if (signature !== notYetSigned) return message;
   return { ...message, statement: say(signer, { ...body, ...fields } as BenOrStatement) };
 }
 

@@ -314,6 +314,12 @@ describe('random runs', () => {
     }
   });
 
+  test('a liar that forges names and changes values signs only in its own name', () => {
+    const told = { seed: 423, nodes: 6, mode: 'safety', eventsMax: 400, liars: 1 } as const;
+    const { violation, lies } = runSeed({ harness }, { ...told, switches: byzantine });
+    expect([violation, 'G5' in lies]).toEqual([null, true]);
+  });
+
   const firstSeeds: Readonly<Record<string, number>> = {
     'crash-thresholds-for-liars': 8,
     'one-announcement-believed': 22,

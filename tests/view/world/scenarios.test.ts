@@ -159,8 +159,8 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['- | - | -', /S3 proposes nothing in phase 2/],
   ],
   'never-decided With coins': [
-    ['- | - | -', /S1 flips a coin in phase 1: soup/, /S3 flips a coin in phase 1: tea/],
-    ['- | - | -', /S3 flips a coin in phase 2: soup/],
+    ['- | - | -', /S1 flips a coin in phase 1 .*: soup/, /S3 flips a coin in phase 1 .*: tea/],
+    ['- | - | -', /S3 flips a coin in phase 2 .*: soup/],
     ['- | - | -', ...[1, 2, 3].map((i) => RegExp(`S${i} decides soup in instance 1, phase 3`))],
   ],
   'one-liar-of-six Thresholds for crashes': [

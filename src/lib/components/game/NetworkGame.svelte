@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { choicesOf, decisionOf, endingsOf, names, newGame } from '../../view/benor/game.ts';
-  import { play, playSplitter, type Coin, type Game } from '../../view/benor/game.ts';
+  import { loopOf, play, playSplitter, type Coin, type Game } from '../../view/benor/game.ts';
   import { sentenceOf, verdictOf } from '../../view/benor/words.ts';
   import Choice from '../parts/Choice.svelte';
   import TextPage from '../parts/TextPage.svelte';
@@ -35,6 +35,11 @@
     [game, told] = [newGame(coin), []];
   }
 
+  function turnCoinOn() {
+    begin('on');
+    again.focus();
+  }
+
   function playMany() {
     const games = Array.from({ length: 100 }, () => playSplitter(newGame('on'), flip));
     scores = [...scores, ...games.map(({ phases }) => phases.length)];
@@ -44,8 +49,9 @@
 <TextPage title="You are the network" isWide>
   <div class="top">
     <p>
-      Three replicas must agree on tea or soup. One may have crashed, so each waits for only one
-      other. You lose no message: you only choose which arrives first.
+      Three replicas must agree on tea or soup. Two equal reports make a proposal, and two equal
+      proposals a decision. One replica may be down, so each waits for only one other. You choose
+      which.
     </p>
     <Choice
       label="Coin"
@@ -85,7 +91,9 @@
         >
           New game
         </button>
-        {#if game.coin === 'on'}
+        {#if loopOf(game)}
+          <button class="primary" type="button" onclick={turnCoinOn}>Turn the coin on</button>
+        {:else if game.coin === 'on'}
           <button type="button" onclick={playMany}>Play 100 games for me</button>
         {/if}
       </div>
@@ -93,12 +101,9 @@
     <section class="told" aria-label="What happened">
       <h2>What happened</h2>
       <ol class="small" aria-live="polite">
-        {#each told as sentence, i (i)}<li>{sentence}</li>{:else}
-          <li>
-            In each phase, the replicas first report what they want. A replica that counts two equal
-            reports proposes that value. Two equal proposals decide.
-          </li>
-        {/each}
+        {#each told as sentence, i (i)}<li>{sentence}</li>{:else}<li>
+            Ana and Ben want tea, and Eva wants soup.
+          </li>{/each}
       </ol>
     </section>
     <section aria-label="Score"><Score {game} {scores} /></section>

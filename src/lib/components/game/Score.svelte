@@ -39,12 +39,12 @@
 {#if game.coin === 'on'}
   <h2>Of 100 games, how many are open after phase k?</h2>
   <p class="small">
-    If everybody always hears the other side: 100 · (3/4)<sup>k − 1</sup> (grey). The decision then
-    comes in phase 1 + 2<sup>n − 1</sup> = {meanPhase} on average. Other tricks last longer, but none
-    for ever.
+    If everybody always hears the other side: 100 · (3/4)<sup>k−1</sup> (left bars). The decision
+    then comes in phase 1&nbsp;+&nbsp;2<sup>n−1</sup>&nbsp;=&nbsp;{meanPhase} on average. Other tricks
+    last longer, but none for ever.
     {#if scores.length > 0}
       <strong>
-        Your {scores.length === 1 ? 'game' : `${scores.length} games`} (solid): phase
+        Your {scores.length === 1 ? 'game' : `${scores.length} games`} (right bars): phase
         {mean.toFixed(scores.length === 1 ? 0 : 1)}{scores.length === 1 ? '' : ' on average'}.
       </strong>
     {/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { detailOf } from '#protocols/benor/summary.ts';
   import { eraColour } from '../colours.ts';
+  import { instanceRows } from '../instances.ts';
   import type { CloseUpProps } from '../protocol-screen.ts';
   import Dish from './Dish.svelte';
   import Histogram from './Histogram.svelte';
@@ -11,59 +12,57 @@
   const { seats, switches }: CloseUpProps = $props();
   const summaries = $derived(seats.map(({ summary }) => summary));
   const histogram = $derived(histogramOf(summaries, switches));
-  const isIdle = $derived(summaries.every((summary) => !summary?.term));
+  const newest = $derived(instanceRows(seats, 1)[0]?.instance ?? 0);
 </script>
 
-{#if !isIdle || histogram.instances === 0}
-  <table class="small" aria-label="Votes">
-    <thead>
-      <tr class="soft">
-        <th scope="col">Phase</th>
-        <th scope="col">Wants</th>
-        <th scope="col">Reports</th>
-        <th scope="col">Proposals</th>
-      </tr>
-    </thead>
-    <tbody>
-      {#each seats as { id, name, summary, condition } (id)}
-        {#if summary?.instances}
-          {@const { value, tallies } = summary.instances.open}
-          <tr>
-            <th scope="row">
-              <span class="phase number" style:background={eraColour(summary.term, 1)}>
-                {summary.term || '–'}
-              </span>
-              {name}
-              <span class="doing soft">
-                {condition === 'running' ? doingOf(summary) : condition}
-              </span>
-            </th>
+<table class="small" aria-label="Votes">
+  <thead>
+    <tr class="soft">
+      <th scope="col">Phase</th>
+      <th scope="col">Wants</th>
+      <th scope="col">Reports</th>
+      <th scope="col">Proposals</th>
+    </tr>
+  </thead>
+  <tbody>
+    {#each seats as { id, name, summary, condition } (id)}
+      {#if summary?.instances}
+        {@const { value, tallies } = summary.instances.open}
+        <tr>
+          <th scope="row">
+            <span class="phase number" style:background={eraColour(summary.term, 1)}>
+              {summary.term || '–'}
+            </span>
+            {name}
+            <span class="doing soft">
+              {condition === 'running' ? doingOf(summary, newest) : condition}
+            </span>
+          </th>
+          <td>
+            {#if value !== null}
+              <Dish {value} size={18} />
+              {wordOf(value)}
+              {#if detailOf(summary)?.hasFlipped}<span class="doing soft">by coin</span>{/if}
+            {/if}
+          </td>
+          {#each tallies as { name, needed, votes } (name)}
             <td>
-              {#if value !== null}
-                <Dish {value} size={18} />
-                {wordOf(value)}
-                {#if detailOf(summary)?.hasFlipped}<span class="doing soft">by coin</span>{/if}
-              {/if}
-            </td>
-            {#each tallies as { name, needed, votes } (name)}
-              <td>
-                {#each { length: needed }, i}
-                  {@const vote = votes[i]}
-                  <span class="vote" class:missing={!vote}>
-                    {#if vote}<Dish value={vote.value} size={16} />{/if}
-                  </span>
-                {/each}
-                <span class="unseen">
-                  {votes.length} of {needed}: {votes.map((vote) => wordOf(vote.value)).join(', ')}
+              {#each { length: needed }, i}
+                {@const vote = votes[i]}
+                <span class="vote" class:missing={!vote}>
+                  {#if vote}<Dish value={vote.value} size={16} />{/if}
                 </span>
-              </td>
-            {/each}
-          </tr>
-        {/if}
-      {/each}
-    </tbody>
-  </table>
-{/if}
+              {/each}
+              <span class="unseen">
+                {votes.length} of {needed}: {votes.map((vote) => wordOf(vote.value)).join(', ')}
+              </span>
+            </td>
+          {/each}
+        </tr>
+      {/if}
+    {/each}
+  </tbody>
+</table>
 {#if histogram.instances > 0}<Histogram {histogram} />{/if}
 <p class="small soft">
   Why coins? Play <a href="#/network" target="_blank">You are the network</a>.

@@ -4,10 +4,12 @@ import { faultsOf, thresholdsOf } from '#protocols/benor/rules.ts';
 import { modelOf } from '#protocols/benor/setting.ts';
 import { detailOf, type BenOrDetail } from '#protocols/benor/summary.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
+import { begunBy } from '../instances.ts';
 import { wordOf } from './words.ts';
 
-export function doingOf(summary: ReplicaSummary): string {
-  const { decision = null } = summary.instances?.open ?? {};
+/** @param newest the newest instance that any replica has begun or decided */
+export function doingOf(summary: ReplicaSummary, newest: number): string {
+  const { decision = null } = begunBy(summary).find(({ instance }) => instance === newest) ?? {};
   if (decision !== null) return `decided ${wordOf(decision)}`;
   const words = {
     input: 'needs an input',

@@ -26,6 +26,7 @@ import { whatALeaderSaves } from './what-a-leader-saves.ts';
 import { whoCounts } from './who-counts.ts';
 import { whoTakesOver } from './who-takes-over.ts';
 import { whoTalks } from './who-talks.ts';
+import { whomDoYouBelieve } from './whom-do-you-believe.ts';
 import { whoseLog } from './whose-log.ts';
 import { whoseValueWins } from './whose-value-wins.ts';
 
@@ -46,6 +47,7 @@ export const lessons: readonly Lesson[] = [
   emptyDisk,
   whoseLog,
   oneLiar,
+  whomDoYouBelieve,
   findTheLiar,
   onlyOneSawIt,
   twoLedgers,

@@ -18,13 +18,13 @@ export function createReplica(
   const { isSigned, m } = settingOf(switches);
   const place = { self: voters.indexOf(self), n: voters.length, m: rules.depthFor(m) };
   const state: GeneralsState = {
-    ...{ self, voters, place, isSigned },
+    ...{ self, voters, place, isSigned, timing },
     ...{ instances: [], forgotten: 0, waiting: voters.map(() => []) },
   };
   return {
     state,
     step(event) {
-      const step: Step = { state, rules, timing, effects: [] };
+      const step: Step = { state, rules, effects: [] };
       if (place.self >= 0) handle(step, event);
       return step.effects;
     },

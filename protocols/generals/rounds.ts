@@ -159,9 +159,9 @@ export function passOn(step: Step, { number, heard }: Instance, first: number): 
 }
 
 /** BG7: a lieutenant who has heard of an oral order waits Δ for the commander's own message. */
-export function arm({ state, timing, effects }: Step, instance: Instance): void {
+export function arm({ state, effects }: Step, instance: Instance): void {
   const isFirst = !state.isSigned && instance.round === 1;
-  const ticks = isFirst ? delayBoundOf(timing) : roundTicks(timing, state);
+  const ticks = isFirst ? delayBoundOf(state.timing) : roundTicks(state);
   const isFree = (name: string): boolean => state.instances.every(({ timer }) => timer !== name);
   const timer = (instance.timer ??= timers.find(isFree) as string);
   effects.push({ type: 'setTimer', timer, ticksMin: ticks, ticksMax: ticks });

@@ -45,7 +45,7 @@ export function tolerated(n: number, on: readonly string[] = []): number {
 }
 
 /** BG7: clocks are Δ apart with signed orders, and 3Δ with oral ones. A round is one Δ longer. */
-export const roundTicks = (timing: Timing, { isSigned }: Pick<Setting, 'isSigned'>): Ticks =>
+export const roundTicks = ({ timing, isSigned }: { timing: Timing; isSigned: boolean }): Ticks =>
   (isSigned ? 2 : 4) * delayBoundOf(timing);
 
 /** Oral messages of round k: (n − 1)(n − 2) … (n − k). */

@@ -24,6 +24,7 @@ export interface GeneralsState {
   readonly voters: readonly ReplicaId[];
   readonly place: Place;
   readonly isSigned: boolean;
+  readonly timing: Timing;
   /** By rising number, at most `instancesMax`. */
   readonly instances: Instance[];
   /** The instances up to this one are forgotten, and their messages ignored. */
@@ -36,7 +37,6 @@ export interface GeneralsState {
 export interface Step {
   readonly state: GeneralsState;
   readonly rules: Rules;
-  readonly timing: Timing;
   readonly effects: Effect<OrderMessage, GeneralsNote>[];
 }
 

@@ -6,6 +6,7 @@ import { bitSchema } from '../contract/instances.ts';
 import { limits } from '../contract/limits.ts';
 import { textSchema, type Frozen } from '../contract/summary.ts';
 import type { MessageSummary, ReplicaSummary } from '../contract/summary.ts';
+import { delayBoundOf } from '../contract/timing.ts';
 import { wordFor } from './events.ts';
 import { roundsMax, type OrderMessage } from './messages.ts';
 import { commander, generalsOn, pathsOf } from './rules.ts';
@@ -16,13 +17,15 @@ const heardSchema = v.strictObject({ path: textSchema(roundsMax), order: v.nulla
 
 /** The newest instance of a general, and all that it heard there. */
 export const detailSchema = v.strictObject({
+  /** Δ, as this epoch assumes it. */
+  delayTicks: integerSchema,
   instance: integerSchema,
   heard: v.pipe(v.array(heardSchema), v.maxLength(generalsMax ** 2)),
 });
 export type GeneralsDetail = Frozen<v.InferOutput<typeof detailSchema>>;
 
 export const detailOf = (summary: ReplicaSummary | null): GeneralsDetail =>
-  (summary?.detail as GeneralsDetail | undefined) ?? { instance: 0, heard: [] };
+  (summary?.detail as GeneralsDetail | undefined) ?? { delayTicks: 0, instance: 0, heard: [] };
 
 const resultOf = ({ number, heard, decision, round }: Instance) => ({
   ...{ instance: number, decision, phase: round },
@@ -56,7 +59,7 @@ export function summarize(state: Readonly<GeneralsState>): ReplicaSummary {
       past: past.map(resultOf),
       open: { ...open, wantsInput, value: null, tallies: [], waitsFor },
     },
-    detail: { instance: newest?.number ?? 0, heard },
+    detail: { delayTicks: delayBoundOf(state.timing), instance: newest?.number ?? 0, heard },
   };
 }
 

@@ -1,18 +1,19 @@
 /** The classic mistakes. Each is the honest protocol with a rule replaced: the checkers must notice. */
 import type { Bug } from '../../checking/harness.ts';
+import type { Action } from '../../checking/schedule.ts';
 import type { GeneralsNote } from '../events.ts';
 import type { OrderMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import { attack, commander, majority, retreat, rules, type Rules } from '../rules.ts';
 import type { GeneralsState } from '../state.ts';
-import { ana, attackWith, ben, eva, ida, lie } from './schedules.ts';
+import { ana, attackWith, ben, eva, ida, leo, lie, slow } from './schedules.ts';
 
 type GeneralsBug = Bug<OrderMessage, GeneralsState, GeneralsNote>;
 
 interface Mistake extends Pick<GeneralsBug, 'name' | 'title' | 'seenIn' | 'switches'> {
   readonly replaced: Partial<Rules>;
-  /** The size of a cluster, and the lies that show the mistake there. */
-  readonly shownBy?: readonly [number, ...ReturnType<typeof lie>[]];
+  /** The size of a cluster, and the lies that show the mistake there. Only a liar's links are slow. */
+  readonly shownBy: readonly [number, ...Action[]];
 }
 
 export const mistakes: readonly Mistake[] = [
@@ -26,7 +27,7 @@ export const mistakes: readonly Mistake[] = [
         heard.findLast(({ order }) => order !== null)?.order ??
         retreat,
     },
-    shownBy: [4, lie(ana, 'GL1', { to: [eva] }), lie(ana, 'GL3', { to: [ida] })],
+    shownBy: [5, lie(ana, 'GL1', { to: [leo] }), lie(ana, 'GL3', { to: [ida] }), slow(ana, leo, 750)],
   },
   {
     name: 'own-copy-left-out',
@@ -85,6 +86,7 @@ export const mistakes: readonly Mistake[] = [
     seenIn: 'BG5',
     switches: ['signed'],
     replaced: { isInTime: () => true },
+    shownBy: [3, lie(ana, 'GL1', { to: [ben] }), slow(ana, ben, 2_150)],
   },
   {
     name: 'one-witness',
@@ -98,14 +100,15 @@ export const mistakes: readonly Mistake[] = [
     title: 'A lieutenant times round 2 before the others have begun',
     seenIn: 'BG7',
     replaced: { speakersNeeded: () => 0 },
+    shownBy: [4, lie(ana, 'GL4', { to: [] }), slow(ana, eva, 3_000), slow(ana, ida, 3_000)],
   },
 ];
 
 export const bugs = mistakes.map(({ replaced, shownBy, ...mistake }): GeneralsBug => {
-  const [nodes, ...lies] = shownBy ?? [];
+  const [nodes, ...lies] = shownBy;
   return {
     ...{ ...mistake, breaks: 'safety' },
-    scripts: nodes ? [attackWith(mistake.title, nodes, [...(mistake.switches ?? [])], lies)] : [],
+    scripts: [attackWith(mistake.title, nodes, [...(mistake.switches ?? [])], lies)],
     create: (context) => createReplica(context, { ...rules, ...replaced }),
   };
 });

@@ -72,7 +72,7 @@ const lateTimer = 'byzantine late';
 
 /** Each message waits for another share of the time that all rounds take. */
 const late: Kind['begin'] = (behaviour, liar) => {
-  const round = roundTicks(liar.timing, liar.state);
+  const round = roundTicks(liar.state);
   const held = new Map<string, Effects>();
   let count = 0;
   const edit = editSends<OrderMessage, GeneralsNote>(halfOf(behaviour, liar), (message, to) => {

@@ -4,7 +4,7 @@ import { quietWorld, stepsAt, type Action, type Script } from '../../checking/sc
 import { attack } from '../rules.ts';
 
 const names = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa'];
-export const [ana, ben, eva, ida] = [0, 1, 2, 3];
+export const [ana, ben, eva, ida, leo] = [0, 1, 2, 3, 4];
 
 export const lie = (machine: number, what: string, more: Partial<Behaviour> = {}): Action => ({
   type: 'turn',
@@ -33,7 +33,7 @@ const accomplices = [
   lie(ana, 'GL5', { to: [eva], with: [ben] }),
   lie(ben, 'GL5', { to: [eva], with: [ana] }),
 ];
-const slow = (from: number, to: number): Action => ({ type: 'clog', from, to, ticks: 4_000 });
+export const slow = (from: number, to: number, ticks = 4_000): Action => ({ type: 'clog', from, to, ticks });
 
 export const threeGenerals = attackWith('Three generals, and one lies', 3, [], [lie(ben, 'GL2')]);
 export const fourGenerals = attackWith('A fourth general', 4, [], [lie(ben, 'GL2')]);

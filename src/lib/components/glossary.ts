@@ -171,8 +171,18 @@ export const glossary: readonly Word[] = [
     'In a fork, honest replicas have committed different commands at the same place.',
   ),
   word(
+    'commander',
+    'whom-do-you-believe',
+    'The commander is the general who gives the order; it may lie like any other.',
+  ),
+  word(
+    'lieutenant',
+    'whom-do-you-believe',
+    'A lieutenant is a general who gets the order, and compares it with what the others got.',
+  ),
+  word(
     'instance',
-    'one-list',
+    'whom-do-you-believe',
     'An instance is one run of a protocol that decides a single value; the next one starts afresh.',
   ),
   word('block', 'is-it-final', 'A block holds some commands and names the block before it.'),

@@ -184,7 +184,7 @@ function play(
     if (at === Infinity || (!isHealed && at > end.until)) break;
     const step = playback.runNext();
     if (step) steps.push(step);
-    if (isHealed && playback.convergence === null) break;
+    if ((isHealed || step?.type === 'heal') && playback.convergence === null) break;
   }
   let { violation } = watch;
   const judged = violation === null && simulation.isChecked;

@@ -16,6 +16,10 @@ const pictures: Readonly<Record<string, Partial<Picture>>> = {
   hotstuff: { closeUp: () => import('./hotstuff/ChainedTree.svelte'), progress },
   jolteon: { closeUp: () => import('./hotstuff/JolteonTree.svelte'), progress },
   basichotstuff: { closeUp: () => import('./hotstuff/BasicTree.svelte'), progress },
+  generals: {
+    closeUp: () => import('./generals/Reports.svelte'),
+    mine: () => import('./generals/MyOrders.svelte'),
+  },
 };
 
 export function screenOf(name: ProtocolName): ProtocolScreen {

@@ -1,0 +1,106 @@
+/** One instance among real cores, where a function decides what the liars say. Every honest message is in time. */
+import type { ReplicaId } from '../../contract/ids.ts';
+import type { Event } from '../../contract/replica.ts';
+import { profiles } from '../../contract/timing.ts';
+import { canonical } from '../../kit/encoding.ts';
+import type { OrderMessage } from '../messages.ts';
+import { createReplica, type General } from '../replica.ts';
+import { commander, rules, type Heard, type Order, type Path, type Rules } from '../rules.ts';
+
+/** A message on its way. */
+export interface Said {
+  readonly path: Path;
+  readonly to: number;
+  readonly order: Order;
+}
+
+export interface Situation {
+  readonly n: number;
+  readonly switches?: readonly string[];
+  readonly order: Order;
+  readonly liars: readonly number[];
+  /** What a liar says instead of an honest message. Empty: nothing. */
+  readonly lie: (honest: Said) => readonly Order[];
+  /** Replaced in all generals. */
+  readonly rules?: Partial<Rules>;
+}
+
+export interface Result {
+  /** By general; `null` if it never began. */
+  readonly decisions: readonly (Order | null)[];
+  readonly heard: readonly (readonly Heard[])[];
+  readonly messages: readonly Said[];
+  /** Those of `messages` with a false signature. A host refuses them before its core sees them. */
+  readonly forged: readonly Said[];
+  /** IC1: the honest lieutenants differ. IC2: they disobey an honest commander. */
+  readonly broken: 'IC1' | 'IC2' | null;
+}
+
+export function play(situation: Situation): Result {
+  const { n, switches = [], order, liars, lie } = situation;
+  const voters = Array.from({ length: n }, (_, i) => `${i}` as ReplicaId);
+  const context = { voters, switches, timing: profiles.fast };
+  const used = { ...rules, ...situation.rules };
+  const generals = voters.map((self) => createReplica({ ...context, self }, used));
+  const inbox: [number, Event<OrderMessage>][] = [
+    [commander, { type: 'operate', operation: { type: 'propose', instance: 1, value: order } }],
+  ];
+  const alarms = new Map<number, { readonly at: number; readonly timer: string }>();
+  const [messages, forged]: [Said[], Said[]] = [[], []];
+  const signed = new Set<string>();
+  let now = 0;
+
+  function send(from: number, to: number, honest: OrderMessage): void {
+    const said = { path: honest.path.join(''), to, order: honest.order };
+    for (const told of liars.includes(from) ? lie(said) : [said.order]) {
+      const chain = honest.chain.map((one) => ({ ...one, body: { ...one.body, order: told } }));
+      const texts = chain.map(({ signer, body }) => signer + canonical(body));
+      if (!liars.includes(from)) signed.add(texts.at(-1) ?? '');
+      messages.push({ ...said, order: told });
+      // Liars share their keys.
+      const isValid = texts.every((text) => liars.includes(Number(text[0])) || signed.has(text));
+      const message = { ...honest, order: told, chain };
+      if (isValid) inbox.push([to, { type: 'receive', from: `${from}` as ReplicaId, message }]);
+      else forged.push({ ...said, order: told });
+    }
+  }
+
+  while (inbox.length > 0) {
+    for (const [self, event] of inbox) {
+      for (const effect of (generals[self] as General).step(event)) {
+        if (effect.type === 'send') for (const to of effect.to) send(self, +to, effect.message);
+        if (effect.type === 'setTimer') alarms.set(self, { ...effect, at: now + effect.ticksMin });
+        if (effect.type === 'cancelTimer') alarms.delete(self);
+      }
+    }
+    inbox.length = 0;
+    now = Math.min(...[...alarms.values()].map(({ at }) => at));
+    for (const [self, { at, timer }] of alarms) {
+      if (at === now) inbox.push([self, { type: 'timeout', timer }]);
+    }
+  }
+
+  const instances = generals.map(({ state }) => state.instances[0]);
+  const decisions = instances.map((one) => one?.decision ?? null);
+  const heard = instances.map((one) => one?.heard ?? []);
+  const honest = decisions.filter((_, i) => i !== commander && !liars.includes(i));
+  const isDisobeyed = !liars.includes(commander) && honest.some((one) => one !== order);
+  const broken = isDisobeyed ? 'IC2' : new Set(honest).size > 1 ? 'IC1' : null;
+  return { decisions, heard, messages, forged, broken };
+}
+
+/** Every way in which these liars can choose from `words` for each of their messages, with both orders. */
+export function* situationsOf(
+  base: Pick<Situation, 'n' | 'switches' | 'liars' | 'rules'>,
+  words: readonly (readonly Order[])[],
+): Generator<Situation> {
+  const keyOf = ({ path, to }: Said): string => `${path} ${to}`;
+  const all = play({ ...base, order: 0, lie: ({ order }) => [order] }).messages;
+  const keys = all.filter(({ path }) => base.liars.includes(Number(path.at(-1)))).map(keyOf);
+  for (const order of [0, 1] as const) {
+    for (let choice = 0; choice < words.length ** keys.length; choice++) {
+      const digit = (said: Said) => Math.floor(choice / words.length ** keys.indexOf(keyOf(said)));
+      yield { ...base, order, lie: (said) => words[digit(said) % words.length] ?? [] };
+    }
+  }
+}

@@ -1,0 +1,73 @@
+<script lang="ts">
+  import { allRules, caseWords, type TriedRule } from '../../view/generals/exhibit.ts';
+
+  /** All rules that a lieutenant of three generals could follow, and how each fails. */
+  let rules = $state.raw<readonly TriedRule[]>([]);
+  const failed = $derived(rules.filter(({ failures }) => failures > 0).length);
+</script>
+
+<section aria-label="All rules">
+  <h2>Is there a better rule for three?</h2>
+  <p>
+    You can hear four different things, and do one of two in each case. That makes 16 rules. A good
+    rule must work whatever the liar says.
+  </p>
+  <p>
+    <button type="button" onclick={() => (rules = rules.length === 0 ? allRules() : [])}>
+      {rules.length === 0 ? 'Try all 16 rules' : 'Hide the rules'}
+    </button>
+    <strong role="status">{rules.length > 0 ? `${failed} of ${rules.length} fail.` : ''}</strong>
+  </p>
+  {#if rules.length > 0}
+    <table class="small">
+      <thead>
+        <tr>
+          {#each caseWords as [own, reported], i (i)}
+            <th scope="col">Ana: <b>{own}</b><br />Ben: <b>{reported}</b></th>
+          {/each}
+          <th scope="col">Fails if</th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each rules as { does, how }, i (i)}
+          <tr>
+            {#each does as word, k (k)}<td class={word}>{word}</td>{/each}
+            <td class="tone-fail how">{how}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  {/if}
+</section>
+
+<style>
+  strong {
+    margin-left: var(--s2);
+  }
+
+  table {
+    border-collapse: collapse;
+    line-height: 1.2;
+  }
+
+  th {
+    font-weight: 400;
+  }
+
+  th,
+  td {
+    padding: var(--s1);
+    text-align: left;
+    border-bottom: 1px solid var(--line);
+  }
+
+  .attack {
+    font-weight: 650;
+    background: var(--sunken);
+  }
+
+  .how {
+    width: 38%;
+    font-size: var(--t-xs);
+  }
+</style>

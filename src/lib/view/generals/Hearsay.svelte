@@ -1,0 +1,89 @@
+<script lang="ts">
+  import type { Heard } from '#protocols/generals/rules.ts';
+  import { namesOn, quote } from './words.ts';
+
+  /** What one general heard. The commander's own words are solid, and reports about them dashed. */
+  interface Props {
+    readonly heard: readonly (Heard & { readonly isForged?: boolean })[];
+    readonly names: readonly string[];
+    readonly isSigned: boolean;
+  }
+  const { heard, names, isSigned }: Props = $props();
+</script>
+
+<ul aria-label="What you heard">
+  {#each heard as one, i (i)}
+    {@const sender = namesOn(one.path, names).at(-1) ?? ''}
+    <li>
+      <i aria-hidden="true">{[...sender][0]}</i>
+      <p class:hearsay={one.path.length > 1}>
+        <span class="small soft">{sender}{one.path.length === 1 ? ', who gives the order' : ''}</span>
+        <strong>{quote(one, names)}</strong>
+        {#if isSigned}
+          <span class="small tone-{one.isForged ? 'fail' : 'ok'}">
+            {one.isForged ? `✗ not signed by ${names[0]}` : `✓ signed by ${names[0]}`}
+          </span>
+        {/if}
+      </p>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    gap: var(--s2);
+    align-content: start;
+    container-type: inline-size;
+  }
+
+  li {
+    display: flex;
+    gap: var(--s2);
+    align-items: center;
+  }
+
+  i {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 40px;
+    height: 40px;
+    font-style: normal;
+    font-weight: 700;
+    background: var(--raised);
+    border: 1.5px solid var(--ink);
+    border-radius: 50%;
+  }
+
+  p {
+    display: grid;
+    flex: 1;
+    padding: var(--s1) var(--s3);
+    background: var(--raised);
+    border: 2px solid var(--ink);
+    border-radius: var(--radius);
+  }
+
+  strong {
+    font-size: var(--t-l);
+  }
+
+  .hearsay {
+    border: 1.5px dashed var(--line-strong);
+  }
+
+  @container (max-width: 240px) {
+    i {
+      display: none;
+    }
+
+    p {
+      padding: var(--s1) var(--s2);
+    }
+
+    strong {
+      font-size: inherit;
+    }
+  }
+</style>

@@ -1,0 +1,153 @@
+/** The generals with hosts, disks, clocks and signatures. */
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { stepsAt, type Action, type Script } from '#protocols/checking/schedule.ts';
+import { summarySchema } from '#protocols/contract/summary.ts';
+import { profiles } from '#protocols/contract/timing.ts';
+import type { OrderMessage } from '#protocols/generals/messages.ts';
+import { generals } from '#protocols/generals/protocol.ts';
+import { createReplica } from '#protocols/generals/replica.ts';
+import { instancesMax } from '#protocols/generals/setting.ts';
+import * as schedules from '#protocols/generals/testing/schedules.ts';
+import { say } from '#protocols/kit/signed.ts';
+import { Random } from '#lib/simulator/random.ts';
+import { runScript, runSeed } from '#lib/simulator/run.ts';
+import { countsAt } from '#lib/view/world/measures.ts';
+import { played } from '../../view/world/played.ts';
+import { harnessOf } from '../fixtures/harnesses.ts';
+import { r, roster } from '../fixtures/ids.ts';
+
+const { ana, ben, eva, ida, attackWith, lie, slow } = schedules;
+const harness = harnessOf('generals');
+
+/** The first decision of each general, the violated invariant, and the places of the convicted. */
+async function endOf(script: Script) {
+  const { last, story } = await played(script);
+  const decisions = last.replicas.map(({ summary }) => summary?.instances?.past[0]?.decision);
+  const convicted = last.convictions.map(({ accused, kind }) => `${kind} ${story.name(accused)}`);
+  return [decisions.map((one) => one ?? '-').join(''), story.violation?.id, ...convicted];
+}
+
+const andThen = (script: Script, at: number, ...actions: Action[]): Script => ({
+  ...script,
+  steps: [...script.steps, ...stepsAt(at, ...actions)],
+});
+const honest = attackWith('', 4, [], []);
+const crash = (machine: number): Action => ({ type: 'crash', machine, write: 'lost' });
+
+test.each<[string, Script, (string | undefined)[]]>([
+  ['[BGS1] [GL2] one liar defeats three', schedules.threeGenerals, ['110', 'BGI2']],
+  ['[BGS3] but not four', schedules.fourGenerals, ['1111', undefined]],
+  ['[GL1] oral orders convict nobody', attackWith('', 4, [], [lie(ana, 'GL1')]), ['1000', undefined]],
+  ['[GL3] two tell the third', attackWith('', 4, [], [lie(ana, 'GL3', { to: [ida] })]), ['1111', undefined]],
+  ['[GL4] silence', attackWith('', 4, [], [lie(ben, 'GL4')]), ['1111', undefined]],
+  ['[BGS7] [E1] two signed orders convict', schedules.twoOrders, ['100', undefined, 'E1 Ana']],
+  ['[BG5] a forged order is refused', attackWith('', 3, ['signed'], [lie(ben, 'GL2')]), ['111', undefined]],
+  ['[BGS8] [GL5] two liars win in two rounds', schedules.lastRound, ['1001', 'BGI1', 'E1 Ana']],
+  ['[BGS8] but not in three', schedules.oneMoreRound, ['1000', undefined, 'E1 Ana']],
+  ['[BGS9] one slow link is like one liar', attackWith('', 4, [], [slow(ana, ben)]), ['1111', undefined]],
+  ['[BGS9] two are too many', schedules.slowNetwork, ['1110', 'BGI2']],
+  ['[BGS9] among three, so is one', attackWith('', 3, [], [slow(ana, ben)]), ['100', 'BGI2']],
+])('%s', async (_, script, expected) => {
+  expect(await endOf(script)).toEqual(expected);
+});
+
+test('[K2] generals who all crash in round 2 repeat their words, and decide', async () => {
+  const all = [ana, ben, eva, ida];
+  const crashed = andThen(honest, 250, ...all.map(crash), { type: 'dropAll' });
+  const restarts = all.map((machine): Action => ({ type: 'restart', machine }));
+  expect(await endOf(andThen(crashed, 900, ...restarts))).toEqual(['1111', undefined]);
+});
+
+test('an order that nobody heard does not stop the next one', async () => {
+  const cut: Action = { type: 'cut', from: [ana], to: [eva, ida], bothWays: true };
+  const mend: Action = { type: 'mend', from: [ana], to: [eva, ida] };
+  const next: Action = { type: 'propose', machine: ana, value: 0 };
+  const { last } = await played(andThen(attackWith('', 4, [], [cut]), 3_000, mend, next));
+  expect(last.replicas.map(({ summary }) => summary?.commitIndex)).toEqual([2, 2, 2, 2]);
+});
+
+test.each([
+  [4, [], 9],
+  [7, ['two-liars'], 156],
+  [7, ['signed', 'two-liars'], 36],
+])('[BGI4] the screen measures %i generals with %j at %i messages', async (n, switches, all) => {
+  const timeline = await played(attackWith('', n, switches, []));
+  expect(countsAt(timeline, timeline.last)).toMatchObject({ decisions: 1, all });
+});
+
+test.each(harness.bugs)('its schedule finds the bug $name, and nothing without it', (bug) => {
+  const script = bug.scripts[0] as Script;
+  expect(runScript({ harness, bug }, script).violation?.id).toMatch(/^BGI/);
+  expect(runScript({ harness }, script).violation).toBeNull();
+});
+
+test.each([
+  [4, []],
+  [7, ['two-liars']],
+  [3, ['signed']],
+  [4, ['signed', 'two-liars']],
+])('[V1] %i generals with %j keep their invariants in random runs', (nodes, switches) => {
+  for (let seed = 1; seed <= 12; seed++) {
+    const mode = seed % 2 ? 'safety' : 'liveness';
+    const told = { seed, nodes, switches, mode, eventsMax: 50 * nodes, liars: 'tolerated' } as const;
+    expect(runSeed({ harness }, told).violation).toBeNull();
+  }
+});
+
+describe('a lieutenant', () => {
+  const lieutenant = (switches: string[] = []) =>
+    createReplica({ self: r(1), voters: roster(7), timing: profiles.fast, switches });
+  const oral = (path: number[], instance = 1): OrderMessage => {
+    return { type: 'ORDER', instance, order: 1, path, chain: [] };
+  };
+  const notesOn = (general: ReturnType<typeof lieutenant>, from: number, message: OrderMessage) =>
+    general
+      .step({ type: 'receive', from: r(from), message })
+      .flatMap((effect) => (effect.type === 'note' ? effect.note.note : []));
+
+  test.each([
+    [2, [2]],
+    [2, [0, 3]],
+    [2, [0, 1, 2]],
+    [2, [0, 2, 2]],
+    [2, [0, 8, 2]],
+    [0, []],
+  ])('[BG1] refuses from %i the path %j', (from, path) => {
+    expect(notesOn(lieutenant(['two-liars']), from, oral(path))).toEqual(['orderRefused']);
+  });
+
+  test('[BG8] refuses a third general on the path if there are two rounds', () => {
+    expect(notesOn(lieutenant(), 2, oral([0, 3, 2]))).toEqual(['orderRefused']);
+  });
+
+  test('[BG5] refuses a chain that does not cover its order, instance and signers', () => {
+    const body = { kind: 'ORDER', instance: 1, order: 1, before: [] } as const;
+    const second = say(r(2), { ...body, before: [0] });
+    const chains = [
+      [say(r(0), body), second],
+      [],
+      [say(r(2), body), second],
+      [say(r(0), { ...body, order: 0 as const }), second],
+      [say(r(0), { ...body, instance: 2 }), second],
+      [say(r(0), body), say(r(2), body)],
+    ];
+    const notes = chains.map((chain) => notesOn(lieutenant(['signed']), 2, { ...oral([0, 2]), chain }));
+    expect(notes.flat()).toEqual(['heard', ...Array(5).fill('orderRefused')]);
+  });
+
+  test('[K11] [K12] keeps a bounded state, whatever the others send', () => {
+    const general = lieutenant(['two-liars']);
+    const random = new Random(1, 'flood');
+    for (let i = 0; i < 6_000; i++) {
+      const path = [0, ...random.shuffle([2, 3, 4, 5, 6]).slice(0, random.between(0, 2))];
+      const instance = random.between(1, random.pick([40, 2 ** 30]));
+      notesOn(general, path.at(-1) as number, oral(path, instance));
+      if (i % 5 === 0) general.step({ type: 'timeout', timer: random.pick(['round', 'round-2']) });
+    }
+    const { instances, waiting } = general.state;
+    expect(instances).toHaveLength(instancesMax);
+    expect(Math.max(...waiting.map(({ length }) => length))).toBeLessThanOrEqual(160);
+    v.parse(summarySchema(generals.detail), generals.summarize(general.state));
+  });
+});

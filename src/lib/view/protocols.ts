@@ -20,6 +20,10 @@ const pictures: Readonly<Record<string, Partial<Picture>>> = {
     closeUp: () => import('./benor/Votes.svelte'),
     mine: () => import('./benor/MyCoin.svelte'),
   },
+  generals: {
+    closeUp: () => import('./generals/Reports.svelte'),
+    mine: () => import('./generals/MyOrders.svelte'),
+  },
   commoncoin: {
     closeUp: () => import('./commoncoin/Rounds.svelte'),
     mine: () => import('./commoncoin/MyShare.svelte'),

@@ -1,7 +1,8 @@
 import { act, input, together, unexpected, type Lesson, type Seen } from '#lib/lesson/lesson.ts';
 
 const [tea, soup] = [input(0), input(1)];
-const coinsIn = ({ events }: Seen) => events('coinOpened').map(({ coin }) => (coin ? 'soup' : 'tea'));
+const coinsIn = ({ events }: Seen) =>
+  events('coinOpened').map(({ coin }) => (coin ? 'soup' : 'tea'));
 
 export const oneCoinForAll: Lesson = {
   id: 'one-coin-for-all',
@@ -22,7 +23,8 @@ export const oneCoinForAll: Lesson = {
       look: 'decision',
       waits: 'the votes of round 1',
       until: ({ events }) => events('valuesFixed').length >= 4,
-      result: () => 'All four have voted. Only now may they give their shares: nobody can change the votes any more.',
+      result: () =>
+        'All four have voted. Only now may they give their shares: nobody can change the votes any more.',
     },
     {
       title: 'One share',
@@ -85,7 +87,8 @@ export const oneCoinForAll: Lesson = {
       settles: true,
       result: ({ L, A, B, events }) => {
         const [value, ...others] = [L, A, B].map(({ decisions }) => decisions[0]);
-        if (others.some((other) => other !== value)) return unexpected('They have decided differently.');
+        if (others.some((other) => other !== value))
+          return unexpected('They have decided differently.');
         const round = Math.max(...events('instanceDecided').map(({ phase }) => Number(phase)));
         return `{L}, {A} and {B} have decided ${value} in round ${round}, without a leader and without a timeout.`;
       },

@@ -50,7 +50,8 @@ const terms: Terms = {
     return { message, letters: letter, name: message, means: `its sender ${does}` };
   }),
   dots: [{ shape: 'request', heavy: false, means: 'Asks for lost messages' }],
-  says: ({ name }) => letters.find(([message]) => message === name)?.[2] ?? 'asks for lost messages',
+  says: ({ name }) =>
+    letters.find(([message]) => message === name)?.[2] ?? 'asks for lost messages',
   timers: { [timers.again]: { does: 'Ask for lost messages' } },
 };
 
@@ -59,7 +60,8 @@ const kinds = [doubleVote, falseShare];
 export const commonCoin: Protocol<CoinMessage, CoinState, CoinNote> = {
   name: 'commoncoin',
   title: 'Common coin',
-  promise: 'No leader and no timeout, and some may lie. All see the same coin, but nobody sees it early.',
+  promise:
+    'No leader and no timeout, and some may lie. All see the same coin, but nobody sees it early.',
   terms,
   instances,
   version: 1,

@@ -154,7 +154,8 @@ function settle(core: Core): void {
       decide(state, open.decided.value, roundIn(open), core.effects);
     }
     let isOver = false;
-    for (const one of state.agreements.values()) isOver ||= one.isHalted && one.instance >= instance;
+    for (const one of state.agreements.values())
+      isOver ||= one.isHalted && one.instance >= instance;
     if (!isOver) return;
     state.roundsEnded += state.open.phase;
     leave(core, instance + 1);
@@ -165,7 +166,8 @@ function leave({ state, effects }: Core, next: number): void {
   moveTo(state, next, effects);
   const first = next - limits.instancesKept;
   if (first <= 1) return;
-  for (const instance of state.agreements.keys()) if (instance < first) state.agreements.delete(instance);
+  for (const instance of state.agreements.keys())
+    if (instance < first) state.agreements.delete(instance);
   const range = { from: agreementKey(0), to: agreementKey(first) };
   effects.push({ type: 'persist', writes: [{ type: 'deleteRange', ...range }] });
 }
@@ -182,7 +184,11 @@ function onTimeout(core: Core): void {
 function askAgain(core: Core): void {
   const { state, self, voters } = core;
   const to = voters.filter((id) => id !== self);
-  core.effects.push({ type: 'send', to, message: { type: 'AGAIN', instance: state.open.instance } });
+  core.effects.push({
+    type: 'send',
+    to,
+    message: { type: 'AGAIN', instance: state.open.instance },
+  });
   arm(core);
 }
 

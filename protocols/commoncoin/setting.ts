@@ -8,7 +8,8 @@ export const withoutConf: Switch = {
   name: 'without-conf',
   title: 'Without CONF, as published in 2014',
   gives: 'A round has three steps instead of four.',
-  costs: 'A liar who controls the network sees the coin too early, and can prevent a decision for ever.',
+  costs:
+    'A liar who controls the network sees the coin too early, and can prevent a decision for ever.',
 };
 
 export const fixedCoins: Switch = {

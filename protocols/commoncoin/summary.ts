@@ -82,7 +82,11 @@ function progressOf({ self, voters }: CoinState, agreement: Agreement | undefine
   const { bvals, auxes, confs, shares } = round;
   const n = voters.length;
   const f = faultsTolerated(n);
-  const tally = (name: string, needed: number, of: (id: ReplicaId) => readonly Bit[] | undefined) => {
+  const tally = (
+    name: string,
+    needed: number,
+    of: (id: ReplicaId) => readonly Bit[] | undefined,
+  ) => {
     const votes = voters.flatMap((from) => {
       const said = of(from);
       return said ? { from, value: said.length === 1 ? (said[0] as Bit) : null } : [];

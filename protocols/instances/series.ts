@@ -124,7 +124,10 @@ export function announcersOf({ voters, announced }: Series, decision: Decision):
 }
 
 /** What the protocol knows about the open instance. */
-export type Progress = Pick<InstancesSummary['open'], 'phase' | 'value' | 'tallies' | 'waitsFor' | 'wantsToss'>;
+export type Progress = Pick<
+  InstancesSummary['open'],
+  'phase' | 'value' | 'tallies' | 'waitsFor' | 'wantsToss'
+>;
 
 /** `term` is the phase, and `commitIndex` the newest instance that the replica has decided. */
 export function summarizeSeries(series: Series, progress: Progress): ReplicaSummary {

@@ -193,7 +193,11 @@ export function withoutCertificates<S extends Statement>(
 ): Accountability<S> {
   const { statement, kinds, topicOf } = its;
   const statementsIn = (one: Signed<S>) => [one];
-  const small = { isLarge: () => false, rivalsAmong: () => 'none' as const, areRivals: () => false };
+  const small = {
+    isLarge: () => false,
+    rivalsAmong: () => 'none' as const,
+    areRivals: () => false,
+  };
   const rules = { kinds: watched, statementsIn, topicOf, ...small };
   const because = 'this protocol has no certificates';
   return {

@@ -27,7 +27,9 @@ test('[CC7] [CL3] two true shares open the coin, also after a reload; a false on
   await startEpoch(room);
   await lie(dan.page, 'CL3');
   for (const { page } of room.tabs) {
-    const soup = page.getByRole('group', { name: 'My input' }).getByRole('button', { name: 'soup' });
+    const soup = page
+      .getByRole('group', { name: 'My input' })
+      .getByRole('button', { name: 'soup' });
     await expect(soup).toHaveAttribute('aria-disabled', 'false', { timeout: patienceMs });
     await press(soup);
   }
@@ -50,17 +52,25 @@ test('[CC7] [CL3] two true shares open the coin, also after a reload; a false on
       const own = await ownOf(tab);
       return own?.past.length === 1 || own?.open.phase === round;
     };
-    for (const tab of [ana, ben, cleo]) await expect.poll(() => hasEnded(tab), { timeout: patienceMs }).toBe(true);
-    const coin = await events(cleo.page).getByText(`The coin of round ${round - 1} is open`).innerText();
+    for (const tab of [ana, ben, cleo])
+      await expect.poll(() => hasEnded(tab), { timeout: patienceMs }).toBe(true);
+    const coin = await events(cleo.page)
+      .getByText(`The coin of round ${round - 1} is open`)
+      .innerText();
     if (coin.includes('soup')) break;
     await give(ben);
     await give(cleo);
   }
   for (const tab of [ana, ben, cleo]) {
-    await expect.poll(async () => (await ownOf(tab))?.past[0]?.decision, { timeout: patienceMs }).toBe(1);
+    await expect
+      .poll(async () => (await ownOf(tab))?.past[0]?.decision, { timeout: patienceMs })
+      .toBe(1);
   }
 
-  expect(await verifyTranscript(ana.page)).toMatchObject({ status: 0, report: expect.stringContaining('Dan') as string });
+  expect(await verifyTranscript(ana.page)).toMatchObject({
+    status: 0,
+    report: expect.stringContaining('Dan') as string,
+  });
   const { lives } = await replayed(await saveRun(ana.page));
   expect(lives.map(({ difference }) => difference)).toEqual([null, null, null, null]);
 });

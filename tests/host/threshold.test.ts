@@ -25,7 +25,14 @@ const roster = people.map(({ id, publicKey }) => ({
 }));
 const dealt = deal(roster.map(({ publicKey }) => publicKey));
 const genesis: Genesis = {
-  ...{ version: 1, room: 'ABC234', epoch: 1, protocol: 'pbft', protocolVersion: protocols.pbft.version, roster },
+  ...{
+    version: 1,
+    room: 'ABC234',
+    epoch: 1,
+    protocol: 'pbft',
+    protocolVersion: protocols.pbft.version,
+    roster,
+  },
   ...{ profile: 'fast', deal: dealt, carried: null, bug: null, switches: [], createdAt: 0 },
 };
 const epoch = settingOf(genesis);

@@ -14,17 +14,24 @@ export const honest = [a, b, c];
 export const inputs: readonly Bit[] = [0, 0, 1, 0];
 export const plot = { what: 'CL5', to: [c], with: [], when: null };
 
-export const movesIn = (round: number) => (from: number, to: number, kind: string, value?: Bit): Move => ({
-  from,
-  to,
-  where: value === undefined ? { kind, round } : { kind, round, value },
-});
+export const movesIn =
+  (round: number) =>
+  (from: number, to: number, kind: string, value?: Bit): Move => ({
+    from,
+    to,
+    where: value === undefined ? { kind, round } : { kind, round, value },
+  });
 
 /** Until the liar has f + 1 shares. A and B want `v`. */
 export function beforeTheCoin(round: number, v: Bit): Move[] {
   const move = movesIn(round);
   const w = otherThan(v);
-  const exchange = (kind: string) => [move(a, b, kind), move(b, a, kind), move(liar, a, kind), move(liar, b, kind)];
+  const exchange = (kind: string) => [
+    move(a, b, kind),
+    move(b, a, kind),
+    move(liar, a, kind),
+    move(liar, b, kind),
+  ];
   return [
     move(a, liar, 'BVAL'),
     ...[move(c, a, 'BVAL', w), move(liar, a, 'BVAL', w)],
@@ -40,7 +47,8 @@ export function beforeTheCoin(round: number, v: Bit): Move[] {
 /** C hears only of the value that the coin does not show. */
 export function afterTheCoin(round: number, coin: Bit): Move[] {
   const move = movesIn(round);
-  const from = (kind: string) => [a, b, liar].map((sender) => move(sender, c, kind, otherThan(coin)));
+  const from = (kind: string) =>
+    [a, b, liar].map((sender) => move(sender, c, kind, otherThan(coin)));
   return [...from('BVAL'), ...from('AUX'), move(liar, c, 'CONF'), move(a, c, 'COIN')];
 }
 
@@ -110,6 +118,7 @@ export function lassoOf(...setting: ConstructorParameters<typeof Attack>): Lasso
 /** A coin that never shows the estimate prevents every decision too. So only a loop with all three series counts. */
 export function findLivelock(create: Create): Violation | null {
   if (!Object.values(coinSeries).every((coinOf) => lassoOf(create, coinOf))) return null;
-  const text = 'the same rounds repeat for ever, whatever the coins show, although every honest message arrives';
+  const text =
+    'the same rounds repeat for ever, whatever the coins show, although every honest message arrives';
   return { id: 'CCS1', text };
 }

@@ -27,18 +27,27 @@ function bug(description: Description, change: Partial<Rules> | Around): CoinBug
 
 /** Outside the replica, the coins of all instances have the names of those of the first. */
 const oneNameForAll: Around = (replica) => {
-  const named = (share: Signed<CoinName>, instance: number) => ({ ...share, body: { ...share.body, instance } });
+  const named = (share: Signed<CoinName>, instance: number) => ({
+    ...share,
+    body: { ...share.body, instance },
+  });
   const inside = (event: Event<CoinMessage>): Event<CoinMessage> => {
     const { instance } = replica.state.open;
     if (event.type === 'answer' && event.answer.type === 'coin') {
       return { ...event, answer: { ...event.answer, body: { ...event.answer.body, instance } } };
     }
     if (event.type !== 'receive' || event.message.type !== 'COIN') return event;
-    return { ...event, message: { type: 'COIN', statement: named(event.message.statement, instance) } };
+    return {
+      ...event,
+      message: { type: 'COIN', statement: named(event.message.statement, instance) },
+    };
   };
   const outside = (effect: CoinEffect): CoinEffect => {
     if (effect.type === 'ask' && effect.job.type === 'coin') {
-      return { ...effect, job: { type: 'coin', shares: effect.job.shares.map((one) => named(one, 1)) } };
+      return {
+        ...effect,
+        job: { type: 'coin', shares: effect.job.shares.map((one) => named(one, 1)) },
+      };
     }
     if (effect.type !== 'send' || effect.message.type !== 'COIN') return effect;
     return { ...effect, message: { type: 'COIN', statement: named(effect.message.statement, 1) } };

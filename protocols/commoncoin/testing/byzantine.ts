@@ -50,7 +50,10 @@ const bothValues: Kind = {
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (message.type !== 'BVAL') return send(to, message);
-      return [...send(to, message), ...send(to, messageOf(liar.self, opposite(message.statement.body)))];
+      return [
+        ...send(to, message),
+        ...send(to, messageOf(liar.self, opposite(message.statement.body))),
+      ];
     }),
 };
 
@@ -74,7 +77,8 @@ const twoVotes: Kind = {
 const falseShare: Kind = {
   id: 'CL3',
   title: 'Give a false share of the coin',
-  forecast: () => 'A replica that combines it gets no valid signature, names the liar, and takes another share.',
+  forecast: () =>
+    'A replica that combines it gets no valid signature, names the liar, and takes another share.',
   convictedBy: ['E17'],
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
@@ -89,7 +93,9 @@ const keepShare: Kind = {
   forecast: () => noCoin,
   convictedBy: [],
   begin: (behaviour, liar) =>
-    editSends(victimsOf(behaviour, liar), (message, to) => (message.type === 'COIN' ? [] : send(to, message))),
+    editSends(victimsOf(behaviour, liar), (message, to) =>
+      message.type === 'COIN' ? [] : send(to, message),
+    ),
 };
 
 /** The liar's part in CCS1. The network's part is in `attack.ts`. */
@@ -107,7 +113,11 @@ const lookFirst: Kind = {
     const rounds = new Map<string, Map<ReplicaId, Signed<CoinName>>>();
     const tell = (to: readonly ReplicaId[], ...bodies: AgreementStatement[]) =>
       bodies.flatMap((body): CoinEffect[] => send(to, messageOf(self, body)));
-    const votes = ({ instance, round }: CoinName, value: Bit, values: Bit[]): AgreementStatement[] => [
+    const votes = (
+      { instance, round }: CoinName,
+      value: Bit,
+      values: Bit[],
+    ): AgreementStatement[] => [
       { kind: 'AUX', instance, round, value },
       { kind: 'CONF', instance, round, values },
     ];
@@ -125,7 +135,11 @@ const lookFirst: Kind = {
       }
       if (known) return [];
       const both = ([0, 1] as const).map((value) => ({ ...name, kind: 'BVAL' as const, value }));
-      return [...tell([...early, ...late], ...both), ...tell(early, ...votes(name, 0, [0, 1])), ...tell([self], name)];
+      return [
+        ...tell([...early, ...late], ...both),
+        ...tell(early, ...votes(name, 0, [0, 1])),
+        ...tell([self], name),
+      ];
     };
     const silent = editSends<CoinMessage, CoinNote>([...early, ...late], (message, to) =>
       message.type === 'AGAIN' ? send(to, message) : [],
@@ -137,7 +151,9 @@ const lookFirst: Kind = {
         return [...effects, ...tell(late, ...votes(event.answer.body, other, [other]))];
       }
       if (event.type !== 'receive' || event.message.type === 'AGAIN') return effects;
-      return event.message.type === 'DECIDED' ? effects : [...effects, ...hear(event.message.statement)];
+      return event.message.type === 'DECIDED'
+        ? effects
+        : [...effects, ...hear(event.message.statement)];
     };
   },
 };
@@ -145,7 +161,10 @@ const lookFirst: Kind = {
 const falseDecision: Kind = {
   id: 'CL6',
   title: 'Claim that the other value is decided',
-  forecast: upToF('Nobody believes fewer than f + 1 such claims.', 'The honest replicas believe the liars.'),
+  forecast: upToF(
+    'Nobody believes fewer than f + 1 such claims.',
+    'The honest replicas believe the liars.',
+  ),
   convictedBy: ['E2'],
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {

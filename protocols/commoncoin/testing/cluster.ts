@@ -67,7 +67,11 @@ export class Cluster {
     const kind = behaviours.find(({ id }) => id === behaviour.what);
     if (!kind) throw new Error(`no such lie: ${behaviour.what}`);
     const born = this.#contextOf(i);
-    const context = { ...born, another: () => this.#options.create(born), durable: () => new Map() };
+    const context = {
+      ...born,
+      another: () => this.#options.create(born),
+      durable: () => new Map(),
+    };
     this.replicas[i] = byzantine(this.#at(i), { kind, behaviour, context, viewOf: () => 0 });
     this.#liars.add(i);
   }
@@ -92,7 +96,12 @@ export class Cluster {
       const fits = (body: object) =>
         Object.entries(where).every(([field, value]) => Reflect.get(body, field) === value);
       this.deliver(({ message, ...one }) => {
-        return one.from === from && one.to === to && 'statement' in message && fits(message.statement.body);
+        return (
+          one.from === from &&
+          one.to === to &&
+          'statement' in message &&
+          fits(message.statement.body)
+        );
       });
     }
   }
@@ -108,7 +117,11 @@ export class Cluster {
 
   /** Disks, the host's answers and messages to itself take no time. */
   step(i: number, first: Event<CoinMessage>): void {
-    const [replica, self, disk] = [this.#at(i), this.voters[i] as ReplicaId, this.disks[i] ?? new Map()];
+    const [replica, self, disk] = [
+      this.#at(i),
+      this.voters[i] as ReplicaId,
+      this.disks[i] ?? new Map(),
+    ];
     const isHonest = !this.#liars.has(i);
     const events = [first];
     for (const event of events) {
@@ -117,7 +130,9 @@ export class Cluster {
       for (const effect of effects) {
         for (const write of effect.type === 'persist' ? effect.writes : []) {
           if (write.type === 'put') disk.set(write.key, write.value);
-          else for (const key of disk.keys()) if (key >= write.from && key < write.to) disk.delete(key);
+          else
+            for (const key of disk.keys())
+              if (key >= write.from && key < write.to) disk.delete(key);
         }
         if (effect.type === 'ask' && effect.job.type === 'coin') {
           const { shares } = effect.job;
@@ -145,6 +160,12 @@ export class Cluster {
   #contextOf(i: number): ReplicaContext {
     const { voters } = this;
     const { switches = [] } = this.#options;
-    return { self: voters[i] as ReplicaId, voters, timing: profiles.fast, service: new Service(), switches };
+    return {
+      self: voters[i] as ReplicaId,
+      voters,
+      timing: profiles.fast,
+      service: new Service(),
+      switches,
+    };
   }
 }

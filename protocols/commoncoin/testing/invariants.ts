@@ -55,20 +55,25 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
         const { bound } = this.#seen(note);
         const isLate = note.values.length === 1 && bound === null;
         if (isLate && !state.switches.includes(withoutConf.name)) {
-          add('CCI5', `singles out a value in ${where(note)}, chosen after its coin could be known`);
+          add(
+            'CCI5',
+            `singles out a value in ${where(note)}, chosen after its coin could be known`,
+          );
         }
       }
       if (note.note === 'coinOpened') {
         const seen = this.#seen(note);
         const name = event.type === 'answer' && coinNameIn(event.answer);
         if (!name || where(name) !== where(note)) add('CC10', `uses an old coin in ${where(note)}`);
-        if ((seen.coin ??= note.coin) !== note.coin) add('CC10', `has its own coin in ${where(note)}`);
+        if ((seen.coin ??= note.coin) !== note.coin)
+          add('CC10', `has its own coin in ${where(note)}`);
       }
     }
     if (event.type === 'receive' && event.message.type === 'BVAL') {
       checkBvals(state, event.message.statement.body, add);
     }
-    if (state.agreements.size > 2 * limits.instancesKept + 1) add('K11', 'keeps too many instances');
+    if (state.agreements.size > 2 * limits.instancesKept + 1)
+      add('K11', 'keeps too many instances');
     return found;
   }
 
@@ -112,7 +117,8 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
   #singleOut(at: InRound, [value, other]: readonly Bit[], add: Add): void {
     if (value === undefined || other !== undefined) return;
     const seen = this.#seen(at);
-    if ((seen.single ??= value) !== value) add('CCI4', `singles out a second value in ${where(at)}`);
+    if ((seen.single ??= value) !== value)
+      add('CCI4', `singles out a second value in ${where(at)}`);
   }
 }
 

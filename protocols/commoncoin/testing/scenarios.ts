@@ -63,8 +63,16 @@ export const scenarios: readonly Scenario[] = [
             'Ida pushes',
             'Ida lets Eva hear only of tea. But Eva needs three CONF messages, and those of Ana and Ben name soup too. So she waits.',
           ),
-          after(3, 'All equal', 'Eva has both values too, and takes the coin. All three want soup, and Ida cannot split them again.'),
-          after(9, 'Decided', 'The coin of round 2 showed tea, so they kept soup and went on. The coin of round 3 shows soup: all three decide it.'),
+          after(
+            3,
+            'All equal',
+            'Eva has both values too, and takes the coin. All three want soup, and Ida cannot split them again.',
+          ),
+          after(
+            9,
+            'Decided',
+            'The coin of round 2 showed tea, so they kept soup and went on. The coin of round 3 shows soup: all three decide it.',
+          ),
         ],
       },
     ],
@@ -81,8 +89,16 @@ export const scenarios: readonly Scenario[] = [
         bug: 'decides-without-coin',
         stops: [
           onlyTea,
-          after(2, 'The coin', 'Ana decides tea. But the others have counted Ida’s CONF with both values, so they take the coin: soup.'),
-          after(3, 'Two decisions', 'Ana is cut off. The other three all want soup, and decide it.'),
+          after(
+            2,
+            'The coin',
+            'Ana decides tea. But the others have counted Ida’s CONF with both values, so they take the coin: soup.',
+          ),
+          after(
+            3,
+            'Two decisions',
+            'Ana is cut off. The other three all want soup, and decide it.',
+          ),
         ],
       },
       {
@@ -90,8 +106,16 @@ export const scenarios: readonly Scenario[] = [
         bug: null,
         stops: [
           onlyTea,
-          after(2, 'The coin', 'The others have counted Ida’s CONF with both values, so they take the coin: soup. Ana keeps tea, but does not decide it.'),
-          after(3, 'One decision', 'Ana is cut off. The other three decide soup. Ana has decided nothing, so she can still follow them.'),
+          after(
+            2,
+            'The coin',
+            'The others have counted Ida’s CONF with both values, so they take the coin: soup. Ana keeps tea, but does not decide it.',
+          ),
+          after(
+            3,
+            'One decision',
+            'Ana is cut off. The other three decide soup. Ana has decided nothing, so she can still follow them.',
+          ),
         ],
       },
     ],
@@ -107,9 +131,21 @@ export const scenarios: readonly Scenario[] = [
         title: '',
         bug: null,
         stops: [
-          after(1, 'Four shares', 'All have sent their shares, but none has arrived. Each replica has only its own, and one share opens nothing.'),
-          after(2, 'No signature', 'Ana combines her share with Ida’s, and gets no valid signature. So she checks both. Ida has signed her false share, which convicts her.'),
-          after(3, 'Open', 'Ana takes Ben’s share instead. Any two true shares give the same coin. It shows soup, so all decide soup.'),
+          after(
+            1,
+            'Four shares',
+            'All have sent their shares, but none has arrived. Each replica has only its own, and one share opens nothing.',
+          ),
+          after(
+            2,
+            'No signature',
+            'Ana combines her share with Ida’s, and gets no valid signature. So she checks both. Ida has signed her false share, which convicts her.',
+          ),
+          after(
+            3,
+            'Open',
+            'Ana takes Ben’s share instead. Any two true shares give the same coin. It shows soup, so all decide soup.',
+          ),
         ],
       },
     ],

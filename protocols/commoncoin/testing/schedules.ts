@@ -1,10 +1,23 @@
 /** Scripts in which the network delivers single messages while time stands still. */
-import { quietWorld, stepsAt, type Action, type Script, type World } from '../../checking/schedule.ts';
+import {
+  quietWorld,
+  stepsAt,
+  type Action,
+  type Script,
+  type World,
+} from '../../checking/schedule.ts';
 import type { Bit } from '../../contract/instances.ts';
 import { afterTheCoin, beforeTheCoin, inputs, movesIn, plot, theRest } from './attack.ts';
 import type { Move } from './cluster.ts';
 
-const world: World = { ...quietWorld, pace: 'fast', seed: 17, nodes: 4, clients: 4, names: ['Ana', 'Ben', 'Eva', 'Ida'] };
+const world: World = {
+  ...quietWorld,
+  pace: 'fast',
+  seed: 17,
+  nodes: 4,
+  clients: 4,
+  names: ['Ana', 'Ben', 'Eva', 'Ida'],
+};
 /** The first coins of this seed. */
 export const coins: readonly Bit[] = [1, 0, 1, 0];
 const [ana, ben, eva, ida] = [0, 1, 2, 3];
@@ -43,11 +56,22 @@ const move = movesIn(1);
 const to = (receiver: number, kind: string, senders: readonly number[], value?: Bit): Move[] =>
   senders.map((sender) => move(sender, receiver, kind, value));
 const among = (all: readonly number[], kind: string, value?: Bit): Move[] =>
-  all.flatMap((receiver) => to(receiver, kind, all.filter((one) => one !== receiver), value));
+  all.flatMap((receiver) =>
+    to(
+      receiver,
+      kind,
+      all.filter((one) => one !== receiver),
+      value,
+    ),
+  );
 
 /** Ana and Ben want tea, Eva and Ida soup. Ana ends the round with tea alone, the others with both values. */
 export const onlyAnaHasTea: readonly Move[][] = [
-  [...among([eva, ben, ana], 'BVAL', 0), ...among([ana, ben, eva], 'AUX'), ...to(ana, 'CONF', [ben, eva])],
+  [
+    ...among([eva, ben, ana], 'BVAL', 0),
+    ...among([ana, ben, eva], 'AUX'),
+    ...to(ana, 'CONF', [ben, eva]),
+  ],
   [
     ...among([ben, eva, ida], 'BVAL', 1),
     ...to(ida, 'BVAL', [ben, eva], 0),
@@ -59,10 +83,14 @@ export const onlyAnaHasTea: readonly Move[][] = [
 ];
 
 /** Nobody lies, and the coin shows soup. */
-export const aloneWithTea = scriptOf('Only tea is left: why not decide it?', proposing([0, 0, 1, 1]), [
-  ...onlyAnaHasTea.map(oneByOne),
-  [[{ type: 'cut', from: [ana], to: [ben, eva, ida], bothWays: true }, { type: 'unfreeze' }]],
-]);
+export const aloneWithTea = scriptOf(
+  'Only tea is left: why not decide it?',
+  proposing([0, 0, 1, 1]),
+  [
+    ...onlyAnaHasTea.map(oneByOne),
+    [[{ type: 'cut', from: [ana], to: [ben, eva, ida], bothWays: true }, { type: 'unfreeze' }]],
+  ],
+);
 
 /** CL3. All want soup, and the first share that Ana gets is Ida's. */
 export const falseShare = scriptOf(

@@ -214,7 +214,9 @@ export const glossary: readonly Word[] = [
 ];
 
 const byForm = new Map(
-  glossary.flatMap((one) => [one.name, `${one.name}s`, ...one.also].map((form) => [form.toLowerCase(), one])),
+  glossary.flatMap((one) =>
+    [one.name, `${one.name}s`, ...one.also].map((form) => [form.toLowerCase(), one]),
+  ),
 );
 /** Also matches quotations, so that words inside them are left alone: people wrote those. */
 const forms = new RegExp(

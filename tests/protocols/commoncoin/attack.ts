@@ -6,8 +6,10 @@ import type { Bit } from '#protocols/contract/instances.ts';
 import { Random } from '#lib/simulator/random.ts';
 
 const [runs, roundsMax, roundsShown] = [200, 40, 6];
-const coinsOf = (seed: number) => (round: number) => new Random(seed, `coin/${round}`).between(0, 1) as Bit;
-const wordFor = (value: Bit | null): string => (value === null ? '–' : instances.values[value]).padEnd(4);
+const coinsOf = (seed: number) => (round: number) =>
+  new Random(seed, `coin/${round}`).between(0, 1) as Bit;
+const wordFor = (value: Bit | null): string =>
+  (value === null ? '–' : instances.values[value]).padEnd(4);
 
 for (const switches of [[withoutConf.name], []]) {
   console.log(switches.length > 0 ? 'Without CONF' : '\nWith CONF');
@@ -15,7 +17,9 @@ for (const switches of [[withoutConf.name], []]) {
   while (shown.round < roundsShown && !shown.isDecided) {
     const before = shown.estimates.map(wordFor).join(' ');
     const end = shown.play() === null ? ': decided' : '';
-    console.log(`  round ${shown.round}: they want ${before}, the coin shows ${wordFor(coinsOf(1)(shown.round))}${end}`);
+    console.log(
+      `  round ${shown.round}: they want ${before}, the coin shows ${wordFor(coinsOf(1)(shown.round))}${end}`,
+    );
   }
   const decided: number[] = [];
   for (let seed = 1; seed <= runs; seed++) {
@@ -28,7 +32,9 @@ for (const switches of [[withoutConf.name], []]) {
   console.log(`  ${decided.length} of ${runs} runs decide within ${roundsMax} rounds${after}`);
   for (const [name, coinOf] of Object.entries(coinSeries)) {
     const lasso = lassoOf(createReplica, coinOf, switches);
-    const end = lasso && `the state after round ${lasso.stem + 1} returns after round ${lasso.stem + 1 + lasso.loop}, so it loops for ever`;
+    const end =
+      lasso &&
+      `the state after round ${lasso.stem + 1} returns after round ${lasso.stem + 1 + lasso.loop}, so it loops for ever`;
     console.log(`  coins ${name}: ${end ?? 'no loop, it decides'}`);
   }
 }

@@ -17,7 +17,11 @@ const made: Cluster[] = [];
 afterEach(() => expect(made.splice(0).flatMap(({ violations }) => violations)).toEqual([]));
 
 /** @param coins by round; the last one repeats */
-function clusterOf(inputs: readonly Bit[], coins: readonly Bit[], more: Partial<Options> = {}): Cluster {
+function clusterOf(
+  inputs: readonly Bit[],
+  coins: readonly Bit[],
+  more: Partial<Options> = {},
+): Cluster {
   const coinOf: Options['coinOf'] = ({ round }) => coins[Math.min(round, coins.length) - 1] ?? 0;
   const cluster = new Cluster({ create: createReplica, coinOf, ...more });
   inputs.forEach((value, i) => cluster.propose(i, value));
@@ -25,10 +29,15 @@ function clusterOf(inputs: readonly Bit[], coins: readonly Bit[], more: Partial<
   return cluster;
 }
 
-const seeded = (seed: number) => (round: number) => new Random(seed, `coin/${round}`).between(0, 1) as Bit;
+const seeded = (seed: number) => (round: number) =>
+  new Random(seed, `coin/${round}`).between(0, 1) as Bit;
 const lie = (what: string, to: number[] | null = null) => ({ what, to, with: [], when: null });
-const without = (i: number) => ({ from, to }: Packet) => from !== i && to !== i;
-const roundOf = ({ message }: Packet) => ('statement' in message ? message.statement.body.round : 0);
+const without =
+  (i: number) =>
+  ({ from, to }: Packet) =>
+    from !== i && to !== i;
+const roundOf = ({ message }: Packet) =>
+  'statement' in message ? message.statement.body.round : 0;
 
 function flow(cluster: Cluster, passes: (packet: Packet) => boolean = () => true): void {
   while (cluster.deliver(passes));
@@ -55,10 +64,13 @@ function askAgain(cluster: Cluster, ...places: number[]): void {
 }
 
 describe('[CCS1] the attack', () => {
-  test.each(Object.entries(coinSeries))('loops without CONF, and not with it: coins %s', (_, coinOf) => {
-    expect(lassoOf(createReplica, coinOf, [withoutConf.name])).not.toBeNull();
-    expect(lassoOf(createReplica, coinOf)).toBeNull();
-  });
+  test.each(Object.entries(coinSeries))(
+    'loops without CONF, and not with it: coins %s',
+    (_, coinOf) => {
+      expect(lassoOf(createReplica, coinOf, [withoutConf.name])).not.toBeNull();
+      expect(lassoOf(createReplica, coinOf)).toBeNull();
+    },
+  );
 
   test('without CONF nobody decides in 100 rounds, although every honest message of a round arrives', () => {
     const attack = new Attack(createReplica, seeded(1), [withoutConf.name]);
@@ -78,7 +90,9 @@ describe('[CCS1] the attack', () => {
       expect(attack.estimates).toEqual([1, 1, 1].map(coinOf));
       do attack.play();
       while (coinOf(attack.round) !== coinOf(1) && !attack.isDecided);
-      expect(decisions(attack.cluster).slice(0, 3)).toEqual(Array(3).fill(`${coinOf(1)} in ${attack.round}`));
+      expect(decisions(attack.cluster).slice(0, 3)).toEqual(
+        Array(3).fill(`${coinOf(1)} in ${attack.round}`),
+      );
     }
   });
 });
@@ -148,14 +162,17 @@ test('[CCS6] [CCI3] in any order and with any lie, all accept the same values an
     for (let i = 0; i < liars; i++) cluster.turn(i, lie(`CL${random.pick([1, 2, 4, 5, 6])}`));
     for (let i = 0; i < n; i++) cluster.propose(i, random.between(0, 1) as Bit);
     shuffle(cluster, random);
-    const values = decisions(cluster).slice(liars).map((text) => text[0]);
+    const values = decisions(cluster)
+      .slice(liars)
+      .map((text) => text[0]);
     expect(values).toEqual(Array(n - liars).fill(values[0] === '0' ? '0' : '1'));
   }
 });
 
 test('[CCI3] a value that one replica accepts with the liar’s help reaches all, also after their CONF', () => {
   const cluster = clusterOf([0, 1, 1], [1]);
-  for (const to of [0, 1, 2]) hears(cluster, to, 3, { kind: 'BVAL', instance: 1, round: 1, value: 1 });
+  for (const to of [0, 1, 2])
+    hears(cluster, to, 3, { kind: 'BVAL', instance: 1, round: 1, value: 1 });
   flow(cluster, ({ message }) => message.type !== 'COIN');
   // Replica 0 wants 0, and the liar makes replica 1 pass that on.
   hears(cluster, 1, 3, { kind: 'BVAL', instance: 1, round: 1, value: 0 });
@@ -174,12 +191,16 @@ test('[CC9] one replica has decided and stopped, one has crashed: its DECIDED le
 test('[CCI6] [K2] after a restart a replica repeats its AUX, although it now accepts the other value first', () => {
   const cluster = clusterOf([0], [0]);
   const bvals = (value: Bit) =>
-    [1, 2, 3].forEach((from) => hears(cluster, 0, from, { kind: 'BVAL', instance: 1, round: 1, value }));
+    [1, 2, 3].forEach((from) =>
+      hears(cluster, 0, from, { kind: 'BVAL', instance: 1, round: 1, value }),
+    );
   bvals(0);
   cluster.packets = [];
   cluster.start(0);
   bvals(1);
-  const auxes = cluster.packets.flatMap(({ message }) => (message.type === 'AUX' ? message.statement.body.value : []));
+  const auxes = cluster.packets.flatMap(({ message }) =>
+    message.type === 'AUX' ? message.statement.body.value : [],
+  );
   expect(auxes).toEqual([0, 0, 0]);
 });
 
@@ -195,23 +216,27 @@ test('[CC12] all restart in the middle of a round, and every message is lost: th
   }
 });
 
-test.each([3, 9, 10, 30])('[CC13] a replica that has missed %i instances takes part in the next', (missed) => {
-  const cluster = clusterOf([], [1]);
-  for (let instance = 1; instance <= missed; instance++) {
-    for (const i of [0, 1, 2]) cluster.propose(i, 1);
-    flow(cluster, without(3));
-  }
-  cluster.packets = [];
-  askAgain(cluster, 3);
-  flow(cluster);
-  expect(cluster.replicas[3]?.state.open.instance).toBe(missed + 1);
-  expect(cluster.disks[0]?.size).toBeLessThanOrEqual(limits.instancesKept + 1);
-});
+test.each([3, 9, 10, 30])(
+  '[CC13] a replica that has missed %i instances takes part in the next',
+  (missed) => {
+    const cluster = clusterOf([], [1]);
+    for (let instance = 1; instance <= missed; instance++) {
+      for (const i of [0, 1, 2]) cluster.propose(i, 1);
+      flow(cluster, without(3));
+    }
+    cluster.packets = [];
+    askAgain(cluster, 3);
+    flow(cluster);
+    expect(cluster.replicas[3]?.state.open.instance).toBe(missed + 1);
+    expect(cluster.disks[0]?.size).toBeLessThanOrEqual(limits.instancesKept + 1);
+  },
+);
 
 test('[K11] a liar can neither fill the memory nor make a replica repeat itself without end', () => {
   const cluster = clusterOf([1], [1]);
   for (let instance = 1; instance <= 40; instance++) {
-    for (let round = 1; round <= 40; round++) hears(cluster, 0, 3, { kind: 'AUX', instance, round, value: 0 });
+    for (let round = 1; round <= 40; round++)
+      hears(cluster, 0, 3, { kind: 'AUX', instance, round, value: 0 });
     hears(cluster, 0, 3, { kind: 'DECIDED', instance, round: 1, value: 0 });
   }
   const { agreements, open } = cluster.replicas[0]?.state ?? {};
@@ -228,7 +253,10 @@ test('[CC11] with fixed coins, equal inputs are decided by round 2 without any s
   for (const value of [0, 1] as const) {
     const cluster = clusterOf(Array<Bit>(4).fill(value), [], { switches: [fixedCoins.name] });
     flow(cluster, ({ message }) => message.type !== 'COIN' && message.type !== 'CONF');
-    expect([decisions(cluster), cluster.packets]).toEqual([Array(4).fill(`${value} in ${2 - value}`), []]);
+    expect([decisions(cluster), cluster.packets]).toEqual([
+      Array(4).fill(`${value} in ${2 - value}`),
+      [],
+    ]);
   }
 });
 
@@ -240,7 +268,12 @@ test('[CC7] by hand, f shares open nothing, not even after an AGAIN, and f + 1 o
   give(0);
   askAgain(cluster, 0, 1, 2, 3);
   flow(cluster);
-  expect(cluster.voters.map((_, i) => cluster.summary(i).instances?.open.wantsToss)).toEqual([undefined, true, true, true]);
+  expect(cluster.voters.map((_, i) => cluster.summary(i).instances?.open.wantsToss)).toEqual([
+    undefined,
+    true,
+    true,
+    true,
+  ]);
   give(1);
   flow(cluster);
   expect(decisions(cluster)).toEqual(Array(4).fill('1 in 1'));

@@ -1,6 +1,12 @@
 /** The agreement with a common coin in the simulator: random faults, counts, the law of its rounds, lies and bugs. */
 import { describe, expect, test } from 'vitest';
-import { quietWorld, stepsAt, type Action, type Script, type World } from '#protocols/checking/schedule.ts';
+import {
+  quietWorld,
+  stepsAt,
+  type Action,
+  type Script,
+  type World,
+} from '#protocols/checking/schedule.ts';
 import type { CoinNote } from '#protocols/commoncoin/events.ts';
 import type { CoinMessage } from '#protocols/commoncoin/messages.ts';
 import { counts } from '#protocols/commoncoin/summary.ts';
@@ -25,7 +31,10 @@ function play(steps: Script['steps'], until: number, world: Partial<World> = {})
     }
   };
   const script = { title: '', protocol: 'commoncoin', bug: null, steps, until };
-  const outcome = runScript({ harness, trace }, { ...script, world: { ...quietWorld, nodes: 4, ...world } });
+  const outcome = runScript(
+    { harness, trace },
+    { ...script, world: { ...quietWorld, nodes: 4, ...world } },
+  );
   expect(outcome.violation).toBeNull();
   return { ...outcome, sent, notes };
 }
@@ -46,34 +55,42 @@ test.each([
   expect(decided).toBeGreaterThan(12);
 });
 
-test.each([4, 7, 10])('a round takes 5n(n − 1) messages with both values, else 4n(n − 1): n = %i', (n) => {
-  const inputs = Array.from({ length: n }, (_, i) => (i % 2) as Bit);
-  const { sent, notes } = play(stepsAt(0, ...proposing(inputs)), 250, { nodes: n, seed: 17 });
-  const rounds = Math.max(...notes.map((note) => (note.note === 'instanceDecided' ? note.phase : 0)));
-  const [mixed, equal] = counts.formulas.map(({ perDecision }) => perDecision(n));
-  const countOf = (round: number) => {
-    const found: Record<string, number> = {};
-    for (const message of sent) {
-      if (message.type === 'AGAIN' || message.statement.body.round !== round) continue;
-      found[message.type] = (found[message.type] ?? 0) + 1;
-    }
-    return found;
-  };
-  expect(rounds).toBeGreaterThan(1);
-  expect(countOf(1)).toEqual(mixed);
-  for (let round = 2; round < rounds; round++) expect(countOf(round)).toEqual(equal);
-  expect(countOf(rounds)).toEqual({ ...equal, DECIDED: n * (n - 1) });
-  expect(sent).toHaveLength((4 * rounds + 2) * n * (n - 1));
-});
+test.each([4, 7, 10])(
+  'a round takes 5n(n − 1) messages with both values, else 4n(n − 1): n = %i',
+  (n) => {
+    const inputs = Array.from({ length: n }, (_, i) => (i % 2) as Bit);
+    const { sent, notes } = play(stepsAt(0, ...proposing(inputs)), 250, { nodes: n, seed: 17 });
+    const rounds = Math.max(
+      ...notes.map((note) => (note.note === 'instanceDecided' ? note.phase : 0)),
+    );
+    const [mixed, equal] = counts.formulas.map(({ perDecision }) => perDecision(n));
+    const countOf = (round: number) => {
+      const found: Record<string, number> = {};
+      for (const message of sent) {
+        if (message.type === 'AGAIN' || message.statement.body.round !== round) continue;
+        found[message.type] = (found[message.type] ?? 0) + 1;
+      }
+      return found;
+    };
+    expect(rounds).toBeGreaterThan(1);
+    expect(countOf(1)).toEqual(mixed);
+    for (let round = 2; round < rounds; round++) expect(countOf(round)).toEqual(equal);
+    expect(countOf(rounds)).toEqual({ ...equal, DECIDED: n * (n - 1) });
+    expect(sent).toHaveLength((4 * rounds + 2) * n * (n - 1));
+  },
+);
 
 test('[CCI7] with equal inputs, round r decides with a chance of 2^-r, whatever the order of messages', () => {
   const [instances, ticks] = [400, 1_500];
-  const steps = Array.from({ length: instances }, (_, i) => stepsAt(i * ticks, ...proposing([1, 1, 1, 1]))).flat();
+  const steps = Array.from({ length: instances }, (_, i) =>
+    stepsAt(i * ticks, ...proposing([1, 1, 1, 1])),
+  ).flat();
   const network = { ...quietWorld.network, delayMin: 0, delayMean: 10 };
   const { notes } = play(steps, instances * ticks, { network });
   const rounds = new Map<number, number>();
   for (const note of notes) {
-    if (note.note === 'instanceDecided' && !rounds.has(note.instance)) rounds.set(note.instance, note.phase);
+    if (note.note === 'instanceDecided' && !rounds.has(note.instance))
+      rounds.set(note.instance, note.phase);
   }
   expect(rounds.size).toBe(instances);
   let chiSquare = 0;
@@ -95,7 +112,11 @@ test.each([
   ['CL5', ['E2']],
   ['CL6', ['E2']],
 ])('[%s] one liar of four changes no decision, and leaves the evidence %j', (what, kinds) => {
-  const turn: Action = { type: 'turn', machine: 0, behaviour: { what, to: null, with: [], when: null } };
+  const turn: Action = {
+    type: 'turn',
+    machine: 0,
+    behaviour: { what, to: null, with: [], when: null },
+  };
   const steps = [0, 1, 2, 3].flatMap((i) => stepsAt(2_000 * i, ...proposing([0, 1, 0, 1])));
   const network = { ...quietWorld.network, delayMean: 5 };
   const { commits, lies, forensics } = play([...stepsAt(0, turn), ...steps], 8_000, { network });

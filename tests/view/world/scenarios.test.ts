@@ -30,10 +30,16 @@ const never = (text: string) => RegExp(`(?<![^])(?![^]*${text})`);
 const noDecision = never(' decides ');
 const left = (name: string, values: string, round: number) =>
   RegExp(`^${name} is left with ${values} in round ${round}`);
-const coin = (round: number, side: string) => RegExp(`coin of round ${round} is open: it shows ${side}`);
-const decide = (what: string, ...names: string[]) => names.map((name) => RegExp(`^${name} decides ${what}`));
+const coin = (round: number, side: string) =>
+  RegExp(`coin of round ${round} is open: it shows ${side}`);
+const decide = (what: string, ...names: string[]) =>
+  names.map((name) => RegExp(`^${name} decides ${what}`));
 const unbound = /^Violation: .*after its coin could be known/;
-const idaLooks = said(left('Ana', 'tea and soup', 1), left('Ben', 'tea and soup', 1), coin(1, 'soup'));
+const idaLooks = said(
+  left('Ana', 'tea and soup', 1),
+  left('Ben', 'tea and soup', 1),
+  coin(1, 'soup'),
+);
 const onlyTea = said(left('Ana', 'only tea', 1), noDecision);
 
 const claims: Readonly<Record<string, readonly Claim[]>> = {

@@ -57,7 +57,9 @@
                     {@const { left, coin } = cell}
                     {@const outcome = coin === null ? null : outcomeOf(left, coin)}
                     <span class="soft">
-                      {left.length === 1 ? `only ${left.map(wordFor).join()}` : ['votes', '', 'both'][left.length]}
+                      {left.length === 1
+                        ? `only ${left.map(wordFor).join()}`
+                        : ['votes', '', 'both'][left.length]}
                     </span>
                     {#if outcome}
                       <span class={outcome.verb}>{outcome.verb} {outcome.word}</span>

@@ -28,7 +28,11 @@ export interface EnvelopeView {
 export function envelopeOf(seats: readonly Seat[], known: readonly RoundSummary[]): EnvelopeView {
   const seals = seats.map(({ id, name, mine }): EnvelopeView['seals'][number] => {
     if (known.some((one) => one.falseShares.includes(id))) return { name, mine, share: 'false' };
-    return { name, mine, share: known.some((one) => one.shares.includes(id)) ? 'given' : 'missing' };
+    return {
+      name,
+      mine,
+      share: known.some((one) => one.shares.includes(id)) ? 'given' : 'missing',
+    };
   });
   const opened = known.find(({ coin }) => coin !== null);
   return {
@@ -41,7 +45,8 @@ export function envelopeOf(seats: readonly Seat[], known: readonly RoundSummary[
 }
 
 export function envelopeSentence({ seals, needed, coin, isFixed }: EnvelopeView): string {
-  if (coin !== null) return `The coin ${isFixed ? 'of this round is fixed: it ' : ''}shows ${wordFor(coin)}.`;
+  if (coin !== null)
+    return `The coin ${isFixed ? 'of this round is fixed: it ' : ''}shows ${wordFor(coin)}.`;
   const missing = needed - seals.filter(({ share }) => share === 'given').length;
   if (missing <= 0) return 'Enough shares are on their way.';
   if (missing === needed) return `Any ${needed} shares open the coin.`;
@@ -83,12 +88,18 @@ function bindingOf(honest: readonly RoundSummary[], { isFixed }: EnvelopeView): 
 /** `null` before the first round. */
 export function roundsOf(seats: readonly Seat[]) {
   const details = seats.map(({ summary }) => detailOf(summary));
-  const instance = Math.max(0, ...details.map((one, i) => (seats[i]?.liar ? 0 : (one?.instance ?? 0))));
+  const instance = Math.max(
+    0,
+    ...details.map((one, i) => (seats[i]?.liar ? 0 : (one?.instance ?? 0))),
+  );
   const own = details.map((one) => (one?.instance === instance ? one.rounds : []));
   const numbers = [...new Set(own.flat().map(({ round }) => round))].sort((a, b) => b - a);
   const rows = numbers.map((round) => {
     const cells = own.map((rounds) => rounds.find((one) => one.round === round));
-    const envelope = envelopeOf(seats, cells.filter((cell) => cell !== undefined));
+    const envelope = envelopeOf(
+      seats,
+      cells.filter((cell) => cell !== undefined),
+    );
     const honest = cells.flatMap((cell, i) => (cell && !seats[i]?.liar ? cell : []));
     return { round, cells, envelope, binding: bindingOf(honest, envelope) };
   });

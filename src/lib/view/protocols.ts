@@ -20,6 +20,10 @@ const pictures: Readonly<Record<string, Partial<Picture>>> = {
     closeUp: () => import('./generals/Reports.svelte'),
     mine: () => import('./generals/MyOrders.svelte'),
   },
+  benor: {
+    closeUp: () => import('./benor/Votes.svelte'),
+    mine: () => import('./benor/MyCoin.svelte'),
+  },
 };
 
 export function screenOf(name: ProtocolName): ProtocolScreen {

@@ -92,6 +92,7 @@ export const tossForIt: Lesson = {
       },
     },
   ],
+  more: { title: 'Be the network', href: '#/network' },
   verdict:
     'Coins give progress, not safety. With any coins, the replicas never disagree. With fair ones, they decide sooner or later.',
 };

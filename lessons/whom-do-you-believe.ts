@@ -76,6 +76,7 @@ export const whomDoYouBelieve: Lesson = {
           : unexpected('The lieutenants did not both get two orders.'),
     },
   ],
+  more: { title: 'See both worlds', href: '#/generals' },
   verdict:
     'Without signatures, one liar defeats three generals, but not four. With signatures, three are enough, as long as every honest message is in time.',
 };

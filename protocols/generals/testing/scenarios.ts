@@ -30,7 +30,7 @@ export const scenarios: readonly Scenario[] = [
     'With two orders, both retreat. With signatures, three generals are enough.',
   ]),
   scenario('last-round', schedules.lastRound, 'Ana and Ben both lie. There are two rounds.', [
-    'Ana signed “retreat” for Ben only. Ben shows it to Eva in the last round, so she cannot pass it on.',
+    'Ana signed “retreat” for Ben only. Ben shows it to Eva, but not to Ida. Eva has no round left to pass it on.',
     'Eva retreats, and Ida attacks. Two liars need three rounds, even with signatures.',
   ]),
   scenario('one-more-round', schedules.oneMoreRound, 'Ana and Ben lie again, in three rounds.', [

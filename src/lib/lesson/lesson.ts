@@ -17,6 +17,8 @@ export interface Lesson {
   /** For the facilitator: the wrong belief that it corrects, and a question for the talk afterwards. */
   readonly notes: { readonly belief: string; readonly talk: string };
   readonly steps: readonly [Step & { readonly cluster: Cluster }, ...Step[]];
+  /** A page that shows more. The lesson alone offers it after the verdict. */
+  readonly more?: { readonly title: string; readonly href: string };
   /** What the run has shown, if the result of every step is as expected. */
   readonly verdict: string;
 }

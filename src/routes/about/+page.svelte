@@ -33,6 +33,10 @@
       with n². There are three forms: chained, basic and Jolteon.
     </li>
     <li>
+      The Byzantine generals, who agree on one order although some of them lie. They assume that
+      every honest message arrives within a known time.
+    </li>
+    <li>
       Ben-Or, which decides between two values without a leader or a timeout: its replicas flip
       coins. The book prints only its thresholds for crashes; liars need other ones, and n = 5f + 1
       seats.

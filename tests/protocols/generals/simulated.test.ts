@@ -10,6 +10,7 @@ import { createReplica } from '#protocols/generals/replica.ts';
 import { instancesMax } from '#protocols/generals/setting.ts';
 import * as schedules from '#protocols/generals/testing/schedules.ts';
 import { say } from '#protocols/kit/signed.ts';
+import { playbackOf } from '#lib/simulator/playback.ts';
 import { Random } from '#lib/simulator/random.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { countsAt } from '#lib/view/world/measures.ts';
@@ -38,14 +39,30 @@ const crash = (machine: number): Action => ({ type: 'crash', machine, write: 'lo
 test.each<[string, Script, (string | undefined)[]]>([
   ['[BGS1] [GL2] one liar defeats three', schedules.threeGenerals, ['110', 'BGI2']],
   ['[BGS3] but not four', schedules.fourGenerals, ['1111', undefined]],
-  ['[GL1] oral orders convict nobody', attackWith('', 4, [], [lie(ana, 'GL1')]), ['1000', undefined]],
-  ['[GL3] two tell the third', attackWith('', 4, [], [lie(ana, 'GL3', { to: [ida] })]), ['1111', undefined]],
+  [
+    '[GL1] oral orders convict nobody',
+    attackWith('', 4, [], [lie(ana, 'GL1')]),
+    ['1000', undefined],
+  ],
+  [
+    '[GL3] two tell the third',
+    attackWith('', 4, [], [lie(ana, 'GL3', { to: [ida] })]),
+    ['1111', undefined],
+  ],
   ['[GL4] silence', attackWith('', 4, [], [lie(ben, 'GL4')]), ['1111', undefined]],
   ['[BGS7] [E1] two signed orders convict', schedules.twoOrders, ['100', undefined, 'E1 Ana']],
-  ['[BG5] a forged order is refused', attackWith('', 3, ['signed'], [lie(ben, 'GL2')]), ['111', undefined]],
+  [
+    '[BG5] a forged order is refused',
+    attackWith('', 3, ['signed'], [lie(ben, 'GL2')]),
+    ['111', undefined],
+  ],
   ['[BGS8] [GL5] two liars win in two rounds', schedules.lastRound, ['1001', 'BGI1', 'E1 Ana']],
   ['[BGS8] but not in three', schedules.oneMoreRound, ['1000', undefined, 'E1 Ana']],
-  ['[BGS9] one slow link is like one liar', attackWith('', 4, [], [slow(ana, ben)]), ['1111', undefined]],
+  [
+    '[BGS9] one slow link is like one liar',
+    attackWith('', 4, [], [slow(ana, ben)]),
+    ['1111', undefined],
+  ],
   ['[BGS9] two are too many', schedules.slowNetwork, ['1110', 'BGI2']],
   ['[BGS9] among three, so is one', attackWith('', 3, [], [slow(ana, ben)]), ['100', 'BGI2']],
 ])('%s', async (_, script, expected) => {
@@ -90,10 +107,47 @@ test.each([
 ])('[V1] %i generals with %j keep their invariants in random runs', (nodes, switches) => {
   for (let seed = 1; seed <= 12; seed++) {
     const mode = seed % 2 ? 'safety' : 'liveness';
-    const told = { seed, nodes, switches, mode, eventsMax: 50 * nodes, liars: 'tolerated' } as const;
+    const told = {
+      seed,
+      nodes,
+      switches,
+      mode,
+      eventsMax: 50 * nodes,
+      liars: 'tolerated',
+    } as const;
     expect(runSeed({ harness }, told).violation).toBeNull();
   }
 });
+
+test.each([
+  [4, [], 1],
+  [7, ['two-liars'], 2],
+  [4, ['signed', 'two-liars'], 2],
+])(
+  '[BG7] %i generals with %j all decide alike, or none does, if links take up to Δ',
+  (n, switches, m) => {
+    const all = Array.from({ length: n }, (_, i) => i);
+    for (let seed = 1; seed <= 160 / n; seed++) {
+      const random = new Random(seed, 'links');
+      const some = () => ({ to: all.filter(() => random.chance(500)) });
+      const lies = all
+        .slice(0, m)
+        .flatMap((liar) => ['GL1', 'GL2', 'GL7', 'GL7'].map((what) => lie(liar, what, some())));
+      // Every link takes 100 ms, or 490 of the 500 that are assumed.
+      const faults = { delay: 390, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
+      const links = all.map((machine): Action => {
+        return { type: 'link', machine, peers: some().to, cut: null, faults };
+      });
+      const script = attackWith('', n, switches, [...lies, ...links]);
+      const playback = playbackOf({ ...script, world: { ...script.world, seed } }, harness);
+      const { simulation } = playback;
+      simulation.start();
+      while (playback.next < 60_000) playback.runNext();
+      const ends = all.slice(m).map((i) => simulation.summary(i)?.instances?.past[0]?.decision);
+      expect([simulation.watch.violation, new Set(ends).size]).toEqual([null, 1]);
+    }
+  },
+);
 
 describe('a lieutenant', () => {
   const lieutenant = (switches: string[] = []) =>
@@ -132,7 +186,9 @@ describe('a lieutenant', () => {
       [say(r(0), { ...body, instance: 2 }), second],
       [say(r(0), body), say(r(2), body)],
     ];
-    const notes = chains.map((chain) => notesOn(lieutenant(['signed']), 2, { ...oral([0, 2]), chain }));
+    const notes = chains.map((chain) =>
+      notesOn(lieutenant(['signed']), 2, { ...oral([0, 2]), chain }),
+    );
     expect(notes.flat()).toEqual(['heard', ...Array(5).fill('orderRefused')]);
   });
 

@@ -154,6 +154,34 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['leads 5: pizza | pizza | pizza | soup | soup'],
     [`leads 5: ${Array(5).fill('pizza! soup!').join(' | ')}`, /^Values collide in slot 1/],
   ],
+  'three-generals': [
+    ['leads 2: - | - | -', /Ana tells Eva: “attack”/, /Ben tells Eva: “Ana said: retreat”/],
+    ['leads 2: - | - | -', /Eva decides retreat/, /^Violation/],
+  ],
+  'fourth-general': [
+    [
+      'leads 2: - | - | - | -',
+      /Ben tells Ida: “Ana said: retreat”/,
+      /Eva tells Ida: “Ana said: attack”/,
+    ],
+    ['leads 2: - | - | - | -', /Eva decides attack/, /Ida decides attack/],
+  ],
+  'two-signed-orders': [
+    ['leads 1: - | - | -', /Ben tells Eva: “Ana said: retreat”/, /Ana is convicted/],
+    ['leads 2: - | - | -', /Ben decides retreat/, /Eva decides retreat/],
+  ],
+  'last-round': [
+    ['leads 1: - | - | - | -', /Ben tells Eva: “Ana said: retreat”/],
+    ['leads 2: - | - | - | -', /Eva decides retreat/, /Ida decides attack/, /^Violation/],
+  ],
+  'one-more-round': [
+    ['leads 1: - | - | - | -', /Eva tells Ida: “Ben said: retreat”/],
+    ['leads 3: - | - | - | -', /Eva decides retreat/, /Ida decides retreat/],
+  ],
+  'slow-network': [
+    ['leads 2: - | - | - | -', /Ben misses an order from Ana in round 1/],
+    ['leads 2: - | - | - | -', /Ida misses an order from Eva/, /Ida decides retreat/, /^Violation/],
+  ],
   'never-decided Without a coin': [
     ['- | - | -', /S3 proposes nothing in phase 1/],
     ['- | - | -', /S3 proposes nothing in phase 2/],

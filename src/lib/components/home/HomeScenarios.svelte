@@ -19,6 +19,14 @@
   </p>
 </section>
 
+<section aria-label="An exhibit">
+  <h2><a href="#/generals">Three generals</a></h2>
+  <p class="soft small">
+    Two of them tell you different things, and one lies. Decide what to do, and see why no answer is
+    right.
+  </p>
+</section>
+
 <section aria-label="A game">
   <h2><a href="#/network">You are the network</a></h2>
   <p class="soft small">

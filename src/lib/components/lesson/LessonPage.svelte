@@ -26,6 +26,9 @@
   {#snippet foot()}
     <a class="button quiet" href="#/">All lessons</a>
     {#if view.record}<a class="button quiet" href={alone.link}>Explore this run</a>{/if}
+    {#if view.record && played.lesson.more}
+      <a class="button quiet" href={played.lesson.more.href}>{played.lesson.more.title}</a>
+    {/if}
     <StepButtons
       {view}
       isAlone

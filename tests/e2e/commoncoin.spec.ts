@@ -67,10 +67,8 @@ test('[CC7] [CL3] two true shares open the coin, also after a reload; a false on
       .toBe(1);
   }
 
-  expect(await verifyTranscript(ana.page)).toMatchObject({
-    status: 0,
-    report: expect.stringContaining('Dan') as string,
-  });
+  const { status, report } = await verifyTranscript(ana.page);
+  expect([status, report]).toEqual([0, expect.stringContaining('Dan')]);
   const { lives } = await replayed(await saveRun(ana.page));
   expect(lives.map(({ difference }) => difference)).toEqual([null, null, null, null]);
 });

@@ -1,5 +1,5 @@
 /** The lies of a replica (CL1 to CL6), and those that fit every protocol. */
-import { editSends, halfOf, send, victimsOf } from '../../byzantine/edits.ts';
+import { editSends, halfOf, send as sendAny, victimsOf } from '../../byzantine/edits.ts';
 import { forge, type Mutator } from '../../byzantine/mutator.ts';
 import { pace } from '../../byzantine/pace.ts';
 import { silence } from '../../byzantine/silence.ts';
@@ -19,6 +19,8 @@ import type { CoinEffect } from '../replica.ts';
 import type { CoinState } from '../state.ts';
 
 type Kind = BehaviourKind<CoinMessage, CoinState, CoinNote>;
+
+const send = sendAny<CoinMessage, CoinNote>;
 
 /** A point of the group that is nobody's share: the generator. */
 const nobodysShare =

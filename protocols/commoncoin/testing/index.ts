@@ -3,14 +3,17 @@ import { harnessOf } from '../../checking/harness.ts';
 import { quietWorld } from '../../checking/schedule.ts';
 import { faultsTolerated } from '../../contract/quorum.ts';
 import { milestoneOf } from '../../instances/testing.ts';
+import type { CoinNote } from '../events.ts';
+import type { CoinMessage } from '../messages.ts';
 import { commonCoin } from '../protocol.ts';
+import type { CoinState } from '../state.ts';
 import { findLivelock } from './attack.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
 import { CoinInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 
-export const coinHarness = harnessOf(commonCoin, {
+export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoin, {
   questions: ['AGAIN'],
   bugs,
   scenarios,

@@ -16,13 +16,13 @@ const pictures: Readonly<Record<string, Partial<Picture>>> = {
   hotstuff: { closeUp: () => import('./hotstuff/ChainedTree.svelte'), progress },
   jolteon: { closeUp: () => import('./hotstuff/JolteonTree.svelte'), progress },
   basichotstuff: { closeUp: () => import('./hotstuff/BasicTree.svelte'), progress },
-  benor: {
-    closeUp: () => import('./benor/Votes.svelte'),
-    mine: () => import('./benor/MyCoin.svelte'),
-  },
   generals: {
     closeUp: () => import('./generals/Reports.svelte'),
     mine: () => import('./generals/MyOrders.svelte'),
+  },
+  benor: {
+    closeUp: () => import('./benor/Votes.svelte'),
+    mine: () => import('./benor/MyCoin.svelte'),
   },
   commoncoin: {
     closeUp: () => import('./commoncoin/Rounds.svelte'),

@@ -10,6 +10,7 @@ import { createReplica } from '#protocols/generals/replica.ts';
 import { instancesMax } from '#protocols/generals/setting.ts';
 import * as schedules from '#protocols/generals/testing/schedules.ts';
 import { say } from '#protocols/kit/signed.ts';
+import { playbackOf } from '#lib/simulator/playback.ts';
 import { Random } from '#lib/simulator/random.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { countsAt } from '#lib/view/world/measures.ts';
@@ -117,6 +118,36 @@ test.each([
     expect(runSeed({ harness }, told).violation).toBeNull();
   }
 });
+
+test.each([
+  [4, [], 1],
+  [7, ['two-liars'], 2],
+  [4, ['signed', 'two-liars'], 2],
+])(
+  '[BG7] %i generals with %j all decide alike, or none does, if links take up to Δ',
+  (n, switches, m) => {
+    const all = Array.from({ length: n }, (_, i) => i);
+    for (let seed = 1; seed <= 160 / n; seed++) {
+      const random = new Random(seed, 'links');
+      const some = () => ({ to: all.filter(() => random.chance(500)) });
+      const lies = all
+        .slice(0, m)
+        .flatMap((liar) => ['GL1', 'GL2', 'GL7', 'GL7'].map((what) => lie(liar, what, some())));
+      // Every link takes 100 ms, or 490 of the 500 that are assumed.
+      const faults = { delay: 390, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
+      const links = all.map((machine): Action => {
+        return { type: 'link', machine, peers: some().to, cut: null, faults };
+      });
+      const script = attackWith('', n, switches, [...lies, ...links]);
+      const playback = playbackOf({ ...script, world: { ...script.world, seed } }, harness);
+      const { simulation } = playback;
+      simulation.start();
+      while (playback.next < 60_000) playback.runNext();
+      const ends = all.slice(m).map((i) => simulation.summary(i)?.instances?.past[0]?.decision);
+      expect([simulation.watch.violation, new Set(ends).size]).toEqual([null, 1]);
+    }
+  },
+);
 
 describe('a lieutenant', () => {
   const lieutenant = (switches: string[] = []) =>

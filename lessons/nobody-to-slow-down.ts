@@ -20,7 +20,7 @@ export const nobodyToSlowDown: Lesson = {
     belief: 'To go on without a slow replica, the others need a timeout.',
     talk: 'HoneyBadger sends eleven times the messages of PBFT with four replicas. On which networks is that worth it?',
   },
-  further: {
+  more: {
     title: 'Both side by side',
     href: '#/compare/slow-leader/4/pbft,honeybadger',
   },

@@ -16,9 +16,9 @@ export interface Lesson {
   readonly minutes: number;
   /** For the facilitator: the wrong belief that it corrects, and a question for the talk afterwards. */
   readonly notes: { readonly belief: string; readonly talk: string };
-  /** A page to open after the verdict, for a person who plays alone. */
-  readonly further?: { readonly title: string; readonly href: string };
   readonly steps: readonly [Step & { readonly cluster: Cluster }, ...Step[]];
+  /** A page that shows more. The lesson alone offers it after the verdict. */
+  readonly more?: { readonly title: string; readonly href: string };
   /** What the run has shown, if the result of every step is as expected. */
   readonly verdict: string;
 }

@@ -17,6 +17,18 @@ const pictures: Readonly<Record<string, Partial<Picture>>> = {
   hotstuff: { closeUp: () => import('./hotstuff/ChainedTree.svelte'), progress },
   jolteon: { closeUp: () => import('./hotstuff/JolteonTree.svelte'), progress },
   basichotstuff: { closeUp: () => import('./hotstuff/BasicTree.svelte'), progress },
+  generals: {
+    closeUp: () => import('./generals/Reports.svelte'),
+    mine: () => import('./generals/MyOrders.svelte'),
+  },
+  benor: {
+    closeUp: () => import('./benor/Votes.svelte'),
+    mine: () => import('./benor/MyCoin.svelte'),
+  },
+  commoncoin: {
+    closeUp: () => import('./commoncoin/Rounds.svelte'),
+    mine: () => import('./commoncoin/MyShare.svelte'),
+  },
 };
 
 export function screenOf(name: ProtocolName): ProtocolScreen {

@@ -58,7 +58,7 @@ test.each([
 test('[HBS5] while whoever leads is slow, PBFT only changes views, and HoneyBadger goes on', async () => {
   const href = '#/compare/slow-leader/4/pbft,honeybadger';
   expect(addressOf(comparisonAt(href.replace('#/compare/', '')))).toBe(href);
-  expect(lessonNamed('nobody-to-slow-down')?.further?.href).toBe(href);
+  expect(lessonNamed('nobody-to-slow-down')?.more?.href).toBe(href);
   expect(JSON.stringify(await galleries())).toContain(href);
   const pbft = await measured('pbft', 'slow-leader/4');
   const badger = await measured('honeybadger', 'slow-leader/4');

@@ -36,7 +36,7 @@
       <table style:min-width="{90 + 62 * seats.length}px">
         <thead>
           <tr>
-            <th scope="col" class="first">Round, coin</th>
+            <th scope="col" class="first">Round</th>
             {#each seats as { id, name, liar } (id)}
               <th scope="col">
                 {name}{#if liar}<span class="tone-fail">, lies</span>{/if}
@@ -57,7 +57,9 @@
                     {@const { left, coin } = cell}
                     {@const outcome = coin === null ? null : outcomeOf(left, coin)}
                     <span class="soft">
-                      {left.length === 1 ? `only ${left.map(wordFor).join()}` : ['votes', '', 'both'][left.length]}
+                      {left.length === 1
+                        ? `only ${left.map(wordFor).join()}`
+                        : ['votes', '', 'both'][left.length]}
                     </span>
                     {#if outcome}
                       <span class={outcome.verb}>{outcome.verb} {outcome.word}</span>

@@ -2,8 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { agendas, chapters, lessons } from '#lessons/index.ts';
+import { castOf } from '#lib/lesson/cast.ts';
 import type { Action, Lesson } from '#lib/lesson/lesson.ts';
 import { actionsOf } from '#lib/lesson/run.ts';
+import { r } from '../protocols/fixtures/ids.ts';
 import { play } from './play.ts';
 
 const isFault = (action: Action): boolean => !('send' in action || 'input' in action);
@@ -37,6 +39,19 @@ describe.each(lessons)('$title', { timeout: 60_000 }, (lesson) => {
     const { verdict } = await play(withoutFault(lesson), 1);
     expect(verdict).toMatch(/^This run did not go as the lesson expects/);
   });
+});
+
+test.each([1, 5, 9])('in a room of %i, every role of every lesson gets a player', (length) => {
+  const person = (i: number) => ({ id: r(i), name: `P${i}`, isBot: i >= length });
+  const all = Array.from({ length: 20 }, (_, i) => person(i));
+  const [people, bots] = [all.slice(0, length), all.slice(length)];
+  for (const lesson of lessons) {
+    const cast = castOf(lesson, { people, bots, facilitator: r(0), holder: null, random: () => 0 });
+    expect(
+      cast.filter(({ name }) => !name),
+      lesson.id,
+    ).toEqual([]);
+  }
 });
 
 test('each lesson is one file, and stands in the README under its chapter', () => {

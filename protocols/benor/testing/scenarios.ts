@@ -17,10 +17,13 @@ export const scenarios: readonly Scenario[] = [
     title,
     intro:
       'Two replicas want tea, and one wants soup. The network lets each of them hear the other side first.',
-    script: byHand(title, { nodes: 3 }, [
-      [...flips([1, 1], [1, 1], [0, 1]), ...inputs(0, 0, 1)],
-      ...[1, 2, 3].flatMap(split),
-    ]),
+    script: {
+      ...byHand(title, { nodes: 3 }, [
+        [...flips([1, 1], [1, 1], [0, 1]), ...inputs(0, 0, 1)],
+        ...[1, 2, 3].flatMap(split),
+      ]),
+      bug: 'coin-off',
+    },
     showsPicture: true,
     versions: [
       {
@@ -67,7 +70,7 @@ export const scenarios: readonly Scenario[] = [
     title: oneLiarOfSix.title,
     intro:
       'The book says that Ben-Or tolerates liars, but it prints the thresholds for crashes. Does one liar break them?',
-    script: oneLiarOfSix,
+    script: { ...oneLiarOfSix, bug: 'crash-thresholds-for-liars' },
     showsPicture: true,
     versions: [
       {

@@ -27,7 +27,12 @@ export const mistakes: readonly Mistake[] = [
         heard.findLast(({ order }) => order !== null)?.order ??
         retreat,
     },
-    shownBy: [5, lie(ana, 'GL1', { to: [leo] }), lie(ana, 'GL3', { to: [ida] }), slow(ana, leo, 750)],
+    shownBy: [
+      5,
+      lie(ana, 'GL1', { to: [leo] }),
+      lie(ana, 'GL3', { to: [ida] }),
+      slow(ana, leo, 750),
+    ],
   },
   {
     name: 'own-copy-left-out',

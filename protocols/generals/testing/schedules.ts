@@ -33,7 +33,12 @@ const accomplices = [
   lie(ana, 'GL5', { to: [eva], with: [ben] }),
   lie(ben, 'GL5', { to: [eva], with: [ana] }),
 ];
-export const slow = (from: number, to: number, ticks = 4_000): Action => ({ type: 'clog', from, to, ticks });
+export const slow = (from: number, to: number, ticks = 4_000): Action => ({
+  type: 'clog',
+  from,
+  to,
+  ticks,
+});
 
 export const threeGenerals = attackWith('Three generals, and one lies', 3, [], [lie(ben, 'GL2')]);
 export const fourGenerals = attackWith('A fourth general', 4, [], [lie(ben, 'GL2')]);

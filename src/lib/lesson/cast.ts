@@ -31,7 +31,8 @@ export function castOf(
   const acting = lesson.steps.flatMap(({ acts = [] }) =>
     acts.flatMap(({ who }) => (who === 'all' ? [] : who)),
   );
-  const wanted = [...new Set([...acting, ...roles])];
+  // An act may name roles that exist only in a larger room.
+  const wanted = [...new Set([...acting, ...roles])].filter((role) => roles.includes(role));
   let players = [...people, ...bots].slice(0, roles.length);
   if (hasCards(lesson)) {
     // Among three people or more, the cards stay secret without the help of bots.

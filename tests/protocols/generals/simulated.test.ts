@@ -38,14 +38,30 @@ const crash = (machine: number): Action => ({ type: 'crash', machine, write: 'lo
 test.each<[string, Script, (string | undefined)[]]>([
   ['[BGS1] [GL2] one liar defeats three', schedules.threeGenerals, ['110', 'BGI2']],
   ['[BGS3] but not four', schedules.fourGenerals, ['1111', undefined]],
-  ['[GL1] oral orders convict nobody', attackWith('', 4, [], [lie(ana, 'GL1')]), ['1000', undefined]],
-  ['[GL3] two tell the third', attackWith('', 4, [], [lie(ana, 'GL3', { to: [ida] })]), ['1111', undefined]],
+  [
+    '[GL1] oral orders convict nobody',
+    attackWith('', 4, [], [lie(ana, 'GL1')]),
+    ['1000', undefined],
+  ],
+  [
+    '[GL3] two tell the third',
+    attackWith('', 4, [], [lie(ana, 'GL3', { to: [ida] })]),
+    ['1111', undefined],
+  ],
   ['[GL4] silence', attackWith('', 4, [], [lie(ben, 'GL4')]), ['1111', undefined]],
   ['[BGS7] [E1] two signed orders convict', schedules.twoOrders, ['100', undefined, 'E1 Ana']],
-  ['[BG5] a forged order is refused', attackWith('', 3, ['signed'], [lie(ben, 'GL2')]), ['111', undefined]],
+  [
+    '[BG5] a forged order is refused',
+    attackWith('', 3, ['signed'], [lie(ben, 'GL2')]),
+    ['111', undefined],
+  ],
   ['[BGS8] [GL5] two liars win in two rounds', schedules.lastRound, ['1001', 'BGI1', 'E1 Ana']],
   ['[BGS8] but not in three', schedules.oneMoreRound, ['1000', undefined, 'E1 Ana']],
-  ['[BGS9] one slow link is like one liar', attackWith('', 4, [], [slow(ana, ben)]), ['1111', undefined]],
+  [
+    '[BGS9] one slow link is like one liar',
+    attackWith('', 4, [], [slow(ana, ben)]),
+    ['1111', undefined],
+  ],
   ['[BGS9] two are too many', schedules.slowNetwork, ['1110', 'BGI2']],
   ['[BGS9] among three, so is one', attackWith('', 3, [], [slow(ana, ben)]), ['100', 'BGI2']],
 ])('%s', async (_, script, expected) => {
@@ -90,7 +106,14 @@ test.each([
 ])('[V1] %i generals with %j keep their invariants in random runs', (nodes, switches) => {
   for (let seed = 1; seed <= 12; seed++) {
     const mode = seed % 2 ? 'safety' : 'liveness';
-    const told = { seed, nodes, switches, mode, eventsMax: 50 * nodes, liars: 'tolerated' } as const;
+    const told = {
+      seed,
+      nodes,
+      switches,
+      mode,
+      eventsMax: 50 * nodes,
+      liars: 'tolerated',
+    } as const;
     expect(runSeed({ harness }, told).violation).toBeNull();
   }
 });
@@ -132,7 +155,9 @@ describe('a lieutenant', () => {
       [say(r(0), { ...body, instance: 2 }), second],
       [say(r(0), body), say(r(2), body)],
     ];
-    const notes = chains.map((chain) => notesOn(lieutenant(['signed']), 2, { ...oral([0, 2]), chain }));
+    const notes = chains.map((chain) =>
+      notesOn(lieutenant(['signed']), 2, { ...oral([0, 2]), chain }),
+    );
     expect(notes.flat()).toEqual(['heard', ...Array(5).fill('orderRefused')]);
   });
 

@@ -15,7 +15,9 @@ type Base = Pick<Situation, 'n' | 'switches' | 'rules'>;
 const generals = (n: number) => Array.from({ length: n }, (_, i) => i);
 /** All situations with so many liars anywhere. */
 const everywhere = (base: Base, count: number, said = words): Situation[] =>
-  choicesOf(generals(base.n), count).flatMap((liars) => [...situationsOf({ ...base, liars }, said)]);
+  choicesOf(generals(base.n), count).flatMap((liars) => [
+    ...situationsOf({ ...base, liars }, said),
+  ]);
 const broken = (all: readonly Situation[]) => all.flatMap((one) => play(one).broken ?? []);
 
 /** Two liars who say something random each time. */
@@ -51,7 +53,9 @@ describe('oral orders', () => {
   });
 
   test('[BGS3] [BG7] nobody begins only if the commander speaks to fewer than two', () => {
-    for (const { decisions, messages } of [...situationsOf({ n: 4, liars: [0] }, orSilence)].map(play)) {
+    for (const { decisions, messages } of [...situationsOf({ n: 4, liars: [0] }, orSilence)].map(
+      play,
+    )) {
       const told = messages.filter(({ path }) => path === '0').length;
       expect(decisions.slice(1).map((one) => one !== null)).toEqual(Array(3).fill(told >= 2));
     }
@@ -77,7 +81,10 @@ describe('oral orders', () => {
 
   test('[BGS6] [BG2] two liars defeat six generals in a quarter of drawn runs, and seven never', () => {
     const switches = ['two-liars'];
-    expect(broken(drawn({ n: 6, switches }, 400, orSilence)).length / 400).toBeCloseTo(10_613 / 40_000, 1);
+    expect(broken(drawn({ n: 6, switches }, 400, orSilence)).length / 400).toBeCloseTo(
+      10_613 / 40_000,
+      1,
+    );
     expect(broken(drawn({ n: 7, switches }, 300, orSilence))).toEqual([]);
   });
 });

@@ -23,7 +23,10 @@
         aria-pressed={cost === chosen}
         onclick={() => (chosen = cost)}
       >
-        <span class="small">{cost.liars.length} {cost.liars.length > 1 ? 'liars' : 'liar'} of {cost.n}</span>
+        <span class="small">
+          {cost.liars.length}
+          {cost.liars.length > 1 ? 'liars' : 'liar'} of {cost.n}
+        </span>
         <strong class="number">{cost.messages.toLocaleString('en')}</strong>
         <span class="small">messages</span>
       </button>

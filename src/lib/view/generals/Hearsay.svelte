@@ -17,7 +17,9 @@
     <li>
       <i aria-hidden="true">{[...sender][0]}</i>
       <p class:hearsay={one.path.length > 1}>
-        <span class="small soft">{sender}{one.path.length === 1 ? ', who gives the order' : ''}</span>
+        <span class="small soft">
+          {sender}{one.path.length === 1 ? ', who gives the order' : ''}
+        </span>
         <strong>{quote(one, names)}</strong>
         {#if isSigned}
           <span class="small tone-{one.isForged ? 'fail' : 'ok'}">

@@ -134,7 +134,13 @@ export function costOf(m: number): Cost {
   const n = 3 * m + 1;
   const liars = [ben, 4, 5].slice(0, m);
   const rules = { depthFor: () => m };
-  const { messages, heard, decisions } = play({ n, order: attack, liars, lie: () => [retreat], rules });
+  const { messages, heard, decisions } = play({
+    n,
+    order: attack,
+    liars,
+    lie: () => [retreat],
+    rules,
+  });
   return {
     ...{ n, messages: messages.length, heard: heard[you] ?? [] },
     liars: liars.map((i) => names[i] ?? ''),

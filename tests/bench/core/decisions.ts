@@ -79,10 +79,9 @@ export async function measureHotStuff(options: BenchOptions): Promise<Row[]> {
   return rows;
 }
 
-/** A slot takes ten times the messages of PBFT or more, so it gets a fortieth of the commands. */
+/** A slot takes ten times the messages of PBFT or more, so there is one for each 200 commands. */
 export async function measureHoneyBadger({ repeat, commands }: BenchOptions): Promise<Row[]> {
   const rows: Row[] = [];
-  const options = { repeat, commands: Math.ceil(commands / 40) };
   for (const switches of [[], ['real-coins']]) {
     const core: Make = (n) => new SymbolicCluster({ ...measuredBadger, switches }, n);
     for (const kind of [
@@ -90,7 +89,9 @@ export async function measureHoneyBadger({ repeat, commands }: BenchOptions): Pr
       { n: 4, load: 'batches of 64', how: batches },
       { n: 7, load: 'one request each', how: single },
     ]) {
-      const row = await compare({ core, skeleton: null }, kind, options, warmUp / 40);
+      const { batch } = kind.how;
+      const options = { repeat, commands: Math.ceil(commands / 200) * batch };
+      const row = await compare({ core, skeleton: null }, kind, options, 400 * batch);
       rows.push({ switches: switches.join(), ...row });
     }
   }

@@ -85,7 +85,10 @@ function twoVersions(
       const changed = isOwn(message, liar.self) ? other(message, liar) : null;
       if (!changed) return send(to, message);
       const [first, second] = audiences(to, victims, accomplices);
-      return [...send<BadgerMessage, BadgerNote>(first, message), ...send<BadgerMessage, BadgerNote>(second, changed)];
+      return [
+        ...send<BadgerMessage, BadgerNote>(first, message),
+        ...send<BadgerMessage, BadgerNote>(second, changed),
+      ];
     });
   };
 }

@@ -47,9 +47,9 @@
       threshold signature makes each coin, and the tab that starts the epoch deals its key.
     </li>
     <li>
-      HoneyBadger, which builds a log from such agreements. Every replica proposes an encrypted batch,
-      and no timer decides anything. The tab that starts the epoch deals the keys, so it could read
-      the batches.
+      HoneyBadger, which builds a log from such agreements. Every replica proposes an encrypted
+      batch, and no timer decides anything. The tab that starts the epoch deals the keys, so it
+      could read the batches.
     </li>
     <li>
       Controls for your own replica. You can crash and restart it, pause and wake it, or wipe its

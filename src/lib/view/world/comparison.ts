@@ -305,8 +305,8 @@ class Run {
       const { name, shape } = this.#protocol.summarizeMessage(effect.message);
       for (const to of effect.to.filter((id) => id !== replica)) {
         const purpose = sorter?.sort(to, effect.message);
-const isForDecision = counts?.kinds.some(({ id }) => id === purpose) ?? true;
-this.sent.push({ at, name, kind: `${name} ${shape}`, isForDecision });
+        const isForDecision = counts?.kinds.some(({ id }) => id === purpose) ?? true;
+        this.sent.push({ at, name, kind: `${name} ${shape}`, isForDecision });
       }
     }
   }

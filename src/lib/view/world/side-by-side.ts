@@ -1,7 +1,13 @@
 /** What is compared, as an address, and the table that comes of it. */
 import type { Ticks } from '#protocols/contract/replica.ts';
 import { seconds } from '#protocols/contract/words.ts';
-import { compared, comparedWithLiars, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import {
+  compared,
+  comparedWithLiars,
+  protocolNamed,
+  protocolNames,
+  type ProtocolName,
+} from '#protocols/registry.ts';
 import { linkTo } from '../../simulator/script-link.ts';
 import { delayTicks, faults, type Fault, type Measures, type Messages } from './comparison.ts';
 import { nameIn } from './words.ts';

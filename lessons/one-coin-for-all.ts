@@ -18,7 +18,15 @@ export const oneCoinForAll: Lesson = {
     {
       title: 'Vote',
       cluster: { protocol: 'commoncoin', seats: 4, switches: ['shares-by-hand'] },
-      say: 'All four want soup. A round ends with a coin, and they decide soup only if the coin shows soup too. Each of them holds one share of this coin.',
+      ask: {
+        given:
+          'Four replicas need one coin that shows the same side to all. Each holds a share of it, and one of them may lie.',
+        text: 'How many shares should open the coin?',
+        answers: ['One: then nobody has to wait.', 'Two.', 'All four: then nobody can look first.'],
+        right: 1,
+        why: 'With one share, a liar could look first. With four, a liar could keep the coin closed for ever. Two are one more than the liars have.',
+      },
+      say: 'All four want soup. A round ends with a coin, and they decide soup only if the coin shows soup too.',
       acts: [together(act('all', 'I want soup', soup))],
       look: 'decision',
       waits: 'the votes of round 1',
@@ -28,13 +36,6 @@ export const oneCoinForAll: Lesson = {
     },
     {
       title: 'One share',
-      ask: {
-        given: 'One of the four may lie. {C} wants to see the coin first, and gives a share.',
-        text: 'How many shares should open the coin?',
-        answers: ['One: then nobody has to wait.', 'Two.', 'All four: then nobody can look first.'],
-        right: 1,
-        why: 'With one share, a liar could look first. With four, a liar could keep the coin closed for ever. Two are one more than the liars have.',
-      },
       say: '{C} gives a share.',
       acts: [act('C', 'Give my share', { toss: true })],
       look: 'decision',

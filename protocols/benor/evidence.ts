@@ -43,6 +43,7 @@ export const accountability: Accountability<BenOrStatement> = {
   kinds: rules.kinds,
   statementsIn: rules.statementsIn,
   subjectOf: () => null,
+  wordsFor: (body) => `${wordOf(body)} in ${placeOf(body)}`,
   proposalsIn: () => [],
   createWatch: (verification) => new StatementWatch(rules, verification),
   decidedBy: () => null,

@@ -5,11 +5,9 @@ import type { Protocol } from '../contract/protocol.ts';
 import { faultsTolerated } from '../contract/quorum.ts';
 import type { SizeView, Terms } from '../contract/terms.ts';
 import { instanceTerms } from '../instances/terms.ts';
-import { doubleVote, falseShare, topicOf } from '../kit/agreement/evidence.ts';
-import { statementSchema } from '../kit/agreement/messages.ts';
-import { withoutCertificates } from '../kit/evidence-watch.ts';
 import { sharesNeeded } from '../kit/threshold.ts';
 import { coinEvents, type CoinNote } from './events.ts';
+import { accountability } from './evidence.ts';
 import { messageSchema, type CoinMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
 import { fixedCoins, instances, sharesByHand, withoutConf } from './setting.ts';
@@ -55,8 +53,6 @@ const terms: Terms = {
   timers: { [timers.again]: { does: 'Ask for lost messages' } },
 };
 
-const kinds = [doubleVote, falseShare];
-
 export const commonCoin: Protocol<CoinMessage, CoinState, CoinNote> = {
   name: 'commoncoin',
   title: 'Common coin',
@@ -71,7 +67,7 @@ export const commonCoin: Protocol<CoinMessage, CoinState, CoinNote> = {
   events: coinEvents,
   signed: true,
   isDealt: true,
-  accountability: withoutCertificates({ statement: statementSchema, kinds, topicOf }, [doubleVote]),
+  accountability,
   votersMin: 4,
   votersMax: limits.votersMax,
   quorum,

@@ -40,7 +40,7 @@ test('[CC7] [CL3] two true shares open the coin, also after a reload; a false on
   await expect(myCoin(cleo.page)).toContainText('Dan: false share');
   await expect(myCoin(cleo.page)).toContainText('Round 1: One more share opens the coin.');
   await expect(cleo.page.getByRole('region', { name: 'The coin', exact: true })).toContainText(
-    'Bound: only soup can still be left alone',
+    'Bound: only soup can still be decided',
   );
   await expectAccessible(cleo.page);
 

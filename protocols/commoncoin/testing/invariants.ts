@@ -55,10 +55,7 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
         const { bound } = this.#seen(note);
         const isLate = note.values.length === 1 && bound === null;
         if (isLate && !state.switches.includes(withoutConf.name)) {
-          add(
-            'CCI5',
-            `singles out a value in ${where(note)}, chosen after its coin could be known`,
-          );
+          add('CCI5', `was led to one value in ${where(note)} after its coin could be known`);
         }
       }
       if (note.note === 'coinOpened') {

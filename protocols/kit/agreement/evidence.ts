@@ -16,7 +16,7 @@ export function topicOf(body: AgreementStatement): string {
 /** E2: CC4, CC6 and CC9 allow one of each, and it is durable before it leaves. */
 export const doubleVote: EvidenceKind<Statement> = {
   id: 'E2',
-  title: 'double vote',
+  title: 'two votes in one step',
   convicts(parts) {
     const [a, b] = parts.map(({ body }) => body);
     if (!a || !b || !isOfAgreement(a) || !isOfAgreement(b)) return null;

@@ -23,6 +23,8 @@
             <p class="to" class:second={i > 0}>
               {#if statement.to.length > 0}
                 to <strong>{list(statement.to)}</strong>
+              {:else if !statement.subject && statement.value !== null}
+                {statement.kind}
               {:else}
                 a {statement.subject?.act ?? statement.kind.toLowerCase().replace('-', ' ')}
               {/if}

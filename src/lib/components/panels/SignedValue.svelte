@@ -13,6 +13,8 @@
   {:else}
     <p class="value">{value}</p>
   {/if}
+{:else if value !== null}
+  <p><strong>{value}</strong></p>
 {/if}
 
 <style>

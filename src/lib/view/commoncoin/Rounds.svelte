@@ -25,7 +25,7 @@
             <li class:done={stage === 'bound'}>CONF</li>
             <li class="bound" class:done={stage === 'bound'}>Bound</li>
           {/if}
-          <li class:done={stage !== 'voting' && !envelope.isFixed}>Shares</li>
+          <li class:done={envelope.seals.some(({ share }) => share === 'given')}>Shares</li>
           <li class:done={envelope.coin !== null}>Coin</li>
         </ol>
         <p role="status"><Explained text="{binding.text} {envelopeSentence(envelope)}" /></p>
@@ -115,6 +115,7 @@
 
   li {
     flex: 1;
+    padding-right: var(--s1);
     color: var(--ink-soft);
     white-space: nowrap;
     border-top: 4px dotted var(--line-strong);

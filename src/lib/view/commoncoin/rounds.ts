@@ -78,10 +78,11 @@ function bindingOf(honest: readonly RoundSummary[], { isFixed }: EnvelopeView): 
     return { stage: 'unbound', text };
   }
   const possible = ([0, 1] as const).filter((value) => counted.every((one) => one.includes(value)));
+  const which = possible.length === 1 ? list(possible.map(wordFor)) : 'one value';
   const what =
     possible.length === 0
-      ? 'nobody can be left with one value, so all take the coin'
-      : `only ${possible.length === 1 ? list(possible.map(wordFor)) : 'one value'} can still be left alone, whatever the coin shows`;
+      ? 'nothing can be decided in this round, and all will take the coin'
+      : `only ${which} can still be decided in this round`;
   return { stage: 'bound', text: `Bound: ${what}.` };
 }
 

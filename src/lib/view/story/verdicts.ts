@@ -38,7 +38,9 @@ export function convictionOf(evidence: Evidence, cast: Cast, reports: Reports): 
 
 function statementOf(statement: Signed, { genesis, name }: Cast, reports: Reports): StatementView {
   const { body, signer, signature, share } = statement;
-  const subject = protocolNamed(genesis.protocol).accountability?.subjectOf(body) ?? null;
+  const { accountability } = protocolNamed(genesis.protocol);
+  const subject = accountability?.subjectOf(body) ?? null;
+  const words = accountability?.wordsFor?.(body) ?? null;
   const report = subject && reports[proposalKey(subject)];
   const receivers = subject?.act === 'proposal' ? (report?.receivers ?? []) : [];
   const to = genesis.roster.filter(({ id }) => id !== signer && receivers.includes(id));
@@ -47,14 +49,14 @@ function statementOf(statement: Signed, { genesis, name }: Cast, reports: Report
     text: wordsOf(share === undefined ? body : { ...body, share }),
     signature,
     subject,
-    value: report ? report.text.replace(/^put (.+?)=/, '$1 = ') || 'no command' : null,
+    value: report ? report.text.replace(/^put (.+?)=/, '$1 = ') || 'no command' : words,
     to: to.map(({ id }) => name(id)),
   };
 }
 
 function storyOf(liar: string, [first, second]: readonly StatementView[]): string {
   if (!first?.value || !second?.value || first.value === second.value) return '';
-  if (first.subject?.place !== second.subject?.place) return '';
+  if (!first.subject || first.subject.place !== second.subject?.place) return '';
   const deed = ({ subject, to, value }: StatementView): string => {
     if (to.length > 0) return `told ${list(to)} “${value}”`;
     return `${subject?.act === 'vote' ? 'voted for' : 'proposed'} “${value}”`;

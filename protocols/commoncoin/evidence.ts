@@ -1,0 +1,18 @@
+/** Evidence: two different votes in one step, or a false share. A decision has no certificate. */
+import { doubleVote, falseShare, topicOf } from '../kit/agreement/evidence.ts';
+import { statementSchema, type AgreementStatement } from '../kit/agreement/messages.ts';
+import { withoutCertificates } from '../kit/evidence-watch.ts';
+import type { Accountability } from '../kit/evidence.ts';
+import { instances } from './setting.ts';
+
+const kinds = [doubleVote, falseShare];
+
+export const accountability: Accountability<AgreementStatement> = {
+  ...withoutCertificates({ statement: statementSchema, kinds, topicOf }, [doubleVote]),
+  wordsFor(body) {
+    const where = `round ${body.round} of instance ${body.instance}`;
+    if (body.kind === 'COIN') return `a share for ${where}`;
+    const values = body.kind === 'CONF' ? body.values : [body.value];
+    return `${values.map((value) => instances.values[value]).join(' and ')} in ${where}`;
+  },
+};

@@ -210,6 +210,22 @@ export const glossary: readonly Word[] = [
     'nobody-to-slow-down',
     'The common subset is the set of batches that all replicas take for one slot: at least n − f of the n.',
   ),
+  word(
+    'height',
+    'locked-in',
+    'A height is a place in the chain: Tendermint decides one after the other, each in one or more rounds.',
+  ),
+  word(
+    'prevote, prevoted',
+    'locked-in',
+    'A prevote is the first vote of a round: for the proposal, or for nothing.',
+  ),
+  word(
+    'precommit, precommitted',
+    'locked-in',
+    'A precommit is the second vote of a round. A quorum of precommits for one value decides it.',
+  ),
+  word('nil', 'locked-in', 'Nil is a vote for nothing: it lets a round end without a decision.'),
   word('block', 'is-it-final', 'A block holds some commands and names the block before it.'),
   word(
     'certificate, certified',
@@ -219,7 +235,7 @@ export const glossary: readonly Word[] = [
   word(
     'lock, locked on',
     'is-it-final',
-    'A replica with a lock on a block votes for no competing block, unless it sees a newer certificate.',
+    'A replica with a lock on a block or a value votes for no competing one, unless it sees a newer quorum of votes for that one.',
   ),
 ];
 

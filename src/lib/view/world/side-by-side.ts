@@ -26,8 +26,8 @@ export interface Comparison {
 
 /** The usual choices, each by the faults that its protocols tolerate. */
 export const presets = [
-  { title: 'Crashes', nodes: 5, protocols: compared },
-  { title: 'Liars', nodes: 4, protocols: comparedWithLiars },
+  { title: 'Against crashes', nodes: 5, protocols: compared },
+  { title: 'Against liars', nodes: 4, protocols: comparedWithLiars },
 ] as const;
 
 /** The numbers of replicas with which all of `protocols` work. */

@@ -61,14 +61,14 @@ export function advanceBroadcast(badger: Badger, proposal: Proposal): void {
   }
   const wanted = proposal.delivered ? null : rules.deliverable(proposal, voters.length);
   if (wanted === proposal.echoed?.digest) deliver(badger, proposal, proposal.echoed);
-  fetch(badger, proposal, wanted);
+  askForBatches(badger, proposal, wanted);
 }
 
 /**
  * HB-3: f + 1 honest replicas have echoed the batch that is `wanted`, so one of them will send it. A replica also asks
  * for any batch that differs from its own copy: two VALs convict their proposer.
  */
-function fetch(badger: Badger, proposal: Proposal, wanted: string | null): void {
+function askForBatches(badger: Badger, proposal: Proposal, wanted: string | null): void {
   const { n, proposer, echoed, echoes, asked } = proposal;
   for (const [id, digest] of echoes) {
     if (digest === echoed?.digest || (digest !== wanted && (!echoed || asked.has(id)))) continue;

@@ -4,7 +4,8 @@ import { stepsAt, type Script } from '#protocols/checking/schedule.ts';
 import * as schedules from '#protocols/zab/testing/schedules.ts';
 import { hunt } from '#lib/simulator/bug-lab.ts';
 import { modes, runScript, runSeed } from '#lib/simulator/run.ts';
-import { faults, measure } from '#lib/view/world/comparison.ts';
+import { measure } from '#lib/view/world/comparison.ts';
+import { faults } from '#lib/view/world/faults.ts';
 import { logsOf, played } from '../../view/world/played.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 

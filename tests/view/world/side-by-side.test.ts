@@ -5,7 +5,8 @@ import { variantNamed } from '#protocols/checking/harness.ts';
 import { compared, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#lib/simulator/playback.ts';
 import { scriptIn } from '#lib/simulator/script-link.ts';
-import { faults, measure, type Measures } from '#lib/view/world/comparison.ts';
+import { measure, type Measures } from '#lib/view/world/comparison.ts';
+import { faults } from '#lib/view/world/faults.ts';
 import { galleries } from '#lib/view/world/scenarios.ts';
 import {
   addressOf,

@@ -2,7 +2,8 @@
   import { list } from '#protocols/contract/words.ts';
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import { pauses } from '../../room/recording/text.ts';
-  import { faults, measure, type Measures } from '../../view/world/comparison.ts';
+  import { measure, type Measures } from '../../view/world/comparison.ts';
+  import { faults } from '../../view/world/faults.ts';
   import { columnOf, comparable, presets, seeds, sizesFor } from '../../view/world/side-by-side.ts';
   import type { Cell, Comparison } from '../../view/world/side-by-side.ts';
   import Choice from '../parts/Choice.svelte';

@@ -9,7 +9,8 @@ import {
   type ProtocolName,
 } from '#protocols/registry.ts';
 import { linkTo } from '../../simulator/script-link.ts';
-import { delayTicks, faults, type Fault, type Measures, type Messages } from './comparison.ts';
+import { delayTicks, type Measures, type Messages } from './comparison.ts';
+import { faults, type Fault } from './faults.ts';
 import { nameIn } from './words.ts';
 
 /** The script writes commands, so it needs a log. */

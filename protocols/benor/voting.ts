@@ -30,9 +30,10 @@ export function send(
 export const othersOf = ({ state: { series } }: BenOr): ReplicaId[] =>
   series.voters.filter((id) => id !== series.self);
 
-/** BO8: a replica that waits for messages asks soon. One without an input only looks for decisions that it missed. */
+/** BO8: a replica that waits for messages asks soon. One that waits for its person only looks for decisions that it missed. */
 export function armStatus({ state, context: { timing }, effects }: BenOr): void {
-  const ticks = state.step === 'input' ? timing.electionTicksMax : 3 * timing.heartbeatTicks;
+  const isIdle = state.step === 'input' || state.step === 'toss';
+  const ticks = isIdle ? timing.electionTicksMax : 3 * timing.heartbeatTicks;
   effects.push({ type: 'setTimer', timer: timers.status, ticksMin: ticks, ticksMax: ticks });
 }
 
@@ -117,6 +118,7 @@ function needValue(benOr: BenOr): void {
   state.step = 'toss';
   effects.push({ type: 'note', note: { note: 'tossAwaited', ...placeOf(state) } });
   armToss(benOr);
+  armStatus(benOr);
 }
 
 export function armToss({ context, effects }: BenOr): void {

@@ -17,22 +17,6 @@
 </script>
 
 {#if open && tally && open.value !== null}
-  <p class="small soft">
-    Phase {open.phase}: {tally.votes.length} of {tally.needed}
-    {isReporting ? 'reports' : 'proposals'} are in.
-  </p>
-  <ul class="small">
-    {#each seats as { id, name } (id)}
-      {@const vote = tally.votes.find(({ from }) => from === id)}
-      <li>
-        <span class="face" class:heard={vote} style:background={vote && eraColour(open.phase, 1)}>
-          {#if vote}<Dish value={vote.value} />{/if}
-        </span>
-        <strong>{id === seat.id ? 'you' : name}</strong>
-        <span class="soft">{vote ? wordOf(vote.value) : 'not heard'}</span>
-      </li>
-    {/each}
-  </ul>
   {#if switches.includes(tossSwitch) || shown !== null}
     <div class="flip">
       <button
@@ -57,6 +41,22 @@
       </p>
     </div>
   {/if}
+  <p class="small soft">
+    Phase {open.phase}: {tally.votes.length} of {tally.needed}
+    {isReporting ? 'reports' : 'proposals'} are in.
+  </p>
+  <ul class="small">
+    {#each seats as { id, name } (id)}
+      {@const vote = tally.votes.find(({ from }) => from === id)}
+      <li>
+        <span class="face" class:heard={vote} style:background={vote && eraColour(open.phase, 1)}>
+          {#if vote}<Dish value={vote.value} />{/if}
+        </span>
+        <strong>{id === seat.id ? 'you' : name}</strong>
+        <span class="soft">{vote ? wordOf(vote.value) : 'not heard'}</span>
+      </li>
+    {/each}
+  </ul>
 {/if}
 
 <style>

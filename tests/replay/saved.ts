@@ -1,4 +1,5 @@
 /** Files of saved runs, made from simulated replicas. */
+import { sharesNeeded } from '#protocols/kit/threshold.ts';
 import { protocols, type ProtocolName } from '#protocols/registry.ts';
 import type { Genesis } from '#lib/room/epoch/genesis.ts';
 import type { LifeLine, RunLine } from '#lib/room/recording/lines.ts';
@@ -16,6 +17,14 @@ export const run: RunLine = {
   missing: [],
 };
 
+/** Has only the form of a deal: a replay takes coins and batches from the recorded answers. */
+function dealFor(n: number): NonNullable<Genesis['deal']> {
+  const zeros = (count: number, digits: number) => Array<string>(count).fill('0'.repeat(digits));
+  const points = zeros(sharesNeeded(n), 192);
+  const commitments = { COIN: points, DECRYPT: points };
+  return { commitments, dealerKey: '0'.repeat(64), sealed: zeros(n, 160) };
+}
+
 function genesisOf(protocol: ProtocolName, { born: [context] }: Life): Genesis {
   return {
     version: 1,
@@ -29,6 +38,7 @@ function genesisOf(protocol: ProtocolName, { born: [context] }: Life): Genesis {
       publicKey: '0'.repeat(64),
       name: `Replica ${i}`,
     })),
+    ...(protocols[protocol].isDealt && { deal: dealFor(context.voters.length) }),
     carried: null,
     bug: null,
     switches: [...(context.switches ?? [])],

@@ -39,7 +39,7 @@ export interface StatementView {
   /** 128 hex digits. */
   readonly signature: string;
   readonly subject: Subject | null;
-  /** The commands of its subject: `lunch = soup`; `null` if no replica has reported them to this screen. */
+  /** The commands of its subject: `lunch = soup`; `null` if no replica has reported them to this screen. Without a subject: its own words. */
   readonly value: string | null;
   /** For a proposal: the names of the replicas that have reported it. */
   readonly to: readonly string[];

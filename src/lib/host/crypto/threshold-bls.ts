@@ -82,6 +82,9 @@ export function deal(publicKeys: readonly string[]) {
 const keyAt = (points: readonly Key[], place: number): Key =>
   points.reduceRight((y, a) => y.multiplyUnsafe(xOf(place)).add(a));
 
+/** A slow replica is asked to repeat its shares. Computing each one again would make it slower still. */
+const sharesKeptMax = 1_024;
+
 /**
  * Makes the shares of the seat at `place`. If its parts do not match the public keys, it throws, and the host halts:
  * otherwise a lying dealer could have the seat convicted of false shares.
@@ -103,9 +106,13 @@ export function dealtTo({ commitments, dealerKey, sealed }: Deal, place: number,
     }
     return parts;
   });
+  const made = new Map<string, string>();
   return (text: string, body: Statement): string => {
     if (!checked) throw new Error('the tab that started this epoch has dealt it a false key');
-    return hashedForShare(text).multiply(checked[secretOf(body)]).toHex();
+    const share = made.get(text) ?? hashedForShare(text).multiply(checked[secretOf(body)]).toHex();
+    made.set(text, share);
+    if (made.size > sharesKeptMax) made.delete(made.keys().next().value as string);
+    return share;
   };
 }
 

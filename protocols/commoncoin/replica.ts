@@ -24,8 +24,7 @@ import {
   type Agreement,
   type Party,
 } from '../kit/agreement/agreement.ts';
-import type { AgreementMessage } from '../kit/agreement/messages.ts';
-import { sayWithShare } from '../kit/aggregate.ts';
+import { messageOf, type AgreementMessage } from '../kit/agreement/messages.ts';
 import { damage } from '../kit/damage.ts';
 import type { CoinNote } from './events.ts';
 import type { CoinMessage } from './messages.ts';
@@ -113,8 +112,7 @@ function giveShare({ state, self, voters, effects }: Core): void {
   const body = heldShare(state);
   if (!body) return;
   state.given = body;
-  const message = { type: 'COIN', statement: sayWithShare(self, body) } as const;
-  effects.push({ type: 'send', to: voters, message });
+  effects.push({ type: 'send', to: voters, message: messageOf(self, body) });
 }
 
 function isHeld(state: CoinState, { statement: { body } }: AgreementMessage): boolean {

@@ -3,13 +3,25 @@ import type { Page } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 import { expectConvicted, lie, verifyTranscript } from './forensics.ts';
-import { at, openLobby, patienceMs, press, startEpoch, unfoldDetails, type Tab } from './room.ts';
+import { at, chooseProtocol, openLobby, patienceMs, press, startEpoch } from './room.ts';
+import { startRoom, unfoldDetails, type Tab } from './room.ts';
 import { replayed, saveRun } from './saved.ts';
 import { events, seat } from './screen.ts';
 
 const share = (page: Page) => page.getByRole('button', { name: 'Give my share' });
 const myCoin = (page: Page) => page.getByRole('region', { name: 'My coin' });
 const ownOf = async ({ name, page }: Tab) => (await seat(page, name)).summary?.instances;
+
+async function turnOnByHand(page: Page): Promise<void> {
+  await unfoldDetails(page);
+  await press(page.getByRole('checkbox', { name: /^People give their shares by hand/ }));
+}
+
+async function wantSoup({ page }: Tab): Promise<void> {
+  const soup = page.getByRole('group', { name: 'My input' }).getByRole('button', { name: 'soup' });
+  await expect(soup).toHaveAttribute('aria-disabled', 'false', { timeout: patienceMs });
+  await press(soup);
+}
 
 async function give({ page }: Tab): Promise<void> {
   await expect(share(page)).toHaveAttribute('aria-disabled', 'false', { timeout: patienceMs });
@@ -22,17 +34,10 @@ test('[CC7] [CL3] two true shares open the coin, also after a reload; a false on
   const room = await openLobby(context, 4, { protocol: 'commoncoin' });
   const [ana, ben, cleo, dan] = [0, 1, 2, 3].map((i) => at(room.tabs, i)) as [Tab, Tab, Tab, Tab];
   await expect(ana.page.getByText('could know all coins')).toBeVisible();
-  await unfoldDetails(ana.page);
-  await press(ana.page.getByRole('checkbox', { name: /^People give their shares by hand/ }));
+  await turnOnByHand(ana.page);
   await startEpoch(room);
   await lie(dan.page, 'CL3');
-  for (const { page } of room.tabs) {
-    const soup = page
-      .getByRole('group', { name: 'My input' })
-      .getByRole('button', { name: 'soup' });
-    await expect(soup).toHaveAttribute('aria-disabled', 'false', { timeout: patienceMs });
-    await press(soup);
-  }
+  for (const tab of room.tabs) await wantSoup(tab);
 
   await give(ana);
   await give(dan);
@@ -71,4 +76,31 @@ test('[CC7] [CL3] two true shares open the coin, also after a reload; a false on
   expect([status, report]).toEqual([0, expect.stringContaining('Dan')]);
   const { lives } = await replayed(await saveRun(ana.page));
   expect(lives.map(({ difference }) => difference)).toEqual([null, null, null, null]);
+});
+
+test('bots are dealt their parts too, and give their shares by themselves', async ({ page }) => {
+  const leo = { name: 'Leo', page };
+  await startRoom(page, leo.name);
+  await chooseProtocol(page, 'commoncoin');
+  await turnOnByHand(page);
+  await press(page.getByRole('button', { name: 'Fill up to 4 seats' }));
+  await expect(page.getByText('1 here and 3 bots, 4 seats')).toBeVisible({ timeout: patienceMs });
+  await startEpoch({ tabs: [leo] });
+  await wantSoup(leo);
+  await expect(page.getByText(/^Your replica decided/)).toBeVisible({ timeout: 2 * patienceMs });
+  await expect(myCoin(page)).toContainText('you: no share yet');
+});
+
+test('[CCS1] the gallery leads to the attack, which loops without CONF and ends with it', async ({ page }) => {
+  const choose = (name: string) => press(page.getByRole('radio', { name, exact: true }));
+  const coin = page.getByRole('region', { name: 'The coin', exact: true });
+  await page.goto('/#/scenarios');
+  await press(page.getByRole('link', { name: /^The attack on the coin/ }));
+  await choose('For ever');
+  await expect(coin).toContainText('Instance 1, round 4', { timeout: patienceMs });
+  await expect(coin).toContainText('Not bound');
+  await expect(coin).not.toContainText('decides');
+  await expectAccessible(page);
+  await choose('With CONF');
+  await expect(coin.getByText('decides soup')).toHaveCount(3, { timeout: patienceMs });
 });

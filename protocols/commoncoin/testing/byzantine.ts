@@ -9,9 +9,8 @@ import type { BehaviourKind, LiarsRoom } from '../../checking/behaviour.ts';
 import type { ReplicaId } from '../../contract/ids.ts';
 import { otherThan, type Bit } from '../../contract/instances.ts';
 import { limits } from '../../contract/limits.ts';
-import { sayWithShare } from '../../kit/aggregate.ts';
-import type { AgreementStatement } from '../../kit/agreement/messages.ts';
-import { say, type Signed } from '../../kit/signed.ts';
+import { messageOf, type AgreementStatement } from '../../kit/agreement/messages.ts';
+import type { Signed } from '../../kit/signed.ts';
 import { sharesNeeded, type CoinName } from '../../kit/threshold.ts';
 import type { CoinNote } from '../events.ts';
 import type { CoinMessage } from '../messages.ts';
@@ -26,11 +25,6 @@ const send = sendAny<CoinMessage, CoinNote>;
 const nobodysShare =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
 
-export function messageOf(self: ReplicaId, body: AgreementStatement): CoinMessage {
-  const statement = body.kind === 'COIN' ? sayWithShare(self, body) : say(self, body);
-  return { type: body.kind, statement } as CoinMessage;
-}
-
 /** The same statement for the other value. */
 function opposite(body: AgreementStatement): AgreementStatement {
   if (body.kind === 'CONF') return { ...body, values: [otherThan(body.values[0] ?? 0)] };
@@ -39,7 +33,6 @@ function opposite(body: AgreementStatement): AgreementStatement {
 
 const upToF = (safe: string, beyond: string) => (room: LiarsRoom) =>
   room.liars <= room.f ? safe : beyond;
-const noCoin = 'It does no harm: f + 1 honest shares are enough, as long as there are so many.';
 
 const bothValues: Kind = {
   id: 'CL1',
@@ -92,7 +85,7 @@ const falseShare: Kind = {
 const keepShare: Kind = {
   id: 'CL4',
   title: 'Keep your share of the coin',
-  forecast: () => noCoin,
+  forecast: () => 'It does no harm: the shares of f + 1 honest replicas open the coin.',
   convictedBy: [],
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) =>

@@ -8,12 +8,12 @@ import type { ReplicaId } from '../../contract/ids.ts';
 import type { Bit } from '../../contract/instances.ts';
 import { limits } from '../../contract/limits.ts';
 import type { Answer, DurableState, Effect, Json } from '../../contract/replica.ts';
-import { sayWithShare } from '../aggregate.ts';
-import { say, type Signed } from '../signed.ts';
+import type { Signed } from '../signed.ts';
 import { sharesNeeded, type CoinName } from '../threshold.ts';
 import type { AgreementNote } from './events.ts';
 import {
   bodySchema,
+  messageOf,
   type AgreementMessage,
   type AgreementStatement,
   type Decided,
@@ -115,7 +115,7 @@ export function onCoin(party: Party, agreement: Agreement, answer: Answer): void
 
 /** Sends all own statements again, unchanged. Past rounds are among them: others may still have to pass a value on. */
 export function repeat(party: Party, { said }: Agreement, to: readonly ReplicaId[]): void {
-  for (const body of said) send(party, body, to);
+  for (const body of said) party.emit({ type: 'send', to, message: messageOf(party.self, body) });
 }
 
 function begin(party: Party, agreement: Agreement, round: number, value: Bit): void {
@@ -242,12 +242,7 @@ function keepFirst<T>(heard: Map<ReplicaId, T>, signer: ReplicaId, value: T): vo
 function state(party: Party, agreement: Agreement, body: AgreementStatement): void {
   agreement.said = [...agreement.said, body];
   persist(party, agreement);
-  send(party, body, party.voters);
-}
-
-function send({ self, emit }: Party, body: AgreementStatement, to: readonly ReplicaId[]): void {
-  const statement = body.kind === 'COIN' ? sayWithShare(self, body) : say(self, body);
-  emit({ type: 'send', to, message: { type: body.kind, statement } as AgreementMessage });
+  party.emit({ type: 'send', to: party.voters, message: messageOf(party.self, body) });
 }
 
 const note = ({ emit }: Party, note: AgreementNote): void => emit({ type: 'note', note });

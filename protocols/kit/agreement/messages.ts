@@ -1,8 +1,10 @@
 /** The messages of the binary agreement. Each is one signed statement, which names its instance and its round. */
 import * as v from 'valibot';
 import { integerSchema } from '../../contract/client.ts';
+import type { ReplicaId } from '../../contract/ids.ts';
 import { bitSchema as bit, type Bit } from '../../contract/instances.ts';
-import { signedSchema, type Signed } from '../signed.ts';
+import { sayWithShare } from '../aggregate.ts';
+import { say, signedSchema, type Signed } from '../signed.ts';
 import { coinShareSchema, roundSchema, type CoinName } from '../threshold.ts';
 
 interface InRound<Kind> {
@@ -40,6 +42,12 @@ export type AgreementMessage =
   | { readonly type: 'CONF'; readonly statement: Signed<Conf> }
   | { readonly type: 'COIN'; readonly statement: Signed<CoinName> }
   | { readonly type: 'DECIDED'; readonly statement: Signed<Decided> };
+
+/** The host adds the signature, and to a COIN the share. */
+export function messageOf(self: ReplicaId, body: AgreementStatement): AgreementMessage {
+  const statement = body.kind === 'COIN' ? sayWithShare(self, body) : say(self, body);
+  return { type: body.kind, statement } as AgreementMessage;
+}
 
 const values = v.pipe(
   v.array(bit),

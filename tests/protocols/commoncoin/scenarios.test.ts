@@ -4,12 +4,11 @@ import { createReplica } from '#protocols/commoncoin/replica.ts';
 import { fixedCoins, sharesByHand, withoutConf } from '#protocols/commoncoin/setting.ts';
 import { timers } from '#protocols/commoncoin/state.ts';
 import { Attack, coinSeries, lassoOf } from '#protocols/commoncoin/testing/attack.ts';
-import { messageOf } from '#protocols/commoncoin/testing/byzantine.ts';
 import { Cluster, type Options, type Packet } from '#protocols/commoncoin/testing/cluster.ts';
 import { onlyAnaHasTea } from '#protocols/commoncoin/testing/schedules.ts';
 import type { Bit } from '#protocols/contract/instances.ts';
 import { limits } from '#protocols/contract/limits.ts';
-import type { AgreementStatement } from '#protocols/kit/agreement/messages.ts';
+import { messageOf, type AgreementStatement } from '#protocols/kit/agreement/messages.ts';
 import { Random } from '#lib/simulator/random.ts';
 import { r } from '../fixtures/ids.ts';
 

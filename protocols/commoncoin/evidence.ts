@@ -8,7 +8,9 @@ import { instances } from './setting.ts';
 const kinds = [doubleVote, falseShare];
 
 export const accountability: Accountability<AgreementStatement> = {
-  ...withoutCertificates({ statement: statementSchema, kinds, topicOf }, [doubleVote]),
+  ...withoutCertificates<AgreementStatement>({ statement: statementSchema, kinds, topicOf }, [
+    doubleVote,
+  ]),
   wordsFor(body) {
     const where = `round ${body.round} of instance ${body.instance}`;
     if (body.kind === 'COIN') return `a share for ${where}`;

@@ -91,7 +91,9 @@ test('bots are dealt their parts too, and give their shares by themselves', asyn
   await expect(myCoin(page)).toContainText('you: no share yet');
 });
 
-test('[CCS1] the gallery leads to the attack, which loops without CONF and ends with it', async ({ page }) => {
+test('[CCS1] the gallery leads to the attack, which loops without CONF and ends with it', async ({
+  page,
+}) => {
   const choose = (name: string) => press(page.getByRole('radio', { name, exact: true }));
   const coin = page.getByRole('region', { name: 'The coin', exact: true });
   await page.goto('/#/scenarios');

@@ -69,6 +69,10 @@
 </p>
 
 <style>
+  p {
+    margin: var(--s1);
+  }
+
   table {
     width: 100%;
     border-collapse: collapse;

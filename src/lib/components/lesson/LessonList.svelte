@@ -17,7 +17,7 @@
             {lesson.title} <span class="small soft">{lesson.minutes} min</span>
           </button>
         {:else}<a href="#/lessons/{lesson.id}">{lesson.title}</a>{/if}
-      {:else}<p class="soft">No lesson yet</p>{/each}
+      {/each}
     </li>
   {/each}
 </ol>
@@ -42,8 +42,7 @@
   }
 
   a,
-  button,
-  p {
+  button {
     display: flex;
     align-items: center;
     justify-content: space-between;

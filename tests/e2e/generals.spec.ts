@@ -3,9 +3,9 @@ import type { Page } from '@playwright/test';
 import { expectAccessible } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 import { expectConvicted, convicted, lie } from './forensics.ts';
-import { at, chooseProtocol, expectEpoch, lever, openRoom, paceTitles } from './room.ts';
+import { at, chooseProtocol, expectEpoch, lever, openLobby, openRoom, paceTitles } from './room.ts';
 import { patienceMs, press, unfoldDetails, waitCommitted, waitForLeader, write } from './room.ts';
-import type { Tab } from './room.ts';
+import { startEpoch, type Tab } from './room.ts';
 
 const patiently = { timeout: patienceMs };
 
@@ -73,6 +73,19 @@ test('four tabs outvote an oral lie and convict a signed one; the store waits fo
   });
   await waitForLeader(tabs);
   await waitCommitted(tabs, 'lunch', 'soup');
+});
+
+test('without a log, bots follow a person into an instance', async ({ context }) => {
+  const room = await openLobby(context, 1, { protocol: 'benor' });
+  const { page } = at(room.tabs, 0);
+  await press(lever(page, 'Fill up to 3 seats'));
+  await expect(page.getByText('2 bots', { exact: true })).toBeVisible(patiently);
+  await startEpoch(room);
+  for (const instance of [1, 2]) {
+    await expect(page.getByText(`your input for instance ${instance}`)).toBeVisible(patiently);
+    await press(page.getByRole('group', { name: 'My input' }).getByRole('button', { name: 'tea' }));
+    await expect(page.getByText(`${instance}: all decided`)).toBeVisible(patiently);
+  }
 });
 
 test('on a phone, the exhibit asks first, and then shows both worlds and both ways out', async ({

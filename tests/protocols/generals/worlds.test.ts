@@ -46,10 +46,11 @@ describe('oral orders', () => {
     expect(paper).toMatchObject({ failures: 2, worlds: 16 });
   });
 
-  test('[BGS3] [BG3] [BG4] four generals fail in none of 108 worlds, also with silence', () => {
+  test('[BGS3] [BG3] [BG4] with silence, four generals agree in 94 of 108 worlds, and never begin in 14', () => {
     const all = everywhere({ n: 4 }, 1, orSilence);
     expect(all).toHaveLength(108);
     expect(broken(all)).toEqual([]);
+    expect(all.filter((one) => play(one).decisions.includes(null))).toHaveLength(14);
   });
 
   test('[BGS3] [BG7] nobody begins only if the commander speaks to fewer than two', () => {

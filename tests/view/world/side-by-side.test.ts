@@ -12,6 +12,7 @@ import {
   comparisonAt,
   rowTitles,
 } from '#lib/view/world/side-by-side.ts';
+import { decisionColumn } from '#lib/view/world/single-decisions.ts';
 
 async function measured(name: ProtocolName, path: string, bug: string | null = null) {
   const harness = await protocolNamed(name).harness();
@@ -96,4 +97,9 @@ test('an address gives its comparison, and a broken one gives the defaults', () 
   expect(comparisonAt(addressOf(chosen).replace('#/compare/', ''))).toEqual(chosen);
   expect(comparisonAt('x/99/y')).toEqual({ fault: faults[0], nodes: 5, protocols: compared });
   expect(comparisonAt('no-fault/3/raft,pbft').nodes).toBe(4);
+});
+
+test('without a log, one decision is measured: the generals take round 1 and a timed round 2', async () => {
+  const column = decisionColumn(await protocolNamed('generals').harness(), 4);
+  expect(column.map(({ text }) => text)).toEqual(['9', '22', '22']);
 });

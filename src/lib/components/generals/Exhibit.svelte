@@ -15,7 +15,7 @@
   const setups: readonly (readonly [Setup, string, string])[] = [
     [
       'three',
-      'Three generals',
+      'Three',
       'You hear the same in both worlds, so you must do the same in both. In one of them, that is wrong.',
     ],
     [
@@ -132,9 +132,15 @@
   }
 
   .question button {
-    justify-content: start;
-    min-height: 52px;
+    flex-direction: column;
+    gap: 0;
+    align-items: start;
+    padding-block: var(--s2);
     font-weight: 400;
+  }
+
+  .question strong {
+    font-size: var(--t-l);
   }
 
   .covered {

@@ -21,18 +21,18 @@
   {#if rules.length > 0}
     <table class="small">
       <thead>
-        <tr>
-          {#each caseWords as [own, reported], i (i)}
-            <th scope="col">Ana: <b>{own}</b><br />Ben: <b>{reported}</b></th>
-          {/each}
-          <th scope="col">Fails if</th>
-        </tr>
+        {#each ['Ana says', 'Ben reports'] as who, k (who)}
+          <tr>
+            <th scope="row">{who}</th>
+            {#each caseWords as words, i (i)}<th scope="col">{words[k]}</th>{/each}
+          </tr>
+        {/each}
       </thead>
       <tbody>
         {#each rules as { does, how }, i (i)}
           <tr>
+            <th class="tone-fail how" scope="row">✗ {how}</th>
             {#each does as word, k (k)}<td class={word}>{word}</td>{/each}
-            <td class="tone-fail how">{how}</td>
           </tr>
         {/each}
       </tbody>
@@ -50,8 +50,8 @@
     line-height: 1.2;
   }
 
-  th {
-    font-weight: 400;
+  thead {
+    border-bottom: 2px solid var(--ink);
   }
 
   th,
@@ -67,7 +67,7 @@
   }
 
   .how {
-    width: 38%;
+    font-weight: 400;
     font-size: var(--t-xs);
   }
 </style>

@@ -15,7 +15,7 @@
 {#if instances}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a region that scrolls must be reachable by keyboard) -->
   <div class="scroll" tabindex="0" role="region" aria-label={label ?? terms.logs}>
-    <table class="small">
+    <table class="small" style:--columns={seats.length}>
       <thead>
         <tr>
           <th scope="col"><span class="unseen">{terms.entry}</span>#</th>
@@ -72,7 +72,8 @@
   }
 
   table {
-    width: 100%;
+    width: max(100%, 44px + var(--columns) * 76px);
+    table-layout: fixed;
     border-collapse: collapse;
   }
 
@@ -81,12 +82,10 @@
     padding: var(--s1);
     text-align: left;
     vertical-align: top;
-    white-space: nowrap;
   }
 
   tr > :first-child {
-    width: 0;
-    padding: var(--s1) var(--s2);
+    width: 44px;
   }
 
   tbody tr {

@@ -29,7 +29,12 @@
       ? protocol.screen.progress(seat.summary)
       : null,
   );
-  const words = $derived(standingWords + votes + (progress ? `, ${progress.brief}` : ''));
+  // Without a log, roles never change, and the little space is for the value.
+  const words = $derived(
+    progress && seat.summary?.instances && !seat.slow
+      ? progress.brief
+      : standingWords + votes + (progress ? `, ${progress.brief}` : ''),
+  );
   const trouble = $derived(
     seat.stale ||
       seat.slow !== null ||

@@ -95,7 +95,9 @@ export function eraBands(run: Run, frame: Frame): readonly Band[] {
   const moments = within(run, frame);
   for (const [i, { at, picture }] of moments.entries()) {
     const terms = termsAt(run, at);
-    const leading = picture.seats.filter((seat) => isLeading(seat) && !seat.stale);
+    const leading = picture.seats.filter(
+      (seat) => isLeading(seat) && !seat.stale && !seat.summary?.instances,
+    );
     const eras = [...new Set(leading.map(({ summary }) => summary?.term ?? 0))]
       .sort((a, b) => b - a)
       .slice(0, terms.stillLeads ? 2 : 1);

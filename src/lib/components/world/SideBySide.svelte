@@ -3,12 +3,13 @@
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import { pauses } from '../../room/recording/text.ts';
   import { faults, measure, type Measures } from '../../view/world/comparison.ts';
-  import { columnOf, comparable, seeds, sizesFor } from '../../view/world/side-by-side.ts';
+  import { columnOf, comparable, rowTitles, seeds, sizesFor } from '../../view/world/side-by-side.ts';
   import type { Cell, Comparison } from '../../view/world/side-by-side.ts';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
   import TextPage from '../parts/TextPage.svelte';
   import SideBySideTable from './SideBySideTable.svelte';
+  import SingleDecisions from './SingleDecisions.svelte';
 
   /** Plays one script under several protocols, and lets people change all three: script, size and protocols. */
   interface Props {
@@ -78,22 +79,20 @@
         </label>
       {/each}
     </div>
-    <p class="small soft">
-      Protocols without a log take no commands, so they cannot play this script.
-    </p>
   </Fold>
   <p class="script">
     A client writes ten commands a second to {nodes} replicas. <strong>{fault.text}</strong> Every
     message takes 0.1 s: one delay. Timeouts may be random, so each protocol plays this {seeds.length}
     times in the simulator. Press a figure to see its run.
   </p>
-  <SideBySideTable {titles} {columns} />
+  <SideBySideTable {titles} rows={rowTitles} {columns} />
   <p class="small soft" role="status">
     {#if hasFailed}The protocols could not be loaded. Is the server running?
     {:else if columns.length < titles.length}Simulating {titles[columns.length]}…
     {:else}All figures were measured just now. They describe Synod’s implementations. A replica
       waits 1.5 s for its leader, or up to 3 s if its protocol draws that time at random.{/if}
   </p>
+  <Fold title="Protocols without a log" chosen="single decisions."><SingleDecisions {nodes} /></Fold>
 </TextPage>
 
 <style>

@@ -1,12 +1,13 @@
 <script lang="ts">
-  import { rowTitles, type Cell } from '../../view/world/side-by-side.ts';
+  import type { Cell, rowTitles } from '../../view/world/side-by-side.ts';
 
   /** One column for each protocol; the last ones may not be measured yet. On a phone, a row becomes a list. */
   interface Props {
     readonly titles: readonly string[];
+    readonly rows: typeof rowTitles;
     readonly columns: readonly (readonly Cell[])[];
   }
-  const { titles, columns }: Props = $props();
+  const { titles, rows, columns }: Props = $props();
 </script>
 
 <table aria-label="What was measured" aria-busy={columns.length < titles.length}>
@@ -17,7 +18,7 @@
     </tr>
   </thead>
   <tbody>
-    {#each rowTitles as { title, about }, row (title)}
+    {#each rows as { title, about }, row (title)}
       {@const most = Math.max(1, ...columns.map((cells) => cells[row]?.amount ?? 0))}
       <tr>
         <th scope="row">{title} <span class="about small soft">{about}</span></th>

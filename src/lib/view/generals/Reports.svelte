@@ -77,6 +77,10 @@
 <p class="small soft">{assumption(delayTicks)}</p>
 
 <style>
+  p {
+    margin-top: var(--s1);
+  }
+
   .reports {
     flex: none;
     overflow-x: auto;

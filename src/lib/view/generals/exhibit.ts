@@ -113,8 +113,8 @@ export function allRules(): readonly TriedRule[] {
     const how = !first
       ? ''
       : first.liars.includes(commander)
-        ? 'Ana lies, and the other two differ'
-        : `an honest Ana orders ${wordFor(first.order)} in vain`;
+        ? 'a lying Ana splits you'
+        : `disobeys an honest “${wordFor(first.order)}”`;
     const does = cases.map(([own, reported]) => wordFor(rule(own, reported)));
     return { does, failures: failed.length, worlds: situations.length, how };
   });
@@ -141,8 +141,9 @@ export function costOf(m: number): Cost {
     lie: () => [retreat],
     rules,
   });
+  const own = (heard[you] ?? []).toSorted((a, b) => a.path.localeCompare(b.path));
   return {
-    ...{ n, messages: messages.length, heard: heard[you] ?? [] },
+    ...{ n, messages: messages.length, heard: own },
     liars: liars.map((i) => names[i] ?? ''),
     decision: wordFor(decisions[you] ?? retreat),
   };

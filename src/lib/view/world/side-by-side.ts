@@ -76,7 +76,7 @@ function messages(run: Measures, { at, byName }: Messages): Cell {
   return { ...figure(run, `${rounded(sum)}`, at), amount: sum, parts };
 }
 
-function medianOf(cells: readonly Cell[]): Cell {
+export function medianOf(cells: readonly Cell[]): Cell {
   const all = cells.toSorted((a, b) => (a.amount ?? 0) - (b.amount ?? 0));
   return { ...(all[all.length >> 1] as Cell), all };
 }

@@ -23,7 +23,8 @@ export function command(step: Step, number: number, order: Order): void {
   const instance = open(step, number);
   note(step, { note: 'inputTaken', instance: number, value: order });
   instance.heard.push({ path: '', order, chain: [] });
-  if (!step.state.isSigned) instance.round = step.state.place.m + 1;
+  // Oral round 1 ends with the order.
+  if (!step.state.isSigned && step.state.place.m > 0) instance.round = 2;
   save(step, instance, 0);
 }
 

@@ -139,7 +139,7 @@
     font-weight: 400;
   }
 
-  .question strong {
+  .question button strong {
     font-size: var(--t-l);
   }
 

@@ -30,11 +30,12 @@
       : null,
   );
   // Without a log, roles never change, and the little space is for the value.
-  const words = $derived(
-    progress && seat.summary?.instances && !seat.slow
-      ? progress.brief
-      : standingWords + votes + (progress ? `, ${progress.brief}` : ''),
-  );
+  const words = $derived.by(() => {
+    if (!progress || !seat.summary?.instances) {
+      return standingWords + votes + (progress ? `, ${progress.brief}` : '');
+    }
+    return seat.slow || seat.liar ? standingWords : progress.brief;
+  });
   const trouble = $derived(
     seat.stale ||
       seat.slow !== null ||

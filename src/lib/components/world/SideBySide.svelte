@@ -3,7 +3,13 @@
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import { pauses } from '../../room/recording/text.ts';
   import { faults, measure, type Measures } from '../../view/world/comparison.ts';
-  import { columnOf, comparable, rowTitles, seeds, sizesFor } from '../../view/world/side-by-side.ts';
+  import {
+    columnOf,
+    comparable,
+    rowTitles,
+    seeds,
+    sizesFor,
+  } from '../../view/world/side-by-side.ts';
   import type { Cell, Comparison } from '../../view/world/side-by-side.ts';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
@@ -92,7 +98,9 @@
     {:else}All figures were measured just now. They describe Synod’s implementations. A replica
       waits 1.5 s for its leader, or up to 3 s if its protocol draws that time at random.{/if}
   </p>
-  <Fold title="Protocols without a log" chosen="single decisions."><SingleDecisions {nodes} /></Fold>
+  <Fold title="Protocols without a log" chosen="single decisions.">
+    <SingleDecisions {nodes} />
+  </Fold>
 </TextPage>
 
 <style>

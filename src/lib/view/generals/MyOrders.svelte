@@ -16,7 +16,9 @@
   );
   const needed = $derived(speakersNeeded({ self: seat.index, n: seats.length, m }));
   const spoken = $derived(1 + heard.filter(({ order }) => order !== null).length);
-  const isWaiting = $derived(!isSigned && heard.length > 0 && seat.summary?.instances?.open.phase === 2 && spoken < needed);
+  const isWaiting = $derived(
+    !isSigned && heard.length > 0 && seat.summary?.instances?.open.phase === 2 && spoken < needed,
+  );
 </script>
 
 {#if heard.length > 0}<Hearsay {heard} {isSigned} names={seats.map(({ name }) => name)} />{/if}

@@ -1,7 +1,6 @@
 /** What proves that a commander lied. Oral orders carry no statements, so they convict nobody. */
-import { StatementWatch } from '../kit/evidence-watch.ts';
+import { withoutCertificates } from '../kit/evidence-watch.ts';
 import type { Accountability, EvidenceKind } from '../kit/evidence.ts';
-import type { Signed } from '../kit/signed.ts';
 import { wordFor } from './events.ts';
 import { statementSchema, type OrderStatement } from './messages.ts';
 import { detailOf } from './summary.ts';
@@ -18,17 +17,17 @@ const twoOrders: EvidenceKind<OrderStatement> = {
   },
 };
 
-const kinds = [twoOrders];
-const statementsIn = (statement: Signed<OrderStatement>) => [statement];
 const nameOf = (instance: number, order: OrderStatement['order']) => ({
   place: `instance ${instance}`,
   digest: wordFor(order),
 });
 
 export const accountability: Accountability<OrderStatement> = {
-  statement: statementSchema,
-  kinds,
-  statementsIn,
+  ...withoutCertificates({
+    statement: statementSchema,
+    kinds: [twoOrders],
+    topicOf: ({ instance }) => `${instance}`,
+  }),
   subjectOf: ({ instance, order, before }) => ({
     ...nameOf(instance, order),
     act: before.length === 0 ? 'proposal' : 'vote',
@@ -41,18 +40,4 @@ export const accountability: Accountability<OrderStatement> = {
         : { ...nameOf(instance, order), text: wordFor(order), isReceived: path.length === 1 },
     );
   },
-  createWatch: (verification) =>
-    new StatementWatch(
-      {
-        ...{ kinds, statementsIn, topicOf: ({ instance }) => `${instance}` },
-        ...{ isLarge: () => false, rivalsAmong: () => 'none', areRivals: () => false },
-      },
-      verification,
-    ),
-  // Nobody votes, so there are no certificates and no forks to examine.
-  decidedBy: () => null,
-  decisionOf: () => [],
-  certificateProblem: () => 'the generals have no certificates',
-  conflictOf: () => null,
-  whoLied: () => ({ verdict: 'cannot tell', evidence: [], because: 'nobody votes' }),
 };

@@ -1,6 +1,7 @@
 /** Keeps, for each signer, a limited number of statements that may convict it later. The same for every protocol. */
 import {
   prove,
+  type Accountability,
   type Evidence,
   type EvidenceKind,
   type EvidenceWatch,
@@ -179,4 +180,37 @@ function keep<S extends Statement>(
     }
   }
   kept.set(topic, statement);
+}
+
+/**
+ * For a protocol whose statements are small and contain no others, and whose votes form no certificates.
+ *
+ * @param watched the kinds that a watch looks for; absent: all
+ */
+export function withoutCertificates<S extends Statement>(
+  its: Pick<Accountability<S>, 'statement' | 'kinds'> & Pick<WatchRules<S>, 'topicOf'>,
+  watched = its.kinds,
+): Accountability<S> {
+  const { statement, kinds, topicOf } = its;
+  const statementsIn = (one: Signed<S>) => [one];
+  const small = {
+    isLarge: () => false,
+    rivalsAmong: () => 'none' as const,
+    areRivals: () => false,
+  };
+  const rules = { kinds: watched, statementsIn, topicOf, ...small };
+  const because = 'this protocol has no certificates';
+  return {
+    statement,
+    kinds,
+    statementsIn,
+    subjectOf: () => null,
+    proposalsIn: () => [],
+    createWatch: (verification) => new StatementWatch(rules, verification),
+    decidedBy: () => null,
+    decisionOf: () => [],
+    certificateProblem: () => because,
+    conflictOf: () => null,
+    whoLied: () => ({ verdict: 'cannot tell', evidence: [], because }),
+  };
 }

@@ -38,7 +38,9 @@ describe.each(protocolNames)('a saved run of %s', (name) => {
   });
 
   test('a single step is found, with the state before and after it', async () => {
-    const life = lives.find(({ text }) => changedRequest(text) !== null) as Life;
+    // The longest one, because a crash may end a life right after that step.
+    const longest = lives.toSorted((a, b) => b.text.length - a.text.length);
+    const life = longest.find(({ text }) => changedRequest(text) !== null) as Life;
     const file = await fileOf(name, [life]);
     const number = changedRequest(life.text)?.step ?? 0;
     const place = { member: life.born[0].self, incarnation: incarnationOf(life) };

@@ -15,6 +15,7 @@ import {
   comparisonAt,
   rowTitles,
 } from '#lib/view/world/side-by-side.ts';
+import { decisionColumn } from '#lib/view/world/single-decisions.ts';
 
 async function measured(name: ProtocolName, path: string, bug: string | null = null) {
   const harness = await protocolNamed(name).harness();
@@ -128,3 +129,8 @@ test.each([
     expect(run.stops.length > 1).toBe(isRepeated);
   },
 );
+
+test('without a log, one decision is measured: the generals take round 1 and a timed round 2', async () => {
+  const column = decisionColumn(await protocolNamed('generals').harness(), 4);
+  expect(column.map(({ text }) => text)).toEqual(['9', '22', '22']);
+});

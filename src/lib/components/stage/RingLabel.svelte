@@ -29,7 +29,13 @@
       ? protocol.screen.progress(seat.summary)
       : null,
   );
-  const words = $derived(standingWords + votes + (progress ? `, ${progress.brief}` : ''));
+  // Without a log, roles never change, and the little space is for the value.
+  const words = $derived.by(() => {
+    if (!progress || !seat.summary?.instances) {
+      return standingWords + votes + (progress ? `, ${progress.brief}` : '');
+    }
+    return seat.slow || seat.liar ? standingWords : progress.brief;
+  });
   const trouble = $derived(
     seat.stale ||
       seat.slow !== null ||

@@ -4,7 +4,14 @@
   import { pauses } from '../../room/recording/text.ts';
   import { measure, type Measures } from '../../view/world/comparison.ts';
   import { faults } from '../../view/world/faults.ts';
-  import { columnOf, comparable, presets, rowTitles, seeds, sizesFor } from '../../view/world/side-by-side.ts';
+  import {
+    columnOf,
+    comparable,
+    presets,
+    rowTitles,
+    seeds,
+    sizesFor,
+  } from '../../view/world/side-by-side.ts';
   import type { Cell, Comparison } from '../../view/world/side-by-side.ts';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';

@@ -15,7 +15,7 @@ export interface Cell {
 const ahead = (text: string): Cell => ({ text, state: 'ahead' });
 
 const counting = (what: string, count: number, needed: number): Cell => ({
-  text: `${Math.min(count, needed)} of ${needed} ${what}`,
+  text: `${Math.min(count, needed)}/${needed} ${what}`,
   state: 'working',
   share: Math.min(1, count / needed),
 });
@@ -30,7 +30,7 @@ function broadcastOf({ isDelivered, digest, echoes, readies }: ProposalSummary, 
 function agreementOf({ input, round, output }: ProposalSummary): Cell {
   if (output === 1) return { text: 'taken', state: 'done' };
   if (output === 0) return { text: 'left out', state: 'out' };
-  if (input === null) return ahead('no vote yet');
+  if (input === null) return ahead('no vote');
   return { text: round > 1 ? `round ${round}` : `votes ${input ? 'yes' : 'no'}`, state: 'working' };
 }
 

@@ -33,6 +33,12 @@ test.each([
   expect(Object.keys(forensics?.evidence ?? {}).sort()).toEqual(kinds);
 });
 
+test('a liar whose own command is never taken begins slot after slot, and the others stay level', () => {
+  const options = { seed: 18_886, nodes: 4, eventsMax: 200, liars: 'tolerated' } as const;
+  const { violation, ticks } = runSeed({ harness }, { ...options, mode: 'liveness' });
+  expect([violation, ticks < 10_000]).toEqual([null, true]);
+});
+
 const foundBy: Readonly<Record<string, string>> = {
   'ready-not-passed-on': 'I17',
   // Its two ECHO messages convict a replica that did not lie.

@@ -43,7 +43,7 @@
   {#if isDealt}
     <p class="small soft">
       The tab that starts the epoch deals the keys, encrypted to each seat, and forgets them. If it
-      kept them, it could know all coins.
+      kept them, it could know all coins and read whatever is encrypted with these keys.
     </p>
   {/if}
 </fieldset>

@@ -31,6 +31,8 @@ async function give({ page }: Tab): Promise<void> {
 test('[CC7] [CL3] two true shares open the coin, also after a reload; a false one convicts; the run plays again', async ({
   context,
 }) => {
+  // The coins decide how many rounds it takes.
+  test.slow();
   const room = await openLobby(context, 4, { protocol: 'commoncoin' });
   const [ana, ben, cleo, dan] = [0, 1, 2, 3].map((i) => at(room.tabs, i)) as [Tab, Tab, Tab, Tab];
   await expect(ana.page.getByText('could know all coins')).toBeVisible();

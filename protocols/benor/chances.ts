@@ -85,3 +85,9 @@ export const splitterSurvives = (n: number): number => 1 - 2 ** (1 - n);
 
 /** The mean phase of the decision against the splitter. Other schedules last longer. */
 export const splitterMean = (n: number): number => 1 + 2 ** (n - 1);
+
+/**
+ * The mean phase of the decision among three, if the network keeps one of them in the past. Two need m phases for equal
+ * flips, 2 on average. The game ends only if the third has their value and flips it m times: a chance of 1/2 × 1/3.
+ */
+export const pastMean = 1 + 2 * 6;

@@ -24,8 +24,8 @@ export class Lockstep {
   readonly #voters: readonly ReplicaId[];
   readonly #replicas: readonly BenOrReplica[];
   readonly #flip: (place: number) => number;
-  /** The newest message of each replica. */
-  readonly #said: Said[] = [];
+  /** By place: the messages of each replica, one for each step. */
+  readonly #said: readonly Said[][];
 
   constructor(
     create: (context: ReplicaContext) => BenOrReplica,
@@ -36,6 +36,7 @@ export class Lockstep {
     const service = new Service();
     this.#replicas = voters.map((self) => create({ self, voters, timing: profiles.fast, service }));
     this.#flip = flip;
+    this.#said = voters.map(() => []);
     inputs.forEach((value, place) => {
       this.#step(place, { type: 'start', durable: new Map(), incarnation: 1 });
       this.#step(place, { type: 'operate', operation: { type: 'propose', instance: 1, value } });
@@ -44,7 +45,7 @@ export class Lockstep {
 
   /** The votes of the coming step, by place. */
   get votes(): (Bit | null)[] {
-    return this.#said.map(({ statement }) => statement.body.value);
+    return this.#said.map((said) => (said.at(-1) as Said).statement.body.value);
   }
 
   get isOver(): boolean {
@@ -53,19 +54,48 @@ export class Lockstep {
 
   /** One step of all replicas. An announcement arrives like a vote of the next step. */
   exchange(order: Order): void {
-    const [said, { votes }] = [[...this.#said], this];
-    said.forEach((_, place) => {
+    const [steps, { votes }] = [this.#said.map(({ length }) => length - 1), this];
+    steps.forEach((_, place) => {
       for (const sender of [place, ...order(place, votes)]) {
-        const [from, message] = [this.#voters[sender] as ReplicaId, said[sender] as Said];
-        this.#step(place, { type: 'receive', from, message });
+        this.#hear(place, sender, steps[sender] as number);
       }
     });
+  }
+
+  /**
+   * For three replicas that do not agree: two of them that differ go on alone, until their flips are equal. Only then
+   * does the third take its steps. The adversary knows their value by now. If the third has the other one, it hears
+   * that again and keeps it. If not, it hears a different report and flips.
+   */
+  keepOneInThePast(): void {
+    const other = this.votes.findIndex((vote) => vote !== this.votes[0]);
+    const pair = [0, other] as const;
+    const third = 3 - other;
+    const stepOf = (place: number): number => (this.#said[place] as Said[]).length - 1;
+    const take = (place: number, from: number, step: number): void => {
+      for (const sender of [place, from]) this.#hear(place, sender, step);
+    };
+    do {
+      const step = stepOf(0);
+      take(0, other, step);
+      take(other, 0, step);
+    } while (stepOf(0) % 2 === 1 || this.votes[0] !== this.votes[other]);
+    for (let step = stepOf(third); step < stepOf(0); step++) {
+      const avoided = (place: number) =>
+        this.#said[place]?.[step]?.statement.body.value === this.votes[0];
+      take(third, pair.find((place) => !avoided(place)) ?? 0, step);
+    }
+  }
+
+  #hear(place: number, sender: number, step: number): void {
+    const [from, message] = [this.#voters[sender] as ReplicaId, this.#said[sender]?.[step] as Said];
+    this.#step(place, { type: 'receive', from, message });
   }
 
   #step(place: number, event: Event<BenOrMessage>): void {
     for (const effect of this.#replicas[place]?.step(event) ?? []) {
       if (effect.type === 'send' && effect.message.type !== 'STATUS') {
-        this.#said[place] = effect.message;
+        this.#said[place]?.push(effect.message);
       } else if (effect.type === 'ask') {
         this.#step(place, {
           type: 'answer',

@@ -31,7 +31,7 @@ export const meanOf = (shares: readonly number[]): number =>
 /** For every phase from 1: the share of `runs` in which the last replica decided in it. */
 export function played(
   { n, f, ones }: Case,
-  network: 'fair' | 'splitter',
+  network: 'fair' | 'splitter' | 'past',
   runs: number,
   onesPerMille = 500,
 ): number[] {
@@ -44,6 +44,7 @@ export function played(
   const counts: number[] = [];
   for (let i = 0; i < runs; i++) {
     const run = new Lockstep((context) => createReplica(context, rules), inputs, flip);
+    if (network === 'past') while (new Set(run.votes).size > 1) run.keepOneInThePast();
     while (!run.isOver) run.exchange(network === 'fair' ? fair : splitter);
     const last = Math.max(...[...run.decisions.values()].map(({ phase }) => phase));
     counts[last - 1] = (counts[last - 1] ?? 0) + 1;

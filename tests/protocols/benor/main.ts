@@ -1,5 +1,5 @@
 /** `npm run phases -- [runs]`: prints the exact distribution of Ben-Or's phases beside that of real replicas. */
-import { splitterMean } from '#protocols/benor/chances.ts';
+import { pastMean, splitterMean } from '#protocols/benor/chances.ts';
 import { cases, chiSquare, exact, meanOf, played } from './distribution.ts';
 
 const runs = Number(process.argv[2] ?? 10_000);
@@ -32,3 +32,7 @@ for (const n of [3, 5, 7]) {
   const mean = meanOf(played({ n, f: (n - 1) / 2, ones: 1 }, 'splitter', fewer));
   console.log(`  n = ${n}: exact ${splitterMean(n)}, played ${mean.toFixed(2)}`);
 }
+const past = meanOf(played({ n: 3, f: 1, ones: 1 }, 'past', runs));
+console.log(
+  `One of three kept in the past, ${runs} runs: exact ${pastMean}, played ${past.toFixed(2)}`,
+);

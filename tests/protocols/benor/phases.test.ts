@@ -1,6 +1,6 @@
 /** "With probability 1", tested: the phases of real replicas against calculated ones. */
 import { expect, test } from 'vitest';
-import { splitterMean, splitterSurvives } from '#protocols/benor/chances.ts';
+import { pastMean, splitterMean, splitterSurvives } from '#protocols/benor/chances.ts';
 import { variantNamed } from '#protocols/checking/harness.ts';
 import { phasesExpected } from '#lessons/toss-for-it.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
@@ -43,6 +43,12 @@ test.each([3, 5])('against the splitter, %i replicas need 1 + 2^(n − 1) phases
   const shares = played({ n, f: (n - 1) / 2, ones: 1 }, 'splitter', 500);
   const { value, limit } = chiSquare(chances, shares, 500);
   expect(value).toBeLessThan(limit);
+});
+
+test('a network that keeps one of three in the past lasts longer than the splitter', () => {
+  const mean = meanOf(played({ n: 3, f: 1, ones: 1 }, 'past', 1_000));
+  // About five standard errors.
+  expect(Math.abs(mean - pastMean)).toBeLessThan(2);
 });
 
 test('the lasso proves a loop for both rules without a coin, and finds none with the coin', () => {

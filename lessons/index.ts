@@ -13,6 +13,8 @@ import { isItFinal } from './is-it-final.ts';
 import { keepThemFromDeciding } from './keep-them-from-deciding.ts';
 import { lockedIn } from './locked-in.ts';
 import { noAnswerYet } from './no-answer-yet.ts';
+import { nobodyToSlowDown } from './nobody-to-slow-down.ts';
+import { oneCoinForAll } from './one-coin-for-all.ts';
 import { oneLiar } from './one-liar.ts';
 import { oneList } from './one-list.ts';
 import { onlyOneSawIt } from './only-one-saw-it.ts';
@@ -20,6 +22,7 @@ import { patchNight } from './patch-night.ts';
 import { powerCut } from './power-cut.ts';
 import { threeCustomers } from './three-customers.ts';
 import { threeOfFive } from './three-of-five.ts';
+import { tossForIt } from './toss-for-it.ts';
 import { twoAreLeft } from './two-are-left.ts';
 import { twoLedgers } from './two-ledgers.ts';
 import { twoStubbornProposers } from './two-stubborn-proposers.ts';
@@ -27,6 +30,7 @@ import { whatALeaderSaves } from './what-a-leader-saves.ts';
 import { whoCounts } from './who-counts.ts';
 import { whoTakesOver } from './who-takes-over.ts';
 import { whoTalks } from './who-talks.ts';
+import { whomDoYouBelieve } from './whom-do-you-believe.ts';
 import { whoseLog } from './whose-log.ts';
 import { whoseValueWins } from './whose-value-wins.ts';
 
@@ -47,12 +51,16 @@ export const lessons: readonly Lesson[] = [
   emptyDisk,
   whoseLog,
   oneLiar,
+  whomDoYouBelieve,
   findTheLiar,
   onlyOneSawIt,
   twoLedgers,
   isItFinal,
   emptySeat,
   whoTalks,
+  tossForIt,
+  oneCoinForAll,
+  nobodyToSlowDown,
   freshReads,
   patchNight,
   fourCompanies,

@@ -72,6 +72,8 @@ export interface Terms {
   readonly entries: string;
   /** The word for entries that the replica's state includes: `committed`. */
   readonly done: string;
+  /** The word for a `commit` in a protocol without a log. */
+  readonly decision?: string;
   readonly noop: string;
   readonly emptyLog: string;
   /** The position of a client's command: `entry 5`. */
@@ -89,9 +91,10 @@ export interface Terms {
   readonly withoutLeader: (withinMs: number) => string;
   /** The timeouts of a pace, in words. */
   readonly pace: (timing: Timing) => string;
-  readonly size: (n: number) => SizeView;
+  /** `on`: the switches that are on. */
+  readonly size: (n: number, on?: readonly string[]) => SizeView;
   /** How many more of `n` voters may fail when `alive` are left; never below 0. */
-  readonly spare: (alive: number, n: number) => number;
+  readonly spare: (alive: number, n: number, on?: readonly string[]) => number;
   /** What that many replicas may do: `fail`. */
   readonly may: string;
   /** For the legend. */

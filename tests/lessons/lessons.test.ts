@@ -2,13 +2,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { agendas, chapters, lessons } from '#lessons/index.ts';
+import { castOf } from '#lib/lesson/cast.ts';
 import type { Action, Lesson } from '#lib/lesson/lesson.ts';
 import { actionsOf } from '#lib/lesson/run.ts';
+import { r } from '../protocols/fixtures/ids.ts';
 import { play } from './play.ts';
 
-const isFault = (action: Action): boolean => !('send' in action);
+const isFault = (action: Action): boolean => !('send' in action || 'input' in action);
 
-/** Nobody crashes, cuts or lies. In the few lessons that have no fault, nobody writes. */
+/** Nobody crashes, cuts or lies. In the few lessons that have no fault, nobody writes or gives an input. */
 function withoutFault(lesson: Lesson): Lesson {
   const hasFault = actionsOf(lesson).some(isFault);
   const steps = lesson.steps.map((step) => ({
@@ -39,6 +41,19 @@ describe.each(lessons)('$title', { timeout: 60_000 }, (lesson) => {
   });
 });
 
+test.each([1, 5, 9])('in a room of %i, every role of every lesson gets a player', (length) => {
+  const person = (i: number) => ({ id: r(i), name: `P${i}`, isBot: i >= length });
+  const all = Array.from({ length: 20 }, (_, i) => person(i));
+  const [people, bots] = [all.slice(0, length), all.slice(length)];
+  for (const lesson of lessons) {
+    const cast = castOf(lesson, { people, bots, facilitator: r(0), holder: null, random: () => 0 });
+    expect(
+      cast.filter(({ name }) => !name),
+      lesson.id,
+    ).toEqual([]);
+  }
+});
+
 test('each lesson is one file, and stands in the README under its chapter', () => {
   const files = readdirSync('lessons').filter(
     (name) => name !== 'index.ts' && name !== 'README.md',
@@ -52,10 +67,8 @@ test('each lesson is one file, and stands in the README under its chapter', () =
   }
 });
 
-test('only the chapter on randomized consensus has no lesson', () => {
-  expect(chapters.filter((_, i) => !lessons.some(({ chapter }) => chapter === i))).toEqual([
-    'Randomized consensus',
-  ]);
+test('every chapter has a lesson', () => {
+  expect(chapters.filter((_, i) => !lessons.some(({ chapter }) => chapter === i))).toEqual([]);
 });
 
 test.each([...agendas])(

@@ -171,6 +171,46 @@ export const glossary: readonly Word[] = [
     'In a fork, honest replicas have committed different commands at the same place.',
   ),
   word(
+    'commander',
+    'whom-do-you-believe',
+    'The commander is the general who gives the order; it may lie like any other.',
+  ),
+  word(
+    'lieutenant',
+    'whom-do-you-believe',
+    'A lieutenant is a general who gets the order, and compares it with what the others got.',
+  ),
+  word(
+    'instance',
+    'whom-do-you-believe',
+    'An instance is one run of a protocol that decides a single value; the next one starts afresh.',
+  ),
+  word(
+    'coin',
+    'toss-for-it',
+    'A coin is a random choice between two values, which the network cannot foresee.',
+  ),
+  word(
+    'shares',
+    'one-coin-for-all',
+    'Shares are the parts of one signature: each replica makes its own, and too few tell nothing about the whole.',
+  ),
+  word(
+    'CONF',
+    'one-coin-for-all',
+    'With CONF, replicas tell each other which values they have seen in the votes, before anybody helps to open the coin.',
+  ),
+  word(
+    'batch, batches',
+    'nobody-to-slow-down',
+    'A batch is a list of commands that travel together.',
+  ),
+  word(
+    'common subset',
+    'nobody-to-slow-down',
+    'The common subset is the set of batches that all replicas take for one slot: at least n − f of the n.',
+  ),
+  word(
     'height',
     'locked-in',
     'A height is a place in the chain: Tendermint decides one after the other, each in one or more rounds.',
@@ -200,7 +240,9 @@ export const glossary: readonly Word[] = [
 ];
 
 const byForm = new Map(
-  glossary.flatMap((one) => [one.name, `${one.name}s`, ...one.also].map((form) => [form, one])),
+  glossary.flatMap((one) =>
+    [one.name, `${one.name}s`, ...one.also].map((form) => [form.toLowerCase(), one]),
+  ),
 );
 /** Also matches quotations, so that words inside them are left alone: people wrote those. */
 const forms = new RegExp(

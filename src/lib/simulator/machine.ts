@@ -6,7 +6,7 @@ import type { Signed, Standing } from '#protocols/kit/signed.ts';
 import { Service } from '#protocols/contract/service.ts';
 import type { Timing } from '#protocols/contract/timing.ts';
 import type { Arrival, Outgoing } from '#lib/host/environment.ts';
-import { answering } from '#lib/host/crypto/aggregating.ts';
+import { answering } from '#lib/host/crypto/asking.ts';
 import { Host } from '#lib/host/host.ts';
 import { Intake } from '#lib/host/intake.ts';
 import type { Signer, Verifier } from '#lib/host/crypto/signer.ts';
@@ -30,7 +30,9 @@ export interface MachineContext {
   readonly queue: EventQueue;
   readonly clock: SkewedClock;
   readonly disk: SimulatedDisk;
+  /** For the timers, and for the flips. */
   readonly random: Random;
+  readonly flips: Random;
   /** Creates a new replica with `service`. */
   readonly create: (service: Service) => Replica<unknown, unknown, unknown>;
   readonly send: (outgoing: Outgoing<unknown>) => void;
@@ -58,6 +60,8 @@ export class Machine {
   /** Its disk is lost, and with it its identity. */
   lost = false;
   paused = false;
+  /** The values of its next flips, as a script has fixed them. */
+  fixedFlips: number[] = [];
   readonly #context: MachineContext;
   #life: Life | null = null;
   #lives: number;
@@ -88,14 +92,14 @@ export class Machine {
       this.#context;
     const service = new Service();
     const replica = create(service);
+    const flip = () => this.fixedFlips.shift() ?? this.#context.flips.next();
     const environment = new SimulatorEnvironment(
-      { ...this.#context, lateness: () => this.#lateTicks },
+      { ...this.#context, flip, lateness: () => this.#lateTicks },
       () => host.alarm(),
     );
     const stallTicks = timing.electionTicksMin;
     const incarnation = ++this.#lives;
     const signer = keys?.signer ?? null;
-    const aggregates = keys?.verifier.aggregates;
     const host = new Host(replica, environment, {
       self,
       voters: roster,
@@ -103,9 +107,7 @@ export class Machine {
       incarnation,
       stallTicks,
       signer,
-      ...(aggregates
-        ? { answer: answering(aggregates, (statement) => hears?.(statement, 'falseShare')) }
-        : {}),
+      ...(keys && { answer: answering(keys.verifier, (share) => hears?.(share, 'falseShare')) }),
       watch: hears && ((statement) => hears(statement, 'verified')),
       turnEnded: () => intake.turnEnded(),
     });

@@ -6,7 +6,7 @@ import type { Genesis } from '../room/epoch/genesis.ts';
 
 /** An epoch as one member sees it: in a room, in a saved run or in a simulated cluster. */
 export interface Cast {
-  readonly genesis: Pick<Genesis, 'protocol' | 'roster'>;
+  readonly genesis: Pick<Genesis, 'protocol' | 'roster' | 'switches'>;
   /** `null`: the screen belongs to no member. */
   readonly self: MemberId | null;
   readonly name: (id: MemberId) => string;
@@ -39,7 +39,7 @@ export interface StatementView {
   /** 128 hex digits. */
   readonly signature: string;
   readonly subject: Subject | null;
-  /** The commands of its subject: `lunch = soup`; `null` if no replica has reported them to this screen. */
+  /** The commands of its subject: `lunch = soup`; `null` if no replica has reported them to this screen. Without a subject: its own words. */
   readonly value: string | null;
   /** For a proposal: the names of the replicas that have reported it. */
   readonly to: readonly string[];

@@ -37,6 +37,25 @@
       with n². There are three forms: chained, basic and Jolteon.
     </li>
     <li>
+      The Byzantine generals, who agree on one order although some of them lie. They assume that
+      every honest message arrives within a known time.
+    </li>
+    <li>
+      Ben-Or, which decides between two values without a leader or a timeout: its replicas flip
+      coins. The book prints only its thresholds for crashes; liars need other ones, and n = 5f + 1
+      seats.
+    </li>
+    <li>
+      Agreement with a common coin, without a leader or a timeout. Rabin had the idea in 1983: a
+      dealer hands out shares of a list of coins, and all open the next one together. Here a
+      threshold signature makes each coin, and the tab that starts the epoch deals its key.
+    </li>
+    <li>
+      HoneyBadger, which builds a log from such agreements. Every replica proposes an encrypted
+      batch, and no timer decides anything. The tab that starts the epoch deals the keys, so it
+      could read the batches.
+    </li>
+    <li>
       Controls for your own replica. You can crash and restart it, pause and wake it, or wipe its
       disk. You can cut its links, and delay, lose, duplicate or reorder what your tab sends.
     </li>

@@ -24,6 +24,24 @@ const beforeTheChoice: Claim[] = [
 const onlyOneKnows: Claim = ['leads 0: pizza! | pizza | pizza'];
 const pizzaUnknown = 'pizza | down: pizza | - | pizza | -';
 
+/** Without a log, only the events tell. */
+const said = (...lines: RegExp[]): Claim => ['- | - | - | -', ...lines];
+const never = (text: string) => RegExp(`(?<![^])(?![^]*${text})`);
+const noDecision = never(' decides ');
+const left = (name: string, values: string, round: number) =>
+  RegExp(`^${name} is left with ${values} in round ${round}`);
+const coin = (round: number, side: string) =>
+  RegExp(`coin of round ${round} is open: it shows ${side}`);
+const decide = (what: string, ...names: string[]) =>
+  names.map((name) => RegExp(`^${name} decides ${what}`));
+const unbound = /^Violation: .*after its coin could be known/;
+const idaLooks = said(
+  left('Ana', 'tea and soup', 1),
+  left('Ben', 'tea and soup', 1),
+  coin(1, 'soup'),
+);
+const onlyTea = said(left('Ana', 'only tea', 1), noDecision);
+
 const claims: Readonly<Record<string, readonly Claim[]>> = {
   'figure-8 Without the rule': [
     ...ab,
@@ -191,6 +209,93 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
       /^Violation/,
       /^Fork: height 1 .* names S3 and S4/,
     ],
+  ],
+  'three-generals': [
+    ['leads 2: - | - | -', /Ana tells Eva: “attack”/, /Ben tells Eva: “Ana said: retreat”/],
+    ['leads 2: - | - | -', /Eva decides retreat/, /^Violation/],
+  ],
+  'fourth-general': [
+    [
+      'leads 2: - | - | - | -',
+      /Ben tells Ida: “Ana said: retreat”/,
+      /Eva tells Ida: “Ana said: attack”/,
+    ],
+    ['leads 2: - | - | - | -', /Eva decides attack/, /Ida decides attack/],
+  ],
+  'two-signed-orders': [
+    ['leads 1: - | - | -', /Ben tells Eva: “Ana said: retreat”/, /Ana is convicted/],
+    ['leads 2: - | - | -', /Ben decides retreat/, /Eva decides retreat/],
+  ],
+  'last-round': [
+    ['leads 1: - | - | - | -', /Ben tells Eva: “Ana said: retreat”/],
+    ['leads 2: - | - | - | -', /Eva decides retreat/, /Ida decides attack/, /^Violation/],
+  ],
+  'one-more-round': [
+    ['leads 1: - | - | - | -', /Eva tells Ida: “Ben said: retreat”/],
+    ['leads 3: - | - | - | -', /Eva decides retreat/, /Ida decides retreat/],
+  ],
+  'slow-network': [
+    ['leads 2: - | - | - | -', /Ben misses an order from Ana in round 1/],
+    ['leads 2: - | - | - | -', /Ida misses an order from Eva/, /Ida decides retreat/, /^Violation/],
+  ],
+  'never-decided Without a coin': [
+    ['- | - | -', /S3 proposes nothing in phase 1/],
+    ['- | - | -', /S3 proposes nothing in phase 2/],
+  ],
+  'never-decided With coins': [
+    ['- | - | -', /S1 flips a coin in phase 1 .*: soup/, /S3 flips a coin in phase 1 .*: tea/],
+    ['- | - | -', /S3 flips a coin in phase 2 .*: soup/],
+    ['- | - | -', ...[1, 2, 3].map((i) => RegExp(`S${i} decides soup in instance 1, phase 3`))],
+  ],
+  'one-liar-of-six Thresholds for crashes': [
+    ['- | - | - | - | - | -', /S6 lies/],
+    ['- | - | - | - | - | -', /S1 decides tea/, /S2 decides soup/, /^Violation/],
+  ],
+  'one-liar-of-six Thresholds for liars': [
+    ['- | - | - | - | - | -', /S6 lies/],
+    ['- | - | - | - | - | -', /S1 decides soup/, /S2 decides soup/],
+  ],
+  'attack Without CONF': [
+    idaLooks,
+    said(left('Eva', 'only tea', 1), unbound),
+    said(coin(2, 'tea'), left('Eva', 'only soup', 2), unbound, noDecision),
+    said(coin(4, 'tea'), left('Eva', 'only soup', 4), unbound, noDecision),
+  ],
+  'attack With CONF': [
+    idaLooks,
+    said(never('Eva is left')),
+    said(left('Eva', 'tea and soup', 1)),
+    said(coin(2, 'tea'), ...decide('soup in instance 1, round 3', 'Ana', 'Ben', 'Eva')),
+  ],
+  'only-tea-is-left Decide at once': [
+    onlyTea,
+    said(...decide('tea', 'Ana'), left('Ben', 'tea and soup', 1), coin(1, 'soup')),
+    said(...decide('soup', 'Ben', 'Eva', 'Ida'), /^Violation/),
+  ],
+  'only-tea-is-left Only if the coin agrees': [
+    onlyTea,
+    said(left('Ben', 'tea and soup', 1), coin(1, 'soup'), noDecision),
+    said(...decide('soup', 'Ben', 'Eva', 'Ida'), never('Ana decides')),
+  ],
+  'false-share': [
+    said(left('Ida', 'only soup', 1), never('is open')),
+    said(/^Ana finds a false share .* from Ida/, /Ida.*share that is none of its key/),
+    said(...decide('soup in instance 1, round 1', 'Ana', 'Ben', 'Eva')),
+  ],
+  'one-slot': [
+    ['- | - | - | -', /^S1 proposes “put lunch=soup”/, /^S3 proposes “put drink=tea”/],
+    ['- | - | - | -'],
+    ['- | - | - | -', /agree on 4 batches for slot 1$/],
+    [Array(4).fill('soup and 1 more!').join(' | ')],
+  ],
+  'left-out': [
+    ['- | - | - | -'],
+    ['soup! | soup! | soup! | soup!', /without waiting for S4/, /^S4 proposes .*pizza.* slot 2/],
+    [Array(4).fill('soup! pizza!').join(' | ')],
+  ],
+  'two-batches': [
+    ['- | - | - | -'],
+    ['tea! | tea! | tea! | tea!', /^S4 lacked the batch of S1/, /S1 .*proposed \w+ and \w+/],
   ],
   'next-leader': [
     ['leads 4: teal! | teal! | teal! | teal!'],

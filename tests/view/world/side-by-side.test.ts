@@ -1,11 +1,21 @@
 /** The same script under several protocols: every figure is measured, and its link plays the same run. */
 import { describe, expect, test } from 'vitest';
+import { lessonNamed } from '#lessons/index.ts';
 import { variantNamed } from '#protocols/checking/harness.ts';
-import { compared, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { compared, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#lib/simulator/playback.ts';
 import { scriptIn } from '#lib/simulator/script-link.ts';
-import { faults, measure, type Measures } from '#lib/view/world/comparison.ts';
-import { addressOf, columnOf, comparisonAt, rowTitles } from '#lib/view/world/side-by-side.ts';
+import { measure, type Measures } from '#lib/view/world/comparison.ts';
+import { faults } from '#lib/view/world/faults.ts';
+import { galleries } from '#lib/view/world/scenarios.ts';
+import {
+  addressOf,
+  columnOf,
+  comparable,
+  comparisonAt,
+  rowTitles,
+} from '#lib/view/world/side-by-side.ts';
+import { decisionColumn } from '#lib/view/world/single-decisions.ts';
 
 async function measured(name: ProtocolName, path: string, bug: string | null = null) {
   const harness = await protocolNamed(name).harness();
@@ -19,7 +29,7 @@ const cellOf = (run: Measures, title: string) =>
 
 const allHeld = { invariants: true, linearizable: true, answered: true, equal: true };
 
-test.each(protocolNames)('%s keeps its promises when the leader crashes', async (name) => {
+test.each(comparable)('%s keeps its promises when the leader crashes', async (name) => {
   const { held, stop } = await measured(name, 'leader-crashes/4');
   expect(held).toEqual(allHeld);
   expect(stop.ticks).toBeLessThan(10_000);
@@ -46,6 +56,20 @@ test.each([
     expect(run.stop.ticks).toBeLessThan(4_000);
   },
 );
+
+test('[HBS5] while whoever leads is slow, PBFT only changes views, and HoneyBadger goes on', async () => {
+  const href = '#/compare/slow-leader/4/pbft,honeybadger';
+  expect(addressOf(comparisonAt(href.replace('#/compare/', '')))).toBe(href);
+  expect(lessonNamed('nobody-to-slow-down')?.more?.href).toBe(href);
+  expect(JSON.stringify(await galleries())).toContain(href);
+  const pbft = await measured('pbft', 'slow-leader/4');
+  const badger = await measured('honeybadger', 'slow-leader/4');
+  expect([pbft.held, badger.held]).toEqual([allHeld, allHeld]);
+  expect(pbft.stop.ticks).toBeGreaterThan(9_000);
+  expect(pbft.extra.byName['NEW-VIEW']).toBeGreaterThanOrEqual(2 * 3);
+  expect(pbft.meanwhile.commands).toBeLessThan(10);
+  expect(badger.meanwhile.commands).toBeGreaterThan(50);
+});
 
 describe('the scripts, under Raft', () => {
   test.each([
@@ -105,3 +129,8 @@ test.each([
     expect(run.stops.length > 1).toBe(isRepeated);
   },
 );
+
+test('without a log, one decision is measured: the generals take round 1 and a timed round 2', async () => {
+  const column = decisionColumn(await protocolNamed('generals').harness(), 4);
+  expect(column.map(({ text }) => text)).toEqual(['9', '22', '22']);
+});

@@ -1,14 +1,23 @@
 <script lang="ts">
   import { list } from '#protocols/contract/words.ts';
-  import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+  import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import { pauses } from '../../room/recording/text.ts';
-  import { faults, measure, type Measures } from '../../view/world/comparison.ts';
-  import { columnOf, presets, seeds, sizesFor } from '../../view/world/side-by-side.ts';
+  import { measure, type Measures } from '../../view/world/comparison.ts';
+  import { faults } from '../../view/world/faults.ts';
+  import {
+    columnOf,
+    comparable,
+    presets,
+    rowTitles,
+    seeds,
+    sizesFor,
+  } from '../../view/world/side-by-side.ts';
   import type { Cell, Comparison } from '../../view/world/side-by-side.ts';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
   import TextPage from '../parts/TextPage.svelte';
   import SideBySideTable from './SideBySideTable.svelte';
+  import SingleDecisions from './SingleDecisions.svelte';
 
   /** Plays one script under several protocols, and lets people change all three: script, size and protocols. */
   interface Props {
@@ -75,7 +84,7 @@
   </div>
   <Fold title="Protocols" chosen="{list(titles)}.">
     <div class="chips" role="group" aria-label="Protocols">
-      {#each protocolNames as name (name)}
+      {#each comparable as name (name)}
         {@const checked = protocols.includes(name)}
         {@const disabled = checked && protocols.length === 1}
         <label>
@@ -90,13 +99,16 @@
     message takes 0.1 s: one delay. Timeouts may be random, so each protocol plays this {seeds.length}
     times in the simulator. Press a figure to see its run.
   </p>
-  <SideBySideTable {titles} {columns} />
+  <SideBySideTable {titles} rows={rowTitles} {columns} />
   <p class="small soft" role="status">
     {#if hasFailed}The protocols could not be loaded. Is the server running?
     {:else if columns.length < titles.length}Simulating {titles[columns.length]}…
     {:else}All figures were measured just now. They describe Synod’s implementations. A replica
       waits 1.5 s for its leader, or up to 3 s if its protocol draws that time at random.{/if}
   </p>
+  <Fold title="Protocols without a log" chosen="single decisions.">
+    <SingleDecisions {nodes} />
+  </Fold>
 </TextPage>
 
 <style>

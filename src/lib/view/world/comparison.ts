@@ -12,6 +12,7 @@ import type { TraceEvent } from '../../host/trace.ts';
 import { judgeHistory } from '../../simulator/checks/history.ts';
 import { playbackOf, type Playback } from '../../simulator/playback.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
+import type { Fault } from './faults.ts';
 import { aloneNames } from './scenarios.ts';
 
 /** Every message takes this long, and during the fault the client writes once in this time. */
@@ -20,59 +21,10 @@ export const delayTicks = 100;
 const roundTicks = 2 * delayTicks + 1;
 /** A run waits this long for something that should happen, and then goes on without it. */
 const patienceTicks = 60_000;
+/** Where nobody leads, the attacker slows down each replica for this long. */
+const turnTicks = 2_000;
 /** After this long, no message of an earlier command is on its way. */
 const quietTicks = 2_000;
-
-export interface Fault {
-  /** Part of the address. */
-  readonly name: string;
-  readonly title: string;
-  /** What happens, after “A client writes ten commands a second.” */
-  readonly text: string;
-  readonly does: 'crash' | 'cut';
-  readonly ticks: Ticks;
-  /** The machines that it hits, of all machines in the order of their seats, from the leader on. */
-  hits(machines: readonly number[]): number[];
-}
-
-export const faults: readonly [Fault, ...Fault[]] = [
-  {
-    name: 'leader-crashes',
-    title: 'The leader crashes',
-    text: 'The leader crashes, and restarts 10 s later.',
-    ...{ does: 'crash', ticks: 10_000, hits: (all) => all.slice(0, 1) },
-  },
-  {
-    name: 'two-crash',
-    title: 'Two crash',
-    text: 'The leader and the replica in the next seat crash, and restart 10 s later.',
-    ...{ does: 'crash', ticks: 10_000, hits: (all) => all.slice(0, 2) },
-  },
-  {
-    name: 'follower-crashes',
-    title: 'A follower crashes',
-    text: 'The replica in the seat after the leader crashes, and restarts 10 s later.',
-    ...{ does: 'crash', ticks: 10_000, hits: (all) => all.slice(1, 2) },
-  },
-  {
-    name: 'partition',
-    title: 'A partition',
-    text: 'The network is cut in two for 10 s. The leader is on the smaller side, and the client’s replica on the larger.',
-    ...{ does: 'cut', ticks: 10_000, hits: (all) => all.slice(0, (all.length - 1) >> 1) },
-  },
-  {
-    name: 'power-cut',
-    title: 'All crash',
-    text: 'All replicas crash, and restart 1 s later.',
-    ...{ does: 'crash', ticks: 1_000, hits: (all) => [...all] },
-  },
-  {
-    name: 'no-fault',
-    title: 'No fault',
-    text: 'Nothing fails.',
-    ...{ does: 'crash', ticks: 1_000, hits: () => [] },
-  },
-];
 
 export interface Plan {
   readonly fault: Fault;
@@ -96,6 +48,8 @@ export interface Measures {
   readonly streamed: Messages;
   /** The longest time in which no replica executed a new command, from the fault on. */
   readonly stop: { readonly at: Ticks; readonly ticks: Ticks };
+  /** The commands that were executed while the fault lasted, and when it ended. */
+  readonly meanwhile: { readonly at: Ticks; readonly commands: number };
   /** All such times of more than a second. Where leaders take turns, a dead one stops the cluster again and again. */
   readonly stops: readonly Measures['stop'][];
   /** From the fault to the end of the longest stop: the messages of all kinds that the stream did not need before. */
@@ -138,7 +92,9 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
   const usual = new Set(sent.filter(({ at }) => at >= streamAt).map(({ kind }) => kind));
 
   const faultAt = queue.now;
-  yield* run.streamThrough(plan.fault);
+  const client = run.fromLeader().at(-1) as number;
+  yield* run.streamThrough(client, plan.fault);
+  yield* run.stream(client, 5_000);
   const isEqual = () => new Set(machines.map(({ service }) => service?.digest())).size === 1;
   yield* run.waitFor(() => isAnswered() && isEqual());
 
@@ -147,9 +103,12 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
   const stop = gaps.reduce((a, b) => (b.ticks > a.ticks ? b : a), { at: faultAt, ticks: 0 });
   const stops = gaps.filter(({ ticks }) => ticks > 1_000);
   const end = stop.at + stop.ticks + 1;
+  const faultEnd = faultAt + plan.fault.ticks;
+  const commands = firstTimes.filter((at) => at >= faultAt && at < faultEnd).length;
   const leaderAt = (at: Ticks) => run.leaders.find((one) => one.at >= at)?.machine ?? -1;
   return {
     ...{ script: run.script, alone, streamed, stop, stops },
+    meanwhile: { at: faultEnd, commands },
     extra: count(faultAt, end, ({ kind }) => !usual.has(kind)),
     leaders: [leaderAt(faultAt), leaderAt(end)],
     held: {
@@ -231,16 +190,28 @@ class Run {
   }
 
   /** The fault begins and ends while the client writes. */
-  *streamThrough({ hits, does, ticks }: Fault): Generator<void> {
+  *streamThrough(client: number, { hits, does, ticks }: Fault): Generator<void> {
     const all = this.fromLeader();
-    const [from, client] = [hits(all), all.at(-1) as number];
+    const from = hits(all);
+    if (does === 'slow') return yield* this.#streamSlowed(client, ticks);
     const to = all.filter((machine) => !from.includes(machine));
     if (does === 'cut') this.#act([{ type: 'cut', from, to, bothWays: true }]);
     else this.#act(from.map((machine) => ({ type: 'crash', machine, write: 'lost' })));
     yield* this.stream(client, ticks);
     if (does === 'cut') this.#act([{ type: 'mend', from, to }]);
     else this.#act(from.map((machine) => ({ type: 'restart', machine })));
-    yield* this.stream(client, 5_000);
+  }
+
+  /** The attacker chooses its victim again after each delay, so no message of a new leader gets through. */
+  *#streamSlowed(client: number, ticks: Ticks): Generator<void> {
+    const all = this.simulation.machines.map((_, i) => i);
+    for (let passed = 0; passed < ticks; passed += delayTicks) {
+      const leader = this.simulation.leader();
+      const from = leader >= 0 ? leader : Math.floor(passed / turnTicks) % all.length;
+      const others = all.filter((to) => to !== from);
+      this.#act(others.map((to) => ({ type: 'clog', from, to, ticks: delayTicks + 1 })));
+      yield* this.stream(client, delayTicks);
+    }
   }
 
   /** Plays everything before the tick that is `ticks` from now. Steps come first at one tick, also in a replay. */

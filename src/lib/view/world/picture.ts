@@ -5,7 +5,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { shownMessage } from '../../host/shown-message.ts';
 import type { Genesis } from '../../room/epoch/genesis.ts';
 import { Membership } from '../../room/membership.ts';
-import type { Transit } from '../../simulator/network.ts';
+import type { Transit } from '../../simulator/packets.ts';
 import type { Cast } from '../forensics-types.ts';
 import { liarMark } from '../pictures.ts';
 import { convictionOf } from '../story/verdicts.ts';
@@ -54,7 +54,12 @@ export function pictureOf(
   const own = (frame.replicas.find(({ id }) => id === cast.self) ??
     frame.replicas[0]) as ReplicaFrame;
   return {
-    header: { epoch, protocol, switches, quorum: protocolNamed(protocol).quorum(voters.length) },
+    header: {
+      epoch,
+      protocol,
+      switches,
+      quorum: protocolNamed(protocol).quorum(voters.length, switches),
+    },
     seats: machines.filter(({ id }) => members.includes(id)),
     flights: [],
     commands: frame.commands,

@@ -22,6 +22,14 @@ interface Gallery {
   readonly bugs: readonly Link[];
 }
 
+/** Scripts of the page *Side by side* that belong to the scenarios of a protocol. */
+const comparisons: Partial<Record<ProtocolName, Link>> = {
+  honeybadger: {
+    href: '#/compare/slow-leader/4/pbft,honeybadger',
+    title: 'Beside PBFT, while somebody slows down whoever leads',
+  },
+};
+
 /** Of the protocols that have scenarios. */
 export async function galleries(): Promise<readonly Gallery[]> {
   const all = await Promise.all(
@@ -32,7 +40,8 @@ export async function galleries(): Promise<readonly Gallery[]> {
         title,
       });
       const { title } = harness.protocol;
-      return { title, scenarios: harness.scenarios.map(link), bugs: mistakesOf(harness).map(link) };
+      const scenarios = harness.scenarios.map(link).concat(comparisons[protocol] ?? []);
+      return { title, scenarios, bugs: mistakesOf(harness).map(link) };
     }),
   );
   return all.filter(({ scenarios }) => scenarios.length > 0);
@@ -70,7 +79,7 @@ export const aloneNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa', 'Uma
 export interface AlonePlan extends Pick<EpochPlan, 'protocol' | 'profile' | 'bug' | 'switches'> {
   /** At most as many as there are {@link aloneNames}. */
   readonly nodes: number;
-  /** A client writes these first. */
+  /** A client writes these first. Without a log, replicas get inputs instead, unless this is empty. */
   readonly entries: StoreView['entries'];
 }
 
@@ -88,12 +97,17 @@ export function alone(protocol: ProtocolName, plan: Partial<AlonePlan> = {}): Op
     ...{ ...quietWorld, nodes, clients: nodes, pace, switches: [...switches] },
     ...{ names: aloneNames.slice(0, nodes), network: { ...quietWorld.network, ...delays } },
   };
-  const steps = entries.map((entry): Step => ({
+  const { instances } = protocolNamed(protocol);
+  const inputs = Array.from({ length: instances?.inputs === 'all' ? nodes : 1 }, (_, machine) => {
+    return { type: 'propose', at: 0, machine, value: machine % 2 === 0 ? 1 : 0 } as const;
+  });
+  const writes = entries.map((entry): Step => ({
     type: 'request',
     at: 0,
     client: 0,
     command: { op: 'put', ...entry },
   }));
+  const steps = instances && entries.length > 0 ? inputs : writes;
   const title = `${protocolNamed(protocol).title}, ${nodes} ${nodes === 1 ? 'replica' : 'replicas'}`;
   return { scenario: scenarioOf({ title, protocol, bug, world, steps, until: 0 }), at: 'running' };
 }

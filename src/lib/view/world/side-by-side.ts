@@ -9,8 +9,12 @@ import {
   type ProtocolName,
 } from '#protocols/registry.ts';
 import { linkTo } from '../../simulator/script-link.ts';
-import { delayTicks, faults, type Fault, type Measures, type Messages } from './comparison.ts';
+import { delayTicks, type Measures, type Messages } from './comparison.ts';
+import { faults, type Fault } from './faults.ts';
 import { nameIn } from './words.ts';
+
+/** The script writes commands, so it needs a log. */
+export const comparable = protocolNames.filter((name) => !protocolNamed(name).instances);
 
 /** Timeouts are random, so each protocol plays the script with each of these. */
 export const seeds = [1, 2, 3, 4, 5];
@@ -37,7 +41,7 @@ export const addressOf = ({ fault, nodes, protocols }: Comparison): string =>
 /** Reads what follows `#/compare/`. A part that is missing or impossible gets its default. */
 export function comparisonAt(path: string): Comparison {
   const [name, size, names = ''] = path.split('/');
-  const known = protocolNames.filter((one) => names.split(',').includes(one));
+  const known = comparable.filter((one) => names.split(',').includes(one));
   const protocols = known.length > 0 ? known : compared;
   const nodes = sizesFor(protocols).find((n) => n >= Number(size)) ?? 5;
   return { fault: faults.find((one) => one.name === name) ?? faults[0], nodes, protocols };
@@ -74,6 +78,10 @@ const stopOf = (run: Measures): Cell => ({
   ...figure(run, seconds(run.stop.ticks), run.stop.at),
   amount: run.stop.ticks,
 });
+const meanwhileOf = (run: Measures): Cell => ({
+  ...figure(run, `${run.meanwhile.commands}`, run.meanwhile.at),
+  amount: run.meanwhile.commands,
+});
 const rounded = (value: number): number => Number(value.toFixed(1));
 const delays = (ticks: Ticks): string =>
   Number.isFinite(ticks) ? `${rounded(ticks / delayTicks)} delays` : 'never';
@@ -85,7 +93,7 @@ function messages(run: Measures, { at, byName }: Messages): Cell {
   return { ...figure(run, `${rounded(sum)}`, at), amount: sum, parts };
 }
 
-function medianOf(cells: readonly Cell[]): Cell {
+export function medianOf(cells: readonly Cell[]): Cell {
   const all = cells.toSorted((a, b) => (a.amount ?? 0) - (b.amount ?? 0));
   return { ...(all[all.length >> 1] as Cell), all };
 }
@@ -123,6 +131,11 @@ const rows: readonly Row[] = [
       const parts = [run.stops.length === 1 ? '1 stop' : `${run.stops.length} stops`];
       return { ...figure(run, seconds(amount), at), amount, parts };
     },
+  },
+  {
+    title: 'Commands during the fault',
+    about: 'executed while it lasts: the median, then each run',
+    cell: (_, runs) => medianOf(runs.map(meanwhileOf)),
   },
   {
     title: 'Leader',

@@ -1,0 +1,43 @@
+/** The events that a Ben-Or replica reports to the screens. */
+import { event, eventTable, number, optional, type NoteOf } from '../contract/events.ts';
+import { instanceEvents, valueField } from '../instances/events.ts';
+import { reasons } from './reasons.ts';
+import { instances } from './setting.ts';
+
+const value = valueField(instances);
+const place = { instance: number, phase: number };
+const where = 'in phase {phase} of instance {instance}';
+
+const kinds = {
+  ...instanceEvents(instances, 'phase'),
+  proposed: event(
+    'plain',
+    { ...place, value: optional(value, 'nothing') },
+    `{who} proposes {value} ${where}`,
+    { rule: 'BO2' },
+  ),
+  adopted: event('plain', { ...place, value }, `{who} adopts {value} ${where}`, {
+    rule: 'BO3',
+  }),
+  tossAwaited: event('election', place, `{who} has a coin to flip ${where}`, {
+    rule: 'BO4',
+  }),
+  flipped: event('election', { ...place, value }, `{who} flips a coin ${where}: {value}`, {
+    rule: 'BO4',
+  }),
+  recovered: event(
+    'plain',
+    place,
+    '{who} resumes phase {phase} of instance {instance}, and repeats its votes',
+    { rule: 'BO7' },
+  ),
+  skipped: event(
+    'warning',
+    { instance: number },
+    '{who} skips to instance {instance}, which the others have decided',
+    { rule: 'BO9' },
+  ),
+};
+
+export const benOrEvents = eventTable(kinds, reasons);
+export type BenOrNote = NoteOf<typeof kinds>;

@@ -1,0 +1,57 @@
+/** HoneyBadger under random faults and lies, and its planted bugs. */
+import { expect, test } from 'vitest';
+import type { Step } from '#protocols/checking/schedule.ts';
+import { lie, scriptOf, write } from '#protocols/honeybadger/testing/schedules.ts';
+import { hunt } from '#lib/simulator/bug-lab.ts';
+import { runScript, runSeed } from '#lib/simulator/run.ts';
+import { harnessOf } from '../protocols/fixtures/harnesses.ts';
+
+const harness = harnessOf('honeybadger');
+
+test.each([[[]], [['real-coins']], [['no-encryption']]])(
+  'with the switches %j, no invariant is violated, and a healed core converges',
+  (switches) => {
+    for (const seed of [1, 2, 3, 4]) {
+      const options = { seed, nodes: 4, eventsMax: 1_000, switches };
+      expect(runSeed({ harness }, { ...options, mode: 'liveness' }).violation).toBeNull();
+    }
+  },
+);
+
+test.each([
+  ['AL1', ['E1', 'E2']],
+  ['AL2', []],
+  ['AL3', []],
+  ['AL4', ['E17']],
+  ['AL5', []],
+  ['AL8', ['E2']],
+])('the lie %s stops nobody, and leaves the evidence %j', (what, kinds) => {
+  const heal: Step = { type: 'heal', at: 300, core: [1, 2, 3] };
+  const script = scriptOf(what, [lie(0, what), write(10, 1, 'soup'), heal], 300);
+  const { violation, commits, forensics } = runScript({ harness }, script);
+  expect([violation, commits, forensics?.framed]).toEqual([null, 1, []]);
+  expect(Object.keys(forensics?.evidence ?? {}).sort()).toEqual(kinds);
+});
+
+test('a liar whose own command is never taken begins slot after slot, and the others stay level', () => {
+  const options = { seed: 18_886, nodes: 4, eventsMax: 200, liars: 'tolerated' } as const;
+  const { violation, ticks } = runSeed({ harness }, { ...options, mode: 'liveness' });
+  expect([violation, ticks < 10_000]).toEqual([null, true]);
+});
+
+const foundBy: Readonly<Record<string, string>> = {
+  'ready-not-passed-on': 'I17',
+  // Its two ECHO messages convict a replica that did not lie.
+  'echoes-twice': 'V1',
+  'executes-in-order-of-delivery': 'HBI1',
+  'share-with-the-batch': 'HBI4',
+  'stops-waiting-after-deliveries': 'HBI2',
+  'waits-for-all-batches': 'I17',
+};
+
+test.each(harness.bugs)('$name is found, and the honest protocol passes its schedules', (bug) => {
+  const seedsMax = bug.scripts.length > 0 ? 0 : 3;
+  const { killedBy } = hunt({ harness, bug, secondsMax: 1, seedsMax, clock: () => 0 });
+  expect(killedBy?.id).toBe(foundBy[bug.name] ?? 'some invariant');
+  for (const script of bug.scripts) expect(runScript({ harness }, script).violation).toBeNull();
+});

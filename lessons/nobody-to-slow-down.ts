@@ -1,8 +1,8 @@
 import { seconds } from '#protocols/contract/words.ts';
-import { act, heal, order, together, unexpected } from '#lib/lesson/lesson.ts';
+import { act, allHave, heal, order, together, unexpected } from '#lib/lesson/lesson.ts';
 import type { Lesson, Seen, Who } from '#lib/lesson/lesson.ts';
 
-const delayMs = 30_000;
+const delayMs = 10_000;
 const slow = (who: Who) => together(act(who, 'Slow down my links', { links: 'all', delayMs }));
 const until = ({ B }: Seen): boolean => B.answer !== null;
 const took = ({ B }: Seen): string => seconds(B.answer?.ms ?? 0);
@@ -28,7 +28,7 @@ export const nobodyToSlowDown: Lesson = {
     {
       title: 'PBFT',
       cluster: { protocol: 'pbft', seats: 4 },
-      say: 'Under PBFT, {L} leads. An attacker delays all its messages by half a minute, and {B} writes.',
+      say: 'Under PBFT, {L} leads. An attacker delays all its messages by ten seconds, and {B} writes.',
       acts: [slow('L'), together(order('B', 'pizza'))],
       waits: 'the write',
       until,
@@ -42,7 +42,7 @@ export const nobodyToSlowDown: Lesson = {
       cluster: { protocol: 'honeybadger', seats: 4 },
       ask: {
         given:
-          'In HoneyBadger, nobody leads: all four propose a batch for each slot. The messages of {L} will again take half a minute.',
+          'In HoneyBadger, nobody leads: all four propose a batch for each slot. The messages of {L} will again take ten seconds.',
         text: 'When do the others go on without the batch of {L}?',
         answers: [
           'Never: they wait for it.',
@@ -64,15 +64,25 @@ export const nobodyToSlowDown: Lesson = {
           : unexpected('The batch of {L} came in time.'),
     },
     {
+      title: 'Too late',
+      say: 'The attacker leaves {L} alone. Its last delayed messages need up to ten more seconds.',
+      acts: [act('L', 'Heal my links', heal)],
+      look: 'decision',
+      waits: 'the delayed messages',
+      // A link keeps the order of its messages, so {L} stays slow until the last delayed one has arrived.
+      until: (seen) => seen.seconds * 1_000 >= delayMs && allHave(seen.all, 'soup'),
+      result: () => 'The batch of {L} has arrived at last. It changes nothing: slot 1 is closed.',
+    },
+    {
       title: 'Next victim',
-      say: 'The attacker leaves {L} alone, and slows down {A} instead.',
-      acts: [together(act('L', 'Heal my links', heal)), slow('A'), together(order('B', 'tea'))],
+      say: 'Now the attacker slows down {A}, and {B} writes once more.',
+      acts: [slow('A'), together(order('B', 'tea'))],
       look: 'decision',
       waits: 'the write',
       until: (seen) => until(seen) && seen.B.store['lunch'] === 'tea',
       result: (seen) =>
         leftOut(seen).includes(seen.A.name)
-          ? `The write took ${took(seen)}. {L} has caught up, and this time the batch of {A} was left out.`
+          ? `The write took ${took(seen)}. This time the batch of {A} was left out.`
           : unexpected('The batch of {A} came in time.'),
     },
   ],

@@ -130,6 +130,19 @@ test.each([
   },
 );
 
+test.each([
+  ['pbft', 'Ana, then Ben'],
+  ['tendermint', 'all in turn'],
+  ['hotstuff', 'all in turn'],
+  ['honeybadger', 'nobody'],
+] as const)('who leads under %s: %s', async (name, text) => {
+  expect(cellOf(await measured(name, 'leader-crashes/4'), 'Leader')?.text).toBe(text);
+});
+
+test('HoneyBadger does not stop when a replica crashes, although its slots take longer', async () => {
+  expect((await measured('honeybadger', 'leader-crashes/4')).stops).toEqual([]);
+});
+
 test('without a log, one decision is measured: the generals take round 1 and a timed round 2', async () => {
   const column = decisionColumn(await protocolNamed('generals').harness(), 4);
   expect(column.map(({ text }) => text)).toEqual(['9', '22', '22']);

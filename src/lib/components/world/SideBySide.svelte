@@ -27,6 +27,9 @@
   const { comparison, onChange }: Props = $props();
   const { fault, nodes, protocols } = $derived(comparison);
   const titles = $derived(protocols.map((name) => protocolNamed(name).title));
+  const leaderless = $derived(
+    protocols.map(protocolNamed).filter(({ terms }) => !terms.legend.leader),
+  );
   const sizes = $derived(sizesFor(protocols));
   const change = (part: Partial<Comparison>) => onChange({ ...comparison, ...part });
 
@@ -98,6 +101,9 @@
     A client writes ten commands a second to {nodes} replicas. <strong>{fault.text}</strong> Every
     message takes 0.1 s: one delay. Timeouts may be random, so each protocol plays this {seeds.length}
     times in the simulator. Press a figure to see its run.
+    {#each fault.does === 'slow' ? [] : leaderless as { title } (title)}
+      {title} has no leader: where the script needs one, it takes the first replica.
+    {/each}
   </p>
   <SideBySideTable {titles} rows={rowTitles} {columns} />
   <p class="small soft" role="status">

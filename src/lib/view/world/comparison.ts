@@ -25,6 +25,8 @@ const patienceTicks = 60_000;
 const turnTicks = 2_000;
 /** After this long, no message of an earlier command is on its way. */
 const quietTicks = 2_000;
+/** A shorter time without a commit is no stop: one slot of HoneyBadger can take 11 delays. */
+const stopTicks = 1_500;
 
 export interface Plan {
   readonly fault: Fault;
@@ -50,12 +52,14 @@ export interface Measures {
   readonly stop: { readonly at: Ticks; readonly ticks: Ticks };
   /** The commands that were executed while the fault lasted, and when it ended. */
   readonly meanwhile: { readonly at: Ticks; readonly commands: number };
-  /** All such times of more than a second. Where leaders take turns, a dead one stops the cluster again and again. */
+  /** All such times of more than `stopTicks`. Where leaders take turns, a dead one stops the cluster again and again. */
   readonly stops: readonly Measures['stop'][];
   /** From the fault to the end of the longest stop: the messages of all kinds that the stream did not need before. */
   readonly extra: Messages;
   /** The machines that led at the fault and at the end of the stop; -1: none. */
   readonly leaders: readonly [number, number];
+  /** Whether every machine led during the stream, without any fault. */
+  readonly takesTurns: boolean;
   readonly held: Readonly<Record<'invariants' | 'linearizable' | 'answered' | 'equal', boolean>>;
 }
 
@@ -91,6 +95,9 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
   yield* run.stream(run.fromLeader().at(-1) as number, quietTicks);
   const usual = new Set(sent.filter(({ at }) => at >= streamAt).map(({ kind }) => kind));
 
+  const led = run.leaders.filter(({ at, machine }) => at >= streamAt && machine >= 0);
+  const takesTurns = new Set(led.map(({ machine }) => machine)).size === plan.nodes;
+
   const faultAt = queue.now;
   const client = run.fromLeader().at(-1) as number;
   yield* run.streamThrough(client, plan.fault);
@@ -101,13 +108,13 @@ export function* measure(harness: AnyHarness, plan: Plan): Generator<void, Measu
   const firstTimes = executed.filter(({ isFirst }) => isFirst).map(({ at }) => at);
   const gaps = gapsIn(isAnswered() ? firstTimes : [...firstTimes, queue.now], faultAt);
   const stop = gaps.reduce((a, b) => (b.ticks > a.ticks ? b : a), { at: faultAt, ticks: 0 });
-  const stops = gaps.filter(({ ticks }) => ticks > 1_000);
+  const stops = gaps.filter(({ ticks }) => ticks > stopTicks);
   const end = stop.at + stop.ticks + 1;
   const faultEnd = faultAt + plan.fault.ticks;
   const commands = firstTimes.filter((at) => at >= faultAt && at < faultEnd).length;
   const leaderAt = (at: Ticks) => run.leaders.find((one) => one.at >= at)?.machine ?? -1;
   return {
-    ...{ script: run.script, alone, streamed, stop, stops },
+    ...{ script: run.script, alone, streamed, stop, stops, takesTurns },
     meanwhile: { at: faultEnd, commands },
     extra: count(faultAt, end, ({ kind }) => !usual.has(kind)),
     leaders: [leaderAt(faultAt), leaderAt(end)],

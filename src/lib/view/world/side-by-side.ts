@@ -124,7 +124,7 @@ const rows: readonly Row[] = [
   },
   {
     title: 'All stops',
-    about: 'all times of more than a second without a commit, added up',
+    about: 'all times of more than 1.5 s without a commit, added up',
     cell(run) {
       const amount = run.stops.reduce((sum, { ticks }) => sum + ticks, 0);
       const { at } = run.stops.at(-1) ?? run.stop;
@@ -142,7 +142,8 @@ const rows: readonly Row[] = [
     about: 'before the fault, and after the longest stop',
     cell(run) {
       const names = run.leaders.map((i) => (i < 0 ? 'nobody' : nameIn(run.script, i)));
-      return figure(run, [...new Set(names)].join(', then '), run.stop.at + run.stop.ticks);
+      const text = run.takesTurns ? 'all in turn' : [...new Set(names)].join(', then ');
+      return figure(run, text, run.stop.at + run.stop.ticks);
     },
   },
   {

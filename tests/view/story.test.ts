@@ -175,6 +175,20 @@ describe('the event list', () => {
       'Ana heals the link to Ben and Eva',
     ]);
   });
+
+  test('tells a delay of all links once, although the links are reported one by one', () => {
+    const { teller, texts } = story();
+    const fault = { cut: null, delayMs: 500, jitterMs: 0, loss: 0, duplicate: 0, reorder: 0 };
+    const slow = (...peers: number[]) => {
+      const faults = peers.map((peer) => ({ ...fault, peer: id(peer) }));
+      return { condition: 'running', pace: null, faults } as const;
+    };
+    teller.seat(id(1), slow(), slow(2), 1);
+    teller.seat(id(1), slow(2), slow(2, 3), 20);
+    expect(texts()).toEqual(['Ana changes the delay or loss of its links']);
+    teller.seat(id(1), slow(2, 3), slow(), 5_000);
+    expect(texts()).toHaveLength(2);
+  });
 });
 
 describe('the picture of a seat', () => {

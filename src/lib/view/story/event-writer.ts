@@ -22,6 +22,8 @@ import { paceNews } from '../links/slowness.ts';
 const commitsToldMax = 3;
 /** Such a line keeps counting for this long, in ms. */
 const burstMs = 3_000;
+/** Changes of a replica's delays within this time, in ms, get one line. */
+const oneChangeMs = 1_000;
 
 const conditions: Readonly<Record<Condition, string | null>> = {
   running: 'runs',
@@ -55,6 +57,7 @@ export class EventWriter {
   #burst = { id: 0, first: 0, since: -Infinity };
   /** One line tells the facilitator's partition, so its single cuts get none. */
   #partition: Sides | null = null;
+  readonly #delayToldAt = new Map<ReplicaId, number>();
 
   constructor(book: EventBook, name: (id: ReplicaId) => string) {
     this.#book = book;
@@ -170,6 +173,10 @@ export class EventWriter {
     const other = (faults: readonly LinkFaultView[]): string =>
       JSON.stringify(faults.map((fault) => ({ ...fault, cut: null })));
     if (cutNow.length + healed.length === 0 && other(before) !== other(after)) {
+      // A tab reports its links one by one.
+      const isTold = at - (this.#delayToldAt.get(from) ?? -Infinity) < oneChangeMs;
+      if (isTold) return;
+      this.#delayToldAt.set(from, at);
       this.#book.add(`${who} changes the delay or loss of its links`, 'fault', [from], at);
     }
   }

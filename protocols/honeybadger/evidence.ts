@@ -9,7 +9,7 @@ import { type Signed, signedSchema } from '../kit/signed.ts';
 import { decryptionShareSchema } from '../kit/threshold.ts';
 import { doubleCheckpoint } from '../slots/evidence.ts';
 import { checkpointSchema } from '../slots/messages.ts';
-import { type BadgerStatement, broadcastSchema } from './messages.ts';
+import { type BadgerStatement, broadcastSchema, positionOf } from './messages.ts';
 import type { BroadcastStatement, Position } from './messages.ts';
 import { detailOf } from './summary.ts';
 
@@ -70,6 +70,13 @@ export const accountability: Accountability<BadgerStatement> = {
     if (!isOfBroadcast(body)) return null;
     const act = body.kind === 'VAL' ? 'proposal' : 'vote';
     return { act, place: placeOf(body), digest: shortDigest(body.digest) };
+  },
+  wordsFor(body) {
+    if (body.kind !== 'AUX' && body.kind !== 'CONF' && body.kind !== 'DECIDED') return null;
+    const values = body.kind === 'CONF' ? body.values : [body.value];
+    const votes = values.map((value) => (value ? 'yes' : 'no')).join(' and ');
+    const when = body.kind === 'DECIDED' ? '' : `, in round ${body.round}`;
+    return `${votes} to ${placeOf(positionOf(body.instance))}${when}`;
   },
   proposalsIn(summary) {
     const { n, proposals } = detailOf(summary) ?? { n: 0, proposals: [] };

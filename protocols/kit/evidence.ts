@@ -109,7 +109,7 @@ export interface Accountability<S extends Statement = Statement> {
   /** `null` if the statement is neither a proposal nor a vote for one. */
   subjectOf(body: S): Subject | null;
   /** For statements that name no digest: what they say, in a few plain words. */
-  wordsFor?(body: S): string;
+  wordsFor?(body: S): string | null;
   proposalsIn(summary: ReplicaSummary): readonly HeldProposal[];
   createWatch(verification: VerificationContext): EvidenceWatch<S>;
   /** What a quorum of equal votes decides, as a text equal for all of them; `null` if it is no final vote. */

@@ -89,7 +89,7 @@ const outOfTurn: Kind = {
 /** TM4, TM5, TM7: the precommit locked its round. A lock's round never decreases, and a later prevote needs vr ≥ it. */
 const amnesia: Kind = {
   id: 'T1',
-  title: 'a forgotten lock',
+  title: 'a vote against its own lock',
   convicts(parts) {
     const [locked, later] = ['PRECOMMIT', 'PREVOTE'].map((kind) =>
       parts.find(({ body }) => body.kind === kind),
@@ -249,6 +249,10 @@ export const tendermintAccountability: Accountability<TendermintStatement> = {
     const act = body.kind === 'PROPOSAL' ? 'proposal' : 'vote';
     return { act, place: placeOf(body), digest: shortDigest(body.digest) };
   },
+  wordsFor: (body) =>
+    body.kind !== 'CHECKPOINT' && body.digest === null
+      ? `for nothing (nil) in ${placeOf(body)}`
+      : null,
   proposalsIn: (summary) =>
     (detailOf(summary)?.heights ?? []).flatMap(({ n: height, rounds, values, decided }) =>
       rounds.flatMap(({ round, proposal }) =>

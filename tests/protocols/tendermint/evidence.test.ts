@@ -18,6 +18,11 @@ function kindsFound(parts: Parts): string[] {
   return found.map(({ kind }) => kind);
 }
 
+test('a vote for nothing has words for the screen, and a vote for a value has its subject', () => {
+  expect(rules.wordsFor?.(prevote(1, 2, null).body)).toBe('for nothing (nil) in height 1, round 2');
+  expect(rules.wordsFor?.(prevote(1, 2, A).body)).toBeNull();
+});
+
 const forged = proofOf(0, A).map((vote) => ({ ...vote, signature: 'f'.repeat(128) }));
 
 test.each<[string, string, Parts]>([

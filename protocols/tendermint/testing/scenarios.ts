@@ -73,7 +73,12 @@ export const scenarios: readonly Scenario[] = [
       after(
         14,
         'S4 refuses',
-        'No: its lock is newer, so “soup” may have been decided since. Here it was not. The other three prevote “pizza”, this new proof moves the lock of S4, and all decide it. “soup” follows in height 2.',
+        'No: its lock is newer, so “soup” may have been decided since. So it votes for nothing.',
+      ),
+      after(
+        15,
+        'Decided',
+        '“soup” was not decided. The other three prevoted “pizza”, this new proof moved the lock of S4, and all decided it. “soup” followed in height 2.',
       ),
     ),
   },

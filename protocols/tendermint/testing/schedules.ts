@@ -106,6 +106,7 @@ export const oldProof = byHand('[TMS5] a proof that is older than a lock', [
   ring('prevote', S1, S2, S3),
   [...drop(S4, S3), deliverAll],
   ring('precommit', ...all),
+  deliver(S3, S4),
   deliverAll,
 ]);
 

@@ -5,6 +5,7 @@ import { figureEight } from '#protocols/raft/testing/schedules.ts';
 import { runScript } from '#lib/simulator/run.ts';
 import { linkTo } from '#lib/simulator/script-link.ts';
 import { galleries, linked, scenarioNamed, taskAt } from '#lib/view/world/scenarios.ts';
+import { addressOf, comparisonAt } from '#lib/view/world/side-by-side.ts';
 import { logsOf, played } from './played.ts';
 
 /** The logs at a stop, and lines that the list of events has until then. A violation must be among them. */
@@ -193,9 +194,10 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['soup | leads 1: soup | pizza | soup', /^S4 locks on “put lunch=soup”/],
     ['- | - | leads 1: pizza | soup', /S3 proposes “put lunch=pizza” .* with a proof from round 0/],
     [
-      'pizza! soup! | pizza! soup! | leads 3: pizza! soup! | pizza! soup!',
+      '- | - | leads 1: pizza | soup',
       /^S4 prevotes nil in round 2 .* its lock of round 1 is newer/,
     ],
+    ['pizza! soup! | pizza! soup! | leads 3: pizza! soup! | pizza! soup!'],
   ],
   'dead-proposer': [
     ['down: - | - | - | -'],
@@ -348,8 +350,10 @@ test('each link of the gallery leads to its scenario', async () => {
   const links = (await galleries()).flatMap(({ scenarios, bugs }) => [...scenarios, ...bugs]);
   expect(links.length).toBeGreaterThan(40);
   for (const { href, title } of links) {
-    const [, , protocol = '', name = ''] = href.split('/');
-    expect((await scenarioNamed(protocol, name)).scenario.title).toBe(title);
+    const [, page, protocol = '', name = ''] = href.split('/');
+    if (page === 'compare')
+      expect(addressOf(comparisonAt(href.replace('#/compare/', '')))).toBe(href);
+    else expect((await scenarioNamed(protocol, name)).scenario.title).toBe(title);
   }
   await expect(scenarioNamed('raft', 'figure-9')).rejects.toThrow('no such scenario');
 });

@@ -5,7 +5,7 @@
   import RoundRows from './RoundRows.svelte';
   import { tableOf } from './rounds.ts';
 
-  /** The rounds of one height, with each replica's lock above its votes. */
+  /** The rounds of one height, with each replica's lock above its votes. The newest is first, so a low panel shows it. */
   const { seats, Explained }: CloseUpProps = $props();
   const table = $derived(tableOf(seats));
   const isNarrow = $derived((table?.columns.length ?? 0) > 7);
@@ -56,7 +56,7 @@
             {/each}
           </tr>
         </thead>
-        {#each rows as row (row.round)}<RoundRows {row} {quorum} {isNarrow} />{/each}
+        {#each rows.toReversed() as row (row.round)}<RoundRows {row} {quorum} {isNarrow} />{/each}
       </table>
     </div>
     <ul class="soft" aria-label="Marks">

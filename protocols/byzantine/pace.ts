@@ -18,7 +18,7 @@ export const pace: readonly BehaviourKind<unknown, unknown, unknown>[] = [
     id: 'G3',
     title: 'Send everything almost too late',
     forecast: () =>
-      'Nothing false is decided, but while it leads, everybody waits almost until the timeout.',
+      'Nothing false is decided. But whoever needs its messages waits, and no timeout helps.',
     convictedBy: [],
     begin: (behaviour, liar) => {
       const victims = victimsOf(behaviour, liar);

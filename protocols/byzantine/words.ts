@@ -86,7 +86,7 @@ function corruptState(mutator: Mutator<unknown>): Kind {
 function giantNumber(mutator: Mutator<unknown>): Kind {
   return {
     id: 'G16',
-    title: 'A huge term or view number',
+    title: 'A huge number for the term, view, round or slot',
     forecast: ({ f }) =>
       f === 0
         ? 'A replica that adopts it cannot count further, and stops.'
@@ -103,7 +103,7 @@ function giantNumber(mutator: Mutator<unknown>): Kind {
 function mutate(mutator: Mutator<unknown>): Kind {
   return {
     id: 'MU1',
-    title: 'Small changes: view off by one, another’s value, old messages, few receivers',
+    title: 'Small changes: a number off by one, another’s value, old messages, few receivers',
     forecast: ({ f, liars }) =>
       liars <= f && f > 0
         ? 'Invalid messages are refused; a valid one is one vote of many.'

@@ -20,7 +20,7 @@ const events = {
       reason: oneOf({
         'not-proposer': 'it is for the place of another replica',
         'wrong-digest': 'its digest is of another batch',
-        'second-batch': 'it has proposed another one for that slot',
+        'second-batch': 'it is the second one for that slot',
       }),
     },
     '{who} does not echo the batch of {from} for slot {n}: {reason}',

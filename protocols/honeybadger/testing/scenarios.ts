@@ -66,7 +66,7 @@ export const scenarios: readonly Scenario[] = [
     {
       at: 1_200,
       title: 'One version',
-      text: 'S4 has fetched the empty batch from the others. All execute only “tea” in slot 1. The two signed batches prove that S1 lied.',
+      text: 'S4 has fetched the empty batch from the others. All execute only “tea” in slot 1. The two signed batches prove that S1 lied. Slot 2 has begun, because “soup” still waits.',
     },
   ),
 ];

@@ -13,6 +13,7 @@
     readonly onClose: () => void;
   }
   const { world, onSheet, onClose }: Props = $props();
+  const { protocol } = $derived(world.timeline.harness);
 
   function show(index: number) {
     world.isByHand = index === 1;
@@ -24,12 +25,12 @@
   <div class="what">
     <h1>{world.scenario.title}</h1>
     <p class="small soft">
-      Real protocol code. Simulated: clocks, network{world.timeline.harness.protocol.signed
+      Real protocol code. Simulated: clocks, network{protocol.signed
         ? ', disks and keys'
         : ' and disks'}.
     </p>
   </div>
-  {#if page.route.id === '/alone/[protocol]' && !world.timeline.harness.protocol.instances}
+  {#if page.route.id === '/alone/[protocol]' && !protocol.instances && protocol.terms.legend.leader}
     <a class="button primary small" href="#/lessons/who-takes-over">Start here: crash the leader</a>
   {/if}
   <div class="choices">

@@ -47,7 +47,9 @@
       </tbody>
     </table>
     <p><Explained text={sentenceOf(proposals, names)} /></p>
-    <p class="soft note">No timer decides anything. The only timeout asks for lost messages.</p>
+    <p class="soft note">
+      No timer decides anything. A replica only uses one to ask for lost messages.
+    </p>
   </section>
 {/if}
 
@@ -102,13 +104,13 @@
   }
 
   tr > :first-child {
-    width: 17%;
+    width: 14%;
     padding-left: 0;
     text-align: left;
   }
 
   tr > :last-child {
-    width: 32%;
+    width: 37%;
   }
 
   td {

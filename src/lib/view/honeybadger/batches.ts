@@ -65,7 +65,7 @@ export function sentenceOf(
   const taken = of(({ output }) => output === 1);
   const open = of(({ output }) => output === null);
   if (taken.length < needed) {
-    return `Every replica broadcasts a batch, and all vote on each batch. ${taken.length} of the ${needed} that are needed ${taken.length === 1 ? 'is' : 'are'} taken.`;
+    return `Every replica broadcasts a batch, and all vote on each batch. The slot needs ${needed} batches, and has ${taken.length || 'none'} so far.`;
   }
   if (open.length > 0) {
     return `${taken.length} batches are taken, which is enough. A replica that still lacks a batch now votes against it. Still open: ${list(open)}.`;

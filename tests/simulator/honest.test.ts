@@ -4,6 +4,8 @@ import type { TraceEvent } from '#lib/host/trace.ts';
 import { noFaults, addFaults, type FaultId } from '#lib/simulator/faults/counts.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { lineOf } from '#lib/simulator/story.ts';
+import { protocolNames } from '#protocols/registry.ts';
+import { harnessOf } from '../protocols/fixtures/harnesses.ts';
 import { honest, harness } from './fixtures.ts';
 
 const seeds = Array.from({ length: 6 }, (_, i) => 5_000 + i);
@@ -71,4 +73,14 @@ test.each(['safety', 'liveness'] as const)('[%s] a run and its script are the sa
   expect(again.slice(0, told.length).map(lineOf)).toEqual(told);
   // The seed's run ends with its last event; the script's run ends after all events of that tick.
   for (const { at } of again.slice(told.length)) expect(at).toBe(drawn.ticks);
+});
+
+test.each(protocolNames)('%s: a run that is healed early ends like its script', (protocol) => {
+  const options = { harness: harnessOf(protocol) };
+  for (const seed of seeds) {
+    const drawn = runSeed(options, { seed, nodes: 4, mode: 'liveness', eventsMax: 100 });
+    const { world, steps, ticks: until } = drawn;
+    const script = { title: 'the same', protocol, bug: null, world, steps: [...steps], until };
+    expect(runScript(options, script), `seed ${seed}`).toEqual(drawn);
+  }
 });

@@ -95,7 +95,8 @@ export class Healing implements Source {
   }
 
   endStorm(now: Ticks): boolean {
-    if (!this.#after) this.#healAt = Math.min(this.#healAt, now);
+    // Events of this tick have run already. In a script, its steps would come before them.
+    if (!this.#after) this.#healAt = Math.min(this.#healAt, now + 1);
     return true;
   }
 

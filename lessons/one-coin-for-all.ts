@@ -35,7 +35,7 @@ export const oneCoinForAll: Lesson = {
         'All four have voted. Only now may they give their shares: nobody can change the votes any more.',
     },
     {
-      title: 'One share',
+      title: 'A share',
       say: '{C} gives a share.',
       acts: [act('C', 'Give my share', { toss: true })],
       look: 'decision',
@@ -47,7 +47,7 @@ export const oneCoinForAll: Lesson = {
           : 'All have the share of {C}, and the coin is still closed. One share tells nothing about it.',
     },
     {
-      title: 'Two shares',
+      title: 'The coin',
       say: '{A} gives a share too. {L} and {B} keep theirs.',
       acts: [act('A', 'Give my share', { toss: true })],
       look: 'decision',

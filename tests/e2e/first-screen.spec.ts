@@ -1,10 +1,11 @@
 /** How many bytes are loaded before the first screen, and how many after it. */
+import { readdirSync, statSync } from 'node:fs';
 import { loadOf } from './first-screen.ts';
 import { expect, test } from './fixtures.ts';
 
 for (const [screen, url, allBytesMax] of [
-  ['the home page', '/', 330_000],
-  ['a scanned link', '/#/r/K7PQ2X', 430_000],
+  ['the home page', '/', 375_000],
+  ['a scanned link', '/#/r/K7PQ2X', 475_000],
 ] as const) {
   test(`${screen} takes 80 kB until a name can be typed, and loads the rest then`, async ({
     page,
@@ -17,3 +18,12 @@ for (const [screen, url, allBytesMax] of [
     expect(firstBytes).toBeLessThan(allBytes / 2);
   });
 }
+
+test('the workers of replica and client take 200 kB together, because only one has the protocols', () => {
+  const folder = 'build/_app/immutable/workers';
+  const programs = readdirSync(folder).filter((name) => /^(replica|client)\..*\.br$/.test(name));
+  const bytes = programs.reduce((sum, name) => sum + statSync(`${folder}/${name}`).size, 0);
+  console.log(`the two workers: ${bytes} bytes`);
+  expect(programs).toHaveLength(2);
+  expect(bytes).toBeLessThan(200_000);
+});

@@ -5,6 +5,7 @@ import { figureEight } from '#protocols/raft/testing/schedules.ts';
 import { runScript } from '#lib/simulator/run.ts';
 import { linkTo } from '#lib/simulator/script-link.ts';
 import { galleries, linked, scenarioNamed, taskAt } from '#lib/view/world/scenarios.ts';
+import { addressOf, comparisonAt } from '#lib/view/world/side-by-side.ts';
 import { logsOf, played } from './played.ts';
 
 /** The logs at a stop, and lines that the list of events has until then. A violation must be among them. */
@@ -344,12 +345,14 @@ test('the tasks of Figure 8 are done only while the figure can still come about'
   expect(await slipped(1_100)).toMatchObject({ number: 5 });
 });
 
-test('each link of the gallery leads to its scenario', async () => {
+test('each link of the gallery leads to its scenario or comparison', async () => {
   const links = (await galleries()).flatMap(({ scenarios, bugs }) => [...scenarios, ...bugs]);
   expect(links.length).toBeGreaterThan(40);
   for (const { href, title } of links) {
-    const [, , protocol = '', name = ''] = href.split('/');
-    expect((await scenarioNamed(protocol, name)).scenario.title).toBe(title);
+    const [, page, ...rest] = href.split('/');
+    const [protocol = '', name = ''] = rest;
+    if (page === 'compare') expect(addressOf(comparisonAt(rest.join('/')))).toBe(href);
+    else expect((await scenarioNamed(protocol, name)).scenario.title).toBe(title);
   }
   await expect(scenarioNamed('raft', 'figure-9')).rejects.toThrow('no such scenario');
 });

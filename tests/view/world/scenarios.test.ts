@@ -346,13 +346,13 @@ test('the tasks of Figure 8 are done only while the figure can still come about'
   expect(await slipped(1_100)).toMatchObject({ number: 5 });
 });
 
-test('each link of the gallery leads to its scenario', async () => {
+test('each link of the gallery leads to its scenario or comparison', async () => {
   const links = (await galleries()).flatMap(({ scenarios, bugs }) => [...scenarios, ...bugs]);
   expect(links.length).toBeGreaterThan(40);
   for (const { href, title } of links) {
-    const [, page, protocol = '', name = ''] = href.split('/');
-    if (page === 'compare')
-      expect(addressOf(comparisonAt(href.replace('#/compare/', '')))).toBe(href);
+    const [, page, ...rest] = href.split('/');
+    const [protocol = '', name = ''] = rest;
+    if (page === 'compare') expect(addressOf(comparisonAt(rest.join('/')))).toBe(href);
     else expect((await scenarioNamed(protocol, name)).scenario.title).toBe(title);
   }
   await expect(scenarioNamed('raft', 'figure-9')).rejects.toThrow('no such scenario');

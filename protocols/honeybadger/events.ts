@@ -27,7 +27,7 @@ const events = {
     { rule: 'HB-2', once: ['from', 'n', 'reason'] },
   ),
   batchFetched: event(
-    'plain',
+    'election',
     { n: number, of: replica },
     '{who} lacked the batch of {of} for slot {n}, and got it from a replica that echoed it',
     { rule: 'HB-3', decision: ['n'] },
@@ -55,7 +55,7 @@ const events = {
     { rule: 'HB-7', once: ['n', 'of'] },
   ),
   repeatAsked: event(
-    'plain',
+    'election',
     { n: number },
     '{who} has made no progress in slot {n}[ for {waited}], and asks the others to repeat their messages',
     { rule: 'HB-12', once: ['n'] },

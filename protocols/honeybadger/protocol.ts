@@ -34,7 +34,7 @@ const terms: Terms = {
   ...crashTerms,
   ...byzantineTerms,
   roles: { ...crashTerms.roles, follower: 'replica' },
-  ...{ era: 'slot', eras: 'slots', changes: 'Slots', change: 'slot', votedFor: null },
+  ...{ era: 'slot', eras: 'slots', changes: 'Repairs', change: 'repair', votedFor: null },
   ...{ logs: 'Slots', log: 'slots', entry: 'slot', anEntry: 'a slot', entries: 'slots' },
   ...{ done: 'executed', noop: 'no command', stillLeads: null, patience: [] },
   nobodyLeads: 'Nobody leads: every replica proposes a batch for every slot.',

@@ -44,7 +44,7 @@ export const scenarios: readonly Scenario[] = [
       after(
         14,
         'The proof',
-        'The other three prevoted “soup” in round 1. S3 proposes it again, with these prevotes as its proof. S1 is still locked on “pizza”. May it vote for “soup” now?',
+        'The other three prevoted “soup” in round 1. S3 proposes it again, with these prevotes as its proof. S1 is still locked on “pizza”. Why may it vote for “soup” now?',
       ),
       after(
         15,

@@ -70,6 +70,8 @@ export class ReplicaProcess {
   #running: Running | null = null;
   /** Messages that came while the disk was being read. */
   #early: Live[] = [];
+  /** Resolves when the lies that were ordered last are loaded. */
+  #turned: Promise<void> = Promise.resolve();
   #lies: LieShown[] = [];
   #liesTold = 0;
   /** The newest executed slot, and the slots that the page does not know yet. */
@@ -193,9 +195,12 @@ export class ReplicaProcess {
           gate.receive(self, { type: 'requests', requests: data });
         return;
       case 'operate':
-        return gate.receive(self, { type: 'operation', operation: message.operation });
+        // An input that follows a lie must not overtake it.
+        return void this.#turned.finally(() =>
+          gate.receive(self, { type: 'operation', operation: message.operation }),
+        );
       case 'behave':
-        return void this.#behave(running, message.behaviours);
+        return void (this.#turned = this.#behave(running, message.behaviours));
       case 'testify':
         return void pool
           ?.testify(message.slot)

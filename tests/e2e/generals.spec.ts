@@ -88,6 +88,46 @@ test('without a log, bots follow a person into an instance', async ({ context })
   }
 });
 
+test('a look back into an epoch of another protocol shows that protocol, and ends', async ({
+  context,
+}) => {
+  const room = await openLobby(context, 1, { protocol: 'generals' });
+  const { page } = at(room.tabs, 0);
+  await press(lever(page, 'Fill up to 4 seats'));
+  await expect(page.getByText('3 bots', { exact: true })).toBeVisible(patiently);
+  await startEpoch(room);
+  await orderAttack(page);
+  await decided(page, 'attack');
+  await nextEpoch(room.tabs, 2, () => chooseProtocol(page, 'commoncoin'));
+  await expect(page.getByText('4 seats, 4 heard')).toBeVisible(patiently);
+
+  await press(page.getByText(/^Bot 1 tells Bot 2/));
+  await expect(page.getByRole('region', { name: 'Who heard what' })).toContainText('attack');
+  await press(lever(page, 'Back to live'));
+  await expect(lever(page, 'New epoch')).toBeEnabled();
+});
+
+test('in the lesson, a commander who lies and orders with one press gives two orders', async ({
+  context,
+}) => {
+  test.slow();
+  const { page } = at((await openLobby(context, 1)).tabs, 0);
+  await press(lever(page, 'Lessons'));
+  await press(page.getByRole('button', { name: 'Whom do you believe?' }));
+  const forward = page.getByRole('button', {
+    name: /^(Close the vote|Let a bot do it|Next step)$/,
+  });
+  const end = lever(page, 'See the verdict');
+  await expect(async () => {
+    await forward.evaluateAll((buttons: HTMLElement[]) => buttons[0]?.click());
+    expect(await end.count()).toBe(1);
+  }).toPass({ intervals: [1_000], timeout: 120_000 });
+  await expect(page.getByRole('region', { name: 'Now' })).toContainText(
+    'The two signatures convict',
+    patiently,
+  );
+});
+
 test('on a phone, the exhibit asks first, and then shows both worlds and both ways out', async ({
   page,
 }) => {

@@ -13,8 +13,11 @@
   const lookBack = getLookBack();
 </script>
 
-{#await load() then { default: Shown }}
-  <Shown seats={of.seats} switches={of.header.switches} time={lookBack()} {Explained} />
-{:catch}
-  <p class="small soft">This protocol’s picture could not be loaded.</p>
-{/await}
+<!-- Without the key, the old picture would get the seats of the next protocol until that one is loaded. -->
+{#key load}
+  {#await load() then { default: Shown }}
+    <Shown seats={of.seats} switches={of.header.switches} time={lookBack()} {Explained} />
+  {:catch}
+    <p class="small soft">This protocol’s picture could not be loaded.</p>
+  {/await}
+{/key}

@@ -1,7 +1,7 @@
 /** Which bot gives up its seat, and how many bots a room needs. */
 import { describe, expect, test } from 'vitest';
 import { seatsEnough } from '#protocols/registry.ts';
-import { givingBot, giveSeat, withoutAtFirst } from '#lib/view/controls/bots.ts';
+import { givingBot, giveSeat, seatOrder, withoutAtFirst } from '#lib/view/controls/bots.ts';
 import type { LobbyMember } from '#lib/view/types.ts';
 import { devicesOf } from '#lib/view/links/link-quality.ts';
 import { idOf, seatOf, summaryOf } from '../components/fixtures.ts';
@@ -28,6 +28,15 @@ test('seats are filled up to the smallest room that tolerates a fault', () => {
   expect(['raft', 'pbft', 'hotstuff'].map((name) => seatsEnough(name as 'raft'))).toEqual([
     3, 4, 4,
   ]);
+});
+
+test('a person gets the commander’s seat, and other protocols keep their order', () => {
+  const seats = [0, 1, 2].map(idOf);
+  const bots = [member(0), member(1)];
+  expect(seatOrder('generals', seats, bots)).toEqual([2, 0, 1].map(idOf));
+  expect(seatOrder('generals', seats, [...bots, member(2)])).toEqual(seats);
+  for (const other of ['benor', 'pbft'] as const)
+    expect(seatOrder(other, seats, bots)).toEqual(seats);
 });
 
 describe('the bot that gives up its seat', () => {

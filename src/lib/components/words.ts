@@ -7,7 +7,7 @@ import type { Terms } from '#protocols/contract/terms.ts';
 import { pathWords } from '../view/links/path-words.ts';
 import { count } from './amounts.ts';
 import type { ProtocolScreen } from '../view/protocol-screen.ts';
-import { instanceSentence } from '../view/instances.ts';
+import { eraOf, instanceSentence } from '../view/instances.ts';
 import { isUnheard } from '../view/pictures.ts';
 import type { Slowness } from '../view/links/slowness.ts';
 import type { AbsenceView } from '../view/controls/facilitation.ts';
@@ -147,7 +147,7 @@ export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolScr
   if (seat.liar) parts.push(liarWords[seat.liar]);
   if (seat.waiting) parts.push(`${seat.waiting} waiting`);
   if (summary !== null) {
-    parts.push(`${words.era} ${summary.term}`);
+    parts.push(`${words.era} ${eraOf(summary)}`);
     if (summary.role === 'candidate') parts.push(words.votes(summary.votes.length, quorum));
     const under = progress(summary)?.text;
     if (under !== undefined) parts.push(under);
@@ -167,7 +167,7 @@ export function storeSentence({ entries, total, holder }: StoreView): string {
 export function reach(summary: ReplicaSummary, { log, done, entry }: Terms): string {
   const { lastIndex, commitIndex, instances } = summary;
   if (instances)
-    return commitIndex === 0 ? `nothing ${done}` : `${done} to ${entry} ${commitIndex}`;
+    return commitIndex === 0 ? `nothing ${done}` : `${done} up to ${entry} ${commitIndex}`;
   return `${log} to ${lastIndex}, ${done} to ${commitIndex}`;
 }
 

@@ -13,6 +13,18 @@ export function begunBy(summary: ReplicaSummary | null): readonly InstanceSummar
   return all.filter(({ input, decision, phase }) => (input ?? decision) !== null || phase > 0);
 }
 
+/** The era that screens show. Between two instances, it is the phase in which the last one ended. */
+export const eraOf = (summary: ReplicaSummary): number =>
+  summary.term || (begunBy(summary).at(-1)?.phase ?? 0);
+
+/** Bots begin no instance. Says what to do if only bots can give an input; empty otherwise. */
+export function botsOnlySentence(seats: readonly SeatView[], { inputs }: Instances): string {
+  const asked = inputs === 'first' ? seats.slice(0, 1) : seats;
+  const [first] = asked;
+  if (!first || asked.some(({ bot }) => bot === '')) return '';
+  return `Bots do not begin by themselves: the facilitator gives an input on the screen of ${first.name}.`;
+}
+
 export interface InstanceRow {
   readonly instance: number;
   /** By seat. */

@@ -49,9 +49,9 @@
 <TextPage title="You are the network" isWide>
   <div class="top">
     <p>
-      Three replicas must agree on tea or soup. Two equal reports make a proposal, and two equal
-      proposals a decision. One replica may be down, so each waits for only one other. You choose
-      which.
+      Keep three replicas from agreeing on tea or soup. Each reports what it wants. Two equal
+      reports make a proposal, and two equal proposals a decision. One replica may be down, so each
+      waits for only one other. You choose which.
     </p>
     <Choice
       label="Coin"

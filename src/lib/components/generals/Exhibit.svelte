@@ -20,12 +20,12 @@
     ],
     [
       'four',
-      'Ida sits down',
+      'Four',
       'Everybody follows the majority of three voices. You still cannot tell who lies, but you no longer need to.',
     ],
     [
       'signed',
-      'Ana signs',
+      'Three, signed',
       'Now the two worlds look different. Everybody obeys a single signed order, and retreats if there are two.',
     ],
   ];

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Instances } from '#protocols/contract/instances.ts';
   import type { Operation } from '#protocols/contract/replica.ts';
-  import { begunBy } from '../../view/instances.ts';
+  import { begunBy, botsOnlySentence } from '../../view/instances.ts';
   import type { ControlsView } from '../../view/types.ts';
   import Explained from '../parts/Explained.svelte';
   import { roomProtocol } from '../protocol.ts';
@@ -24,9 +24,11 @@
   const last = $derived(begunBy(seat?.summary ?? null).findLast((one) => one.decision !== null));
 
   const status = $derived.by(() => {
-    if (!seat) return 'You have no seat, so you give no input.';
+    const hint = botsOnlySentence(seats, instances);
+    if (!seat) return `You have no seat, so you give no input. ${hint}`;
     if (!open || isGone(seat)) return 'Your replica does not run.';
-    if (!isAsked) return `${seats[0]?.name} is the ${terms.roles.leader}. You give no input.`;
+    if (!isAsked)
+      return `${seats[0]?.name} is the ${terms.roles.leader}. You give no input. ${hint}`;
     const which = `${terms.entry} ${open.instance}`;
     if (open.wantsInput) return `Choose your input for ${which}.`;
     const missing = seats.filter(({ id }) => open.waitsFor.includes(id)).map(({ name }) => name);
@@ -58,11 +60,13 @@
   </div>
 {/if}
 {#if mine && seat}
-  {#await mine() then { default: Mine }}
-    <Mine {seat} {seats} switches={view.header.switches} {operate} />
-  {:catch}
-    <p class="small soft">This protocol’s picture could not be loaded.</p>
-  {/await}
+  {#key mine}
+    {#await mine() then { default: Mine }}
+      <Mine {seat} {seats} switches={view.header.switches} {operate} />
+    {:catch}
+      <p class="small soft">This protocol’s picture could not be loaded.</p>
+    {/await}
+  {/key}
 {/if}
 
 <style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { eraOf } from '../../view/instances.ts';
   import type { LeverView, LinkFaultView, SeatView } from '../../view/types.ts';
   import type { RoomActions } from '../actions.ts';
   import Lever from '../parts/Lever.svelte';
@@ -36,7 +37,7 @@
 {:else}
   <p class="small soft number">
     <strong class="ink">{seat.name}</strong>: {standing(seat, words)}{#if seat.summary}, {words.era}
-      {seat.summary.term}, <Explained text={reach(seat.summary, words)} />{/if}
+      {eraOf(seat.summary)}, <Explained text={reach(seat.summary, words)} />{/if}
   </p>
   {#if seat.summary?.assumptionBroken}
     <p class="broken small" role="alert">

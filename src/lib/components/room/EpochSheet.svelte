@@ -3,7 +3,7 @@
   import { votersMinOf } from '#protocols/contract/switches.ts';
   import { protocolNamed } from '#protocols/registry.ts';
   import type { EpochPlan, LobbyMember, RoomHeader, SeatView } from '../../view/types.ts';
-  import { withoutAtFirst } from '../../view/controls/bots.ts';
+  import { seatOrder, withoutAtFirst } from '../../view/controls/bots.ts';
   import RulesPicker from '../lobby/RulesPicker.svelte';
   import Sheet from '../parts/Sheet.svelte';
   import { count } from '../amounts.ts';
@@ -33,6 +33,7 @@
   let without = $state(notAsked());
 
   const chosen = $derived(members.map((member) => member.id).filter((id) => !without.includes(id)));
+  const bots = $derived(members.filter(({ bot }) => bot !== ''));
   const next = $derived(protocolNamed(plan.protocol));
   const { title } = $derived(next);
   const votersMin = $derived(votersMinOf(next, plan.switches));
@@ -115,7 +116,7 @@
     class="primary"
     type="button"
     disabled={chosen.length < votersMin}
-    onclick={() => onPlan({ ...plan, seats: chosen })}
+    onclick={() => onPlan({ ...plan, seats: seatOrder(plan.protocol, chosen, bots) })}
   >
     Start epoch {header.epoch + 1}
   </button>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { eraOf } from '../../view/instances.ts';
   import type { SeatView } from '../../view/types.ts';
   import type { LabelStyle } from './geometry.ts';
   import LiarMark from './LiarMark.svelte';
@@ -38,7 +39,7 @@
   const dotted = $derived(candidate && voters <= dotsMax && radius >= 18);
   const step = $derived(Math.min(10, (radius * 1.45) / voters));
   const room = roomProtocol();
-  const era = $derived(seat.summary ? room.screen.terms.eraMark(seat.summary.term) : '–');
+  const era = $derived(seat.summary ? room.screen.terms.eraMark(eraOf(seat.summary)) : '–');
   const middle = $derived(labels === 'inside' ? initials(seat.name) : era);
   const shift = $derived(candidate && radius >= 14 ? -radius * 0.2 : 0);
 </script>

@@ -34,7 +34,8 @@
     if (!progress || !seat.summary?.instances) {
       return standingWords + votes + (progress ? `, ${progress.brief}` : '');
     }
-    return seat.slow || seat.liar ? standingWords : progress.brief;
+    if (seat.slow) return standingWords;
+    return seat.liar ? '' : progress.brief;
   });
   const trouble = $derived(
     seat.stale ||
@@ -77,7 +78,7 @@
       class:whole={seat.liar !== null || seat.slow !== null || seat.heardLaterMs > 0}
       class:leader={leads}
     >
-      {#if seat.liar}<strong class="tone-fail">{liarWords[seat.liar]},</strong>{/if}
+      {#if seat.liar}<strong class="tone-fail">{liarWords[seat.liar]}{words && ','}</strong>{/if}
       {words}
     </span>
   {/if}

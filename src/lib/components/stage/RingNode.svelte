@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { eraOf } from '../../view/instances.ts';
   import type { ReplicaId } from '#protocols/contract/ids.ts';
   import type { SeatView } from '../../view/types.ts';
   import type { StageClock } from '../../view/time/clock.ts';
@@ -27,7 +28,9 @@
   const gone = $derived(isGone(seat));
   const role = $derived(gone ? 'stopped' : (seat.summary?.role ?? 'follower'));
   const fill = $derived(
-    gone ? 'var(--sunken)' : eraColour(seat.summary?.term ?? null, room.screen.terms.firstEra),
+    gone
+      ? 'var(--sunken)'
+      : eraColour(seat.summary && eraOf(seat.summary), room.screen.terms.firstEra),
   );
   // Primitive values, so that the animation restarts only when the timer does.
   const timerAt = $derived(seat.timer?.setAt ?? null);

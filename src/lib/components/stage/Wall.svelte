@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
+  import { botsOnlySentence } from '../../view/instances.ts';
   import { headlineOf } from '../../view/story/folded.ts';
   import type { RoomView } from '../../view/types.ts';
   import { lyingOf } from '../budget.ts';
@@ -23,6 +24,7 @@
   const lookBack = getLookBack();
   const room = roomProtocol();
   const hope = $derived(outlook(header, room.screen.terms, lyingOf(budget, seats)));
+  const { instances } = $derived(room.screen);
   const until = $derived(lookBack().picture ? lookBack().position : Infinity);
   const event = $derived(headlineOf(events, seats, until));
 </script>
@@ -43,6 +45,7 @@
           {seats}
           title={header.protocolTitle}
         />{/if}
+      {#if instances}<span class="soft">{botsOnlySentence(seats, instances)}</span>{/if}
     </p>
   {/snippet}
 </Slide>

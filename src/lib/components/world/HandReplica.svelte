@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { eraOf } from '../../view/instances.ts';
   import type { Action } from '#protocols/checking/schedule.ts';
   import type { ReplicaId } from '#protocols/contract/ids.ts';
   import { eraColour } from '../../view/colours.ts';
@@ -51,12 +52,12 @@
     class="node number"
     type="button"
     aria-label={seatSentence(seat, world.picture.header.quorum, room.screen)}
-    title="{terms.era} {summary?.term}"
-    style:--era={eraColour(summary?.term ?? null, terms.firstEra)}
+    title="{terms.era} {summary && eraOf(summary)}"
+    style:--era={eraColour(summary && eraOf(summary), terms.firstEra)}
     onclick={() => onOpen(seat.id)}
   >
     {#if isLeading(seat)}<Icon name="crown" size={14} />{/if}
-    {summary ? terms.eraMark(summary.term) : '–'}
+    {summary ? terms.eraMark(eraOf(summary)) : '–'}
   </button>
   <p><strong>{seat.name}</strong> <span class="soft">{notes.filter(Boolean).join(', ')}</span></p>
   {#if instances}

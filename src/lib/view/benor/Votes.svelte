@@ -1,7 +1,7 @@
 <script lang="ts">
   import { detailOf } from '#protocols/benor/summary.ts';
   import { eraColour } from '../colours.ts';
-  import { instanceRows } from '../instances.ts';
+  import { eraOf, instanceRows } from '../instances.ts';
   import type { CloseUpProps } from '../protocol-screen.ts';
   import Dish from './Dish.svelte';
   import Histogram from './Histogram.svelte';
@@ -30,8 +30,8 @@
         {@const { value, tallies } = summary.instances.open}
         <tr>
           <th scope="row">
-            <span class="phase number" style:background={eraColour(summary.term, 1)}>
-              {summary.term || '–'}
+            <span class="phase number" style:background={eraColour(eraOf(summary), 1)}>
+              {eraOf(summary) || '–'}
             </span>
             {name}
             <span class="doing soft">
@@ -46,7 +46,7 @@
             {/if}
           </td>
           {#each tallies as { name, needed, votes } (name)}
-            <td>
+            <td class:few={needed <= 3}>
               {#each { length: needed }, i}
                 {@const vote = votes[i]}
                 <span class="vote" class:missing={!vote}>
@@ -90,6 +90,7 @@
     font-weight: 450;
   }
 
+  .few,
   .doing {
     white-space: nowrap;
   }

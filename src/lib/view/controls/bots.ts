@@ -1,7 +1,8 @@
 /** What a screen says about bots, and what the facilitator can do with them, with a forecast. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Operation } from '#protocols/contract/replica.ts';
-import { defaultProtocol, protocols, seatsEnough } from '#protocols/registry.ts';
+import { defaultProtocol, protocolNamed, protocols, seatsEnough } from '#protocols/registry.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import type { Bots } from '../../room/seats/bots.ts';
 import { botsMax } from '../../room/charter.ts';
@@ -108,6 +109,17 @@ export function withoutAtFirst(
   const replaced = newcomers.length === 0 ? [] : bots.slice(-newcomers.length);
   const screens = members.filter(({ id, wantsSeat }) => !wantsSeat && !votes(id));
   return [...screens, ...replaced].map(({ id }) => id);
+}
+
+/** The order of the seats of an epoch. If only the first seat gives inputs, a person gets it. */
+export function seatOrder(
+  protocol: ProtocolName,
+  seats: readonly MemberId[],
+  bots: readonly { readonly id: string }[],
+): readonly MemberId[] {
+  const person = seats.find((seat) => bots.every(({ id }) => id !== seat));
+  if (!person || protocolNamed(protocol).instances?.inputs !== 'first') return seats;
+  return [person, ...seats.filter((id) => id !== person)];
 }
 
 const leads = ({ summary, stale, condition }: SeatView): boolean =>

@@ -8,7 +8,7 @@ import type { Visit } from '../../room/entry/room-entry.ts';
 import type { RoomSession } from '../../room/session.ts';
 import { isSharing, type RosterSeat } from '../../room/epoch/genesis.ts';
 import type { Drawn } from '../../room/epoch/split.ts';
-import { giveSeat, type SeatGift } from './bots.ts';
+import { giveSeat, seatOrder, type SeatGift } from './bots.ts';
 import { firstSeats } from '../pictures.ts';
 import type { EpochPlan } from '../types.ts';
 
@@ -105,7 +105,8 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
       const leader = visit.bots.sessions.find(({ id }) => id === by);
       if (leader) return leader.run?.machine?.operate(giveSeat(run.membership, change));
       const { protocol, profile, bug, switches } = run.genesis;
-      const seats = run.membership.voters.map((id) => (id === bot.id ? person.id : id));
+      const voters = run.membership.voters.map((id) => (id === bot.id ? person.id : id));
+      const seats = seatOrder(protocol, voters, session.charter?.bots ?? []);
       await newEpoch({ protocol, profile, seats, state: 'carried', bug, switches });
     },
   };

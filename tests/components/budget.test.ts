@@ -48,7 +48,7 @@ describe('past what is tolerated', () => {
   const cleo = { name: 'Cleo', id: 2, what: 'lies (PB5)' };
 
   it('liars may cause errors, and replicas that are only away cause none', () => {
-    expect(past(budgetOf(1, dan, cleo), 'PBFT')).toEqual([true, 'errors are now expected']);
+    expect(past(budgetOf(1, dan, cleo), 'PBFT')).toEqual([true, 'errors are now possible']);
     expect(past(budgetOf(1), 'PBFT', 1, 2)).toEqual([
       true,
       'it stands still until somebody is back, and loses nothing',
@@ -71,7 +71,7 @@ describe('past what is tolerated', () => {
     expect(past(raft, 'Raft', 1, 2)[1]).toMatch(/^it stands still/);
     expect(past({ ...raft, declared: budgetOf(0, dan).declared }, 'Raft')).toEqual([
       true,
-      'errors are now expected',
+      'errors are now possible',
     ]);
   });
 });

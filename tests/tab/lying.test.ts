@@ -147,6 +147,12 @@ describe('a message in words', () => {
     expect(words).toMatch(/^view 0, n 1, digest [0-9a-f]{8}, batch put x=1$/);
   });
 
+  test('shows the values of a protocol without a log as its words', () => {
+    const instances = { values: ['tea', 'soup'], inputs: 'all' } as const;
+    const report = { type: 'REPORT', statement: { body: { phase: 1, value: 1 } } };
+    expect(wordsOf(report, instances)).toBe('phase 1, value soup');
+  });
+
   test('shows no signatures and no unknown values', () => {
     const message = { type: 'COMMIT', statement: commit(voters[1] as never, 2, 3, batch(1)) };
     expect(wordsOf(message)).toMatch(/^view 2, n 3, digest [0-9a-f]{8}$/);

@@ -49,7 +49,7 @@ function toleratedWords({ f, crashes }: BudgetView): string {
 
 /** Which guarantee no longer holds; empty while all hold. Only liars can break what was decided. */
 function pastWords({ f, crashes, declared }: BudgetView, away: number, title: string): string {
-  if (declared.length > f) return `. More than ${title} tolerates: errors are now expected`;
+  if (declared.length > f) return `. More than ${title} tolerates: errors are now possible`;
   if (declared.length + away <= crashes) return '';
   const stands = away > crashes ? 'stands' : 'may stand';
   return `. More than ${title} tolerates: it ${stands} still until somebody is back, and loses nothing`;

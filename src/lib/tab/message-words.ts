@@ -6,17 +6,24 @@ import {
   type Command,
   isQuery,
 } from '#protocols/contract/client.ts';
+import type { Instances } from '#protocols/contract/instances.ts';
 
 /** Digits of a digest that a person can compare. */
 const digestCharacters = 8;
 /** Fields shown for one message. */
 const fieldsMax = 8;
 
-/** `view 0, n 3, digest 1f3a9c02, batch put x=1 and 2 more`. Empty if no field can be shown. */
-export function wordsOf(message: unknown): string {
+/**
+ * `view 0, n 3, digest 1f3a9c02, batch put x=1 and 2 more`. Empty if no field can be shown.
+ *
+ * @param instances of a protocol without a log: its values are shown as words
+ */
+export function wordsOf(message: unknown, instances?: Instances): string {
+  const wordFor = (name: string, text: string): string =>
+    ((name === 'value' || name === 'order') && instances?.values[Number(text)]) || text;
   return [...fieldsOf(message)]
     .slice(0, fieldsMax)
-    .map(([name, text]) => `${name} ${text}`)
+    .map(([name, text]) => `${name} ${wordFor(name, text)}`)
     .join(', ');
 }
 

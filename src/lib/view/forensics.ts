@@ -82,7 +82,7 @@ function budgetOf(facts: ForensicsFacts): BudgetView {
     return what === '' ? [] : [{ id, name: name(id), what }];
   });
   const warning =
-    declared.length > f ? `More than ${title} tolerates: errors are now expected.` : '';
+    declared.length > f ? `More than ${title} tolerates: errors are now possible.` : '';
   const crashes = voters.length - quorum(voters.length, genesis.switches);
   return { f, crashes, declared, text: declaredText(declared.length, { f, title }), warning };
 }

@@ -33,7 +33,7 @@
   <h2><a href="#/network">You are the network</a></h2>
   <p class="soft small">
     A game: choose which message arrives first, and keep three replicas from ever deciding. Then
-    give them a coin.
+    give them a coin, or watch <a href="#/scenarios/commoncoin/attack">an attack on the coin</a>.
   </p>
 </section>
 

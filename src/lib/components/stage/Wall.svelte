@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
-  import { botsOnlySentence } from '../../view/instances.ts';
+  import { botsOnlySentence, instanceSentence } from '../../view/instances.ts';
   import { headlineOf } from '../../view/story/folded.ts';
   import type { RoomView } from '../../view/types.ts';
   import { lyingOf } from '../budget.ts';
@@ -27,6 +27,12 @@
   const { instances } = $derived(room.screen);
   const until = $derived(lookBack().picture ? lookBack().position : Infinity);
   const event = $derived(headlineOf(events, seats, until));
+  // Each replica reports its own decision, a liar too. The caption sums up those of the honest ones.
+  const headline = $derived(
+    instances && event?.tone === 'commit' && !lookBack().picture
+      ? instanceSentence(seats, instances, room.screen.terms.entry)
+      : (event?.text ?? ''),
+  );
 </script>
 
 <Slide isWall {notes} {foot}>
@@ -37,7 +43,7 @@
   {/snippet}
   <TimeFrame {header}><Board {picture} large /></TimeFrame>
   {#snippet caption()}
-    <p class="event" role="status"><Explained text={event?.text ?? ''} /></p>
+    <p class="event" role="status"><Explained text={headline} /></p>
     <p>
       <span class="tone-{hope.tone}">{hope.text}</span>
       {#if budget?.declared.length}<FaultBudget

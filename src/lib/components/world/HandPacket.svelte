@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { Action } from '#protocols/checking/schedule.ts';
   import { eraColour } from '../../view/colours.ts';
   import type { WaitingPacket } from '../../view/world/controls.ts';
@@ -15,7 +16,8 @@
   const room = roomProtocol();
   const { place, sender, messages, fields, isHeld } = $derived(packet);
   const answers = { request: '', granted: ': yes', refused: ': no' } as const;
-  let isOpen = $state(false);
+  // Without a log, the value in a message is the reason to choose it.
+  let isOpen = $state(untrack(() => Boolean(room.screen.instances)));
 </script>
 
 {#snippet fate(type: 'drop' | 'repeat' | 'hold' | 'release', label: string, icon: IconName)}

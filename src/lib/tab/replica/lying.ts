@@ -70,5 +70,9 @@ function messageWords(
   message: unknown,
   members: readonly MemberId[],
 ): ToldMessage {
-  return { with: members, name: shownMessage(protocol, message).name, text: wordsOf(message) };
+  return {
+    with: members,
+    name: shownMessage(protocol, message).name,
+    text: wordsOf(message, protocol.instances),
+  };
 }

@@ -33,7 +33,7 @@ export type HandStep =
   | { readonly type: 'retry' };
 
 export function waitingOf<M>(
-  protocol: Pick<Protocol<M, unknown, unknown>, 'summarizeMessage'>,
+  protocol: Pick<Protocol<M, unknown, unknown>, 'summarizeMessage' | 'instances'>,
   held: readonly Held<M>[],
   timers: readonly RunningTimer[],
 ): Waiting {
@@ -49,7 +49,12 @@ export function waitingOf<M>(
     }
     if (!('envelope' in arrival)) return { id, from, what: 'operation', text: '' };
     const message = arrival.envelope.messages[0] as M;
-    return { id, from, what: shownMessage(protocol, message), text: wordsOf(message) };
+    return {
+      id,
+      from,
+      what: shownMessage(protocol, message),
+      text: wordsOf(message, protocol.instances),
+    };
   });
   return { messages, total: held.length, timers };
 }

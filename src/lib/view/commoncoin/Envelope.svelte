@@ -5,7 +5,8 @@
   /** The coin of a round in its envelope, with a seal for each seat. */
   const { envelope }: { readonly envelope: EnvelopeView } = $props();
   const { round, seals, needed, coin, isFixed } = $derived(envelope);
-  const marks = { given: '✓', false: '✗', missing: '' };
+  // No tick: a share is checked only if it spoils a coin.
+  const marks = { given: '●', false: '✗', missing: '' };
   const words = { given: 'share given', false: 'false share', missing: 'no share yet' };
 </script>
 

@@ -107,7 +107,9 @@ export function waitingOf(
         ...{ id, isHeld, place: { from, to, nth } },
         sender: name((frame.replicas[from] as ReplicaFrame).id),
         messages: messagesIn(one).map((message) => shownMessage(protocol, message)),
-        fields: messagesIn(one).map(wordsOf).join('; '),
+        fields: messagesIn(one)
+          .map((message) => wordsOf(message, protocol.instances))
+          .join('; '),
       };
     });
     const own = (condition === 'running' ? timers : [])

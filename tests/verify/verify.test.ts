@@ -8,6 +8,7 @@ import { prove } from '#protocols/kit/evidence.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { StatementArchive } from '#protocols/kit/statement-archive.ts';
 import { doubleVote } from '#protocols/pbft/evidence.ts';
+import { tendermintAccountability } from '#protocols/tendermint/evidence.ts';
 import { verificationContextOf } from '#lib/room/accountability/verification.ts';
 import { checkTranscript } from '#lib/verify/transcript.ts';
 import { certificate, commit, prePrepare, viewChange } from '../protocols/pbft/testimony.ts';
@@ -43,6 +44,27 @@ describe('a valid transcript', () => {
 
   test('statements convict even without an accusation', () => {
     expect(convicted(transcript({ statements: twice }))).toEqual([`E2 ${seatOf(3)}`]);
+  });
+
+  test('[TMS15] a fork names the liars also if their prevotes stand only in evidence', () => {
+    const of = { ...genesis, protocol: 'tendermint' } as const;
+    const context = verificationContextOf(of);
+    const at = (round: number) => ({ height: 1, round, digest: `${round}`.repeat(64) });
+    const precommit = (i: number, round: number) =>
+      by(i, { kind: 'PRECOMMIT', ...at(round) } as const, context);
+    const watch = tendermintAccountability.createWatch(context);
+    const forgotten = [2, 3]
+      .flatMap((i) => [
+        precommit(i, 0),
+        by(i, { kind: 'PREVOTE', ...at(1), validRound: null } as const, context),
+      ])
+      .flatMap((statement) => watch.see(statement));
+    const certificates = [0, 1].map((round) => [round, 2, 3].map((i) => precommit(i, round)));
+    const { forks, problems } = checkTranscript(
+      transcript({ of, certificates, evidence: forgotten }),
+    );
+    expect(problems).toEqual([]);
+    expect(forks[0]?.verdict.evidence.map(({ accused }) => accused)).toEqual([2, 3].map(seatOf));
   });
 
   test('[PS36, V2] a fork: the evidence names both liars', () => {

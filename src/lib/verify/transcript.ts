@@ -202,13 +202,18 @@ class Check {
   #forks(): Fork[] {
     const forks: Fork[] = [];
     const told = new Set<string>();
+    // A statement may have reached this tab only as a part of evidence. Such a part can hold false signatures.
+    const parts = [...this.#convictions.values()]
+      .flatMap((evidence) => evidence.parts)
+      .filter((part) => [...this.#rules.statementsIn(part)].every(this.#verification.isSigned));
+    const atHand = [...this.#statements, ...parts];
     for (const [i, later] of this.#certificates.entries()) {
       for (const earlier of this.#certificates.slice(0, i)) {
         const what = this.#rules.conflictOf(earlier.votes, later.votes);
         if (what === null || told.has(what)) continue;
         told.add(what);
         const pair = [earlier.votes, later.votes] as const;
-        const verdict = this.#rules.whoLied(pair, this.#statements, this.#verification);
+        const verdict = this.#rules.whoLied(pair, atHand, this.#verification);
         forks.push({ what, lines: [earlier.line, later.line], verdict });
       }
     }

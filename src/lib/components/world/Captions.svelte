@@ -29,7 +29,7 @@
     if (lookBack.isPlaying)
       return 'Choose a replica, and crash it, cut it off or make it lie. You can always go back.';
     return world.isByHand
-      ? 'Write something, deliver a message, or let a timer expire.'
+      ? `${world.timeline.harness.protocol.instances ? 'Give an input' : 'Write something'}, deliver a message, or let a timer expire.`
       : 'Time stands still until you press play.';
   });
   const cause = $derived(

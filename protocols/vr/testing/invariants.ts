@@ -9,6 +9,7 @@ import { logKey, snapshotPositionOf } from '../../log/durable.ts';
 import { entryAt, lastIndexOf, type LogEntry } from '../../log/log.ts';
 import type { VrNote } from '../events.ts';
 import type { VrMessage } from '../messages.ts';
+import { primaryOf } from '../rules.ts';
 import type { VrEffect, VrState } from '../state.ts';
 
 interface Life {
@@ -128,8 +129,16 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     return this.#findings.take();
   }
 
+  /** Nobody has heard of a view whose start never reached the disk. Its primary may start it again with another log. */
   markCrashed(self: ReplicaId): void {
-    this.#lives.end(self);
+    const voters = this.#lives.end(self)?.state.voters;
+    const disk = this.#diskOf(self);
+    // Without disks, only the start of view 0 is written.
+    if (!voters || (this.#isMemoryOnly && disk.size > 0)) return;
+    const [, lastNormal] = viewAndLabelOn(disk);
+    for (const view of this.#logs.keys()) {
+      if (view > lastNormal && primaryOf(view, voters) === self) this.#logs.delete(view);
+    }
   }
 
   markByzantine(self: ReplicaId): void {
@@ -137,9 +146,13 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
   }
 }
 
+function viewAndLabelOn(disk: DurableState): readonly [number, number] {
+  return (disk.get('view') ?? [-1, -1]) as [number, number];
+}
+
 /** K2: whether the disk has what `message` promises, or that of a later view. */
 function isDurable(message: VrMessage, disk: DurableState): boolean {
-  const [view, lastNormal] = (disk.get('view') ?? [-1, -1]) as [number, number];
+  const [view, lastNormal] = viewAndLabelOn(disk);
   if (message.type === 'DoViewChange') return view >= message.view;
   if (message.type === 'StartView' || message.type === 'Prepare') return lastNormal >= message.view;
   if (message.type !== 'PrepareOk' || lastNormal > message.view) return true;

@@ -5,7 +5,16 @@ import type { Action } from '#protocols/checking/schedule.ts';
 import { hunt } from '#lib/simulator/bug-lab.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
-import { crash, cut, lose, scriptOf, suspect, write } from '#protocols/vr/testing/schedules.ts';
+import {
+  crash,
+  cut,
+  lose,
+  mend,
+  restart,
+  scriptOf,
+  suspect,
+  write,
+} from '#protocols/vr/testing/schedules.ts';
 
 const harness = harnessOf('vr');
 
@@ -29,6 +38,22 @@ test.each(harness.bugs.flatMap((bug) => bug.scripts.map((script) => ({ bug, scri
     expect(runScript({ harness }, script).violation).toBeNull();
   },
 );
+
+test('[VRI5] a primary may start a view again with another log, if the first start never reached its disk', () => {
+  const script = scriptOf(
+    'a view is started twice',
+    {
+      100: [lose('Prepare'), cut([2], [0, 1])],
+      160: [write(0, 'pizza')],
+      190: [{ type: 'transfer', machine: 0, to: 1 }],
+      220: [crash(1), cut([0], [1, 2])],
+      221: [mend([1], [2]), restart(1)],
+      1_500: [write(1, 'soup')],
+    },
+    { disk: { delayMin: 20, delayMean: 0, lieTicks: 0 } },
+  );
+  expect(runScript({ harness }, script).violation).toBeNull();
+});
 
 test('own-log-left-out is found by random runs', () => {
   const [bug] = harness.bugs.filter(({ name }) => name === 'own-log-left-out');

@@ -173,8 +173,13 @@ async function e2e(run) {
   process.env['SYNOD_E2E_DEV_PORT'] = String(await freePort());
   const count = await playwright(run, []);
   if (count.failed === 0) return count;
-  say(`${count.failed} failed while other tests ran. Repeating them alone; that result counts.`);
-  return sum([{ ...count, failed: 0 }, await playwright(run, ['--last-failed', '--workers=1'])]);
+  say(`${count.failed} failed. They now run once more, each alone; the first result counts.`);
+  const again = await playwright(run, ['--last-failed', '--workers=1']);
+  say(
+    `Alone and in a new room, ${again.failed} failed again and ${again.passed} passed. ` +
+      'A test that passes only there depends on load or on earlier tests: that is a bug too.',
+  );
+  return count;
 }
 
 /** These tests use virtual clocks. */

@@ -69,16 +69,31 @@ describe('without faults', () => {
     expect(clock.pending).toBe(0);
   });
 
-  test('the same holds again after healing, once nothing is in flight', () => {
-    mesh.setFaults(ana, { delayMs: 100 });
+  test('healing releases what a delay holds, in order, and the same holds again', () => {
+    mesh.setFaults(ana, { delayMs: 10_000 });
     mesh.send(ana, [one(1)]);
     mesh.heal();
     mesh.send(ana, [one(2)]);
     expect(numbers()).toEqual([]);
-    clock.advance(100);
+    clock.advance(1);
     expect(numbers()).toEqual([1, 2]);
     mesh.send(ana, [one(3)]);
     expect(numbers()).toEqual([1, 2, 3]);
+  });
+
+  test('a shorter delay also holds for sections in flight, and the delay of the pace stays', () => {
+    mesh.setFlight(600);
+    mesh.setFaults(ana, { delayMs: 10_000 });
+    mesh.send(ana, [one(1)]);
+    clock.advance(100);
+    mesh.setFaults(ana, { delayMs: 200 });
+    mesh.send(ana, [one(2)]);
+    clock.advance(699);
+    expect(numbers()).toEqual([]);
+    clock.advance(1);
+    expect(numbers()).toEqual([1]);
+    clock.advance(100);
+    expect(numbers()).toEqual([1, 2]);
   });
 });
 
@@ -152,8 +167,8 @@ describe('delay', () => {
     mesh.send(ana, [one(2)]);
     clock.advance(2_000);
     expect(wire.sent.map(({ number, at }) => [number, at])).toEqual([
-      [1, 1_000],
-      [2, 1_000],
+      [1, 10],
+      [2, 10],
     ]);
   });
 

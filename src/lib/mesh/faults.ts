@@ -95,10 +95,11 @@ export class FaultyMesh implements MeshTransport {
     return { dropped, delayed, duplicated, reordered };
   }
 
-  /** Changes only the given faults. Numbers out of range are clamped. */
+  /** Changes only the given faults. Numbers out of range are clamped. A shorter delay also holds for what is in flight. */
   setFaults(peer: MemberId, faults: Partial<LinkFaults>): void {
     const lane = this.#lane(peer);
     const next = { ...lane.own, ...faults };
+    const delayBefore = longestDelayOf(lane.own);
     lane.own = {
       ...next,
       delayMs: within(next.delayMs, meshLimits.delayMsMax),
@@ -108,6 +109,11 @@ export class FaultyMesh implements MeshTransport {
       reorder: within(next.reorder, 1),
     };
     this.#combine();
+    const delay = longestDelayOf(lane.own);
+    if (delay >= delayBefore) return;
+    // Sections keep their order, so new ones would wait behind those that have the old delay.
+    lane.flights.shortenTo(this.#flightMs + delay);
+    this.#landLater(peer, lane);
   }
 
   get hasOwnFaults(): boolean {
@@ -122,10 +128,9 @@ export class FaultyMesh implements MeshTransport {
     return true;
   }
 
-  /** Ends this tab's faults. Sections in flight still arrive with their delay, and the delay of the pace stays. */
+  /** Ends this tab's faults. Sections that a fault has delayed arrive now, in order. The delay of the pace stays. */
   heal(): void {
-    for (const lane of this.#lanes.values()) lane.own = noFaults;
-    this.#combine();
+    for (const peer of this.#lanes.keys()) this.setFaults(peer, noFaults);
   }
 
   /**
@@ -214,7 +219,8 @@ export class FaultyMesh implements MeshTransport {
     // Unless an earlier section is due already, and only waits for its timer.
     if (landsAt + held <= at && (flights.nextDueAt ?? Infinity) > at) return void now.push(section);
     const order = held > 0 ? 'late' : 'in-order';
-    if (!flights.add(section, landsAt + held, order)) return void counters.dropped++;
+    const dueAt = landsAt + held;
+    if (!flights.add({ section, sentAt: at, dueAt }, order)) return void counters.dropped++;
     if (flight > 0) counters.delayed++;
     if (held > 0) counters.reordered++;
   }
@@ -271,6 +277,9 @@ export class FaultyMesh implements MeshTransport {
 /** Kinds that no fault hits: room control and relayed messages. */
 const passes = (kind: SectionKind): boolean =>
   kind === 'room' || kind === 'relayed' || kind === 'relayedTrace';
+
+const longestDelayOf = ({ delayMs, jitterMs, reorder }: LinkFaults): number =>
+  delayMs + jitterMs + (reorder > 0 ? 1 + meshLimits.reorderHoldMs : 0);
 
 /** No fault acts on what is sent, and nothing is in flight. */
 function isQuiet({ faults, flights }: Lane): boolean {

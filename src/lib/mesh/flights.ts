@@ -4,7 +4,8 @@ import type { Section } from './transport.ts';
 
 interface Flight {
   readonly section: Section;
-  readonly dueAt: number;
+  readonly sentAt: number;
+  dueAt: number;
 }
 
 export class Flights {
@@ -29,16 +30,27 @@ export class Flights {
   }
 
   /** `late`: others may overtake it. Returns whether there was room. */
-  add(section: Section, dueAt: number, order: 'in-order' | 'late'): boolean {
+  add(flight: Flight, order: 'in-order' | 'late'): boolean {
+    const { section, dueAt } = flight;
     const size = section.bytes.byteLength;
     const crowded = this.#flights.length >= meshLimits.heldSectionsMax;
     if (crowded || this.#bytes + size > meshLimits.heldBytesMax) return false;
     if (order === 'in-order') this.#lastDueAt = dueAt;
     let at = this.#flights.length;
     while (at > 0 && (this.#flights[at - 1] as Flight).dueAt > dueAt) at--;
-    this.#flights.splice(at, 0, { section, dueAt });
+    this.#flights.splice(at, 0, flight);
     this.#bytes += size;
     return true;
+  }
+
+  /** Lets every section arrive at most `flightMs` after it was sent. The order stays. */
+  shortenTo(flightMs: number): void {
+    let latest = -Infinity;
+    for (const flight of this.#flights) {
+      latest = Math.max(latest, Math.min(flight.dueAt, flight.sentAt + flightMs));
+      flight.dueAt = latest;
+    }
+    this.#lastDueAt = Math.min(this.#lastDueAt, latest);
   }
 
   /** Removes and returns what is due. Timers may fire a fraction of a millisecond early. */

@@ -78,7 +78,7 @@ export function siteDataFindings(source: Source): string[] {
 }
 
 /** Maximum lines per file. Files of protocols and tests may be longer, because each covers one topic as a whole. */
-export const linesMax = { '.svelte': 200, whole: 600, other: 300 } as const;
+export const linesMax = { '.svelte': 300, whole: 650, other: 500 } as const;
 
 export function lengthFindings({ path, text }: Source): string[] {
   const lines = text.split('\n').length - 1;

@@ -12,6 +12,7 @@ import {
   othersOf,
   persistHardState,
   type Raft,
+  refuseStale,
   stopVoting,
 } from './state.ts';
 import { isVoter } from './voters.ts';
@@ -99,7 +100,6 @@ export function onRequestVote(raft: Raft, from: ReplicaId, request: RequestVote)
   if (!isGranted) {
     const reason = rules.reasonToRefuseVote(from, request, state) ?? 'log-behind';
     noteRefusal(raft, from, request, reason);
-    // R2: a stale request is answered too, so that its sender learns the term.
     return answer(raft, from, request, 'refused');
   }
   const { term } = request;
@@ -109,12 +109,17 @@ export function onRequestVote(raft: Raft, from: ReplicaId, request: RequestVote)
 
 /** R1: a granted pre-vote carries the term asked for; every other answer carries the voter's own term. */
 function answer(
-  { state, effects }: Raft,
+  raft: Raft,
   to: ReplicaId,
-  { term, preVote }: RequestVote,
+  request: RequestVote,
   verdict: 'granted' | 'refused',
 ): void {
+  const { state, effects } = raft;
+  const { term, preVote } = request;
   const voteGranted = verdict === 'granted';
+  // A pre-vote asks about the term after its sender's.
+  const termOfSender = preVote ? term - 1 : term;
+  if (!voteGranted && termOfSender < state.currentTerm) return refuseStale(raft, to, request);
   const message: RequestVoteResponse = {
     type: 'RequestVoteResponse',
     term: preVote && voteGranted ? term : state.currentTerm,

@@ -20,7 +20,8 @@ import {
 
 // The messages of Raft. Two fields of the paper are missing on purpose, `candidateId` and `leaderId`: the link proves
 // who the sender is (K9). No handler remembers which request an answer belongs to, so each answer contains all that is
-// needed to use it.
+// needed to use it. The `term` of an answer says to which term its other fields belong, so a request of an older term
+// gets no such answer, but a `StaleTerm`.
 
 /**
  * A candidate asks for a vote (Fig. 2, §5.2).
@@ -46,7 +47,7 @@ export interface RequestVote {
 /**
  * | paper | here | meaning |
  * |---|---|---|
- * | term | `term` | the voter's term, so that a stale candidate learns it; for a granted pre-vote, the term asked for |
+ * | term | `term` | the voter's term; for a granted pre-vote, the term asked for |
  * | voteGranted | `voteGranted` | whether the voter votes for this candidate |
  * | – | `preVote` | as in the request: the two kinds of answer never mix (R9) |
  */
@@ -84,7 +85,7 @@ export interface AppendEntries {
 /**
  * | paper | here | meaning |
  * |---|---|---|
- * | term | `term` | the follower's term, so that a stale leader learns it |
+ * | term | `term` | the term of the answered message, which is the follower's |
  * | success | `success` | true if the follower held the entry at `prevLogIndex` and `prevLogTerm` |
  * | – | `matchIndex` | last index that the request proved equal: `prevLogIndex + entries.length`. Durable. A leader sends itself the same answer once its own write is durable (K4) |
  * | – | `prevLogIndex` | of the refused message |
@@ -136,7 +137,7 @@ export interface InstallSnapshot {
 /**
  * | paper | here | meaning |
  * |---|---|---|
- * | term | `term` | the follower's term, so that a stale leader learns it |
+ * | term | `term` | the term of the answered message, which is the follower's |
  * | – | `lastIncludedIndex` | of the answered message |
  * | – | `offset` | how many characters of that snapshot the follower holds, without a gap |
  * | – | `installed` | true if everything up to `lastIncludedIndex` is committed and durable at the follower, from this snapshot or not |
@@ -155,6 +156,15 @@ export interface TimeoutNow {
   readonly term: number;
 }
 
+/**
+ * R2: the refusal of any request whose sender is in an older term. It repeats nothing of the request. Its receiver may
+ * lead or stand in `term` by now, and would take a round, an offset or a refusal for an answer of that term.
+ */
+export interface StaleTerm {
+  readonly type: 'StaleTerm';
+  readonly term: number;
+}
+
 export type RaftMessage =
   | RequestVote
   | RequestVoteResponse
@@ -163,6 +173,7 @@ export type RaftMessage =
   | InstallSnapshot
   | InstallSnapshotResponse
   | TimeoutNow
+  | StaleTerm
   | ForClients;
 
 export const messageSchema: v.GenericSchema<unknown, RaftMessage> = v.variant('type', [
@@ -224,6 +235,7 @@ export const messageSchema: v.GenericSchema<unknown, RaftMessage> = v.variant('t
     installed: v.boolean(),
   }),
   v.strictObject({ type: v.literal('TimeoutNow'), term: integerSchema }),
+  v.strictObject({ type: v.literal('StaleTerm'), term: integerSchema }),
   ...forClientsSchemas,
 ]);
 

@@ -31,6 +31,7 @@ import {
   armElection,
   armLeaderHeard,
   becomeFollower,
+  followTerm,
   initialState,
   type Raft,
   type RaftEffect,
@@ -176,6 +177,8 @@ function onReceive(
       return onInstallSnapshotResponse(raft, from, message);
     case 'TimeoutNow':
       return onTimeoutNow(raft, from, message);
+    case 'StaleTerm':
+      return followTerm(raft, message.term);
     default:
       return onForClients(raft, from, message);
   }

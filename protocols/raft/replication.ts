@@ -34,6 +34,7 @@ import {
   type Raft,
   recordMatch,
   recordSent,
+  refuseStale,
   startProbe,
   stopVoting,
 } from './state.ts';
@@ -354,8 +355,7 @@ export function onAppendEntries(raft: Raft, from: ReplicaId, append: AppendEntri
   followTerm(raft, term);
   if (rules.isStale(term, state.currentTerm)) {
     noteRefusal(raft, from, 'stale-term', null);
-    // R2: the term in the answer makes the sender step down.
-    return refuse(raft, from, append, { index: 0, term: 0 });
+    return refuseStale(raft, from, append);
   }
   // Election Safety (Fig. 3) rules this out. Its entries must not enter the log.
   if (state.leaderId !== null && state.leaderId !== from) {

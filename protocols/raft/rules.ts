@@ -27,6 +27,7 @@ import type {
   AppendEntries,
   AppendEntriesResponse,
   InstallSnapshot,
+  RaftMessage,
   RequestVote,
   RequestVoteResponse,
 } from './messages.ts';
@@ -41,6 +42,17 @@ type Refusal = Extract<AppendEntriesResponse, { success: false }>;
 /** R1, Fig. 2 (all servers): a newer term in any message is adopted. */
 export function mustAdoptTerm(term: number, currentTerm: number): boolean {
   return term > currentTerm;
+}
+
+/**
+ * R2, §5.1: a request of an older term is refused with the current term, and with nothing else. The numbers of the
+ * request belong to its own term: paired with the current one, an old round would confirm a new read (R36).
+ */
+export function answerToStale(
+  _request: AppendEntries | InstallSnapshot | RequestVote,
+  currentTerm: number,
+): RaftMessage {
+  return { type: 'StaleTerm', term: currentTerm };
 }
 
 /** R3: a replica that becomes a follower keeps its vote unless the term is new. So it votes only once per term. */

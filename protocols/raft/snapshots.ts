@@ -18,6 +18,7 @@ import {
   followTerm,
   type Progress,
   type Raft,
+  refuseStale,
   startProbe,
   startSnapshot,
   type Transfer,
@@ -146,8 +147,7 @@ export function onInstallSnapshot(raft: Raft, from: ReplicaId, message: InstallS
   followTerm(raft, term);
   if (term < state.currentTerm) {
     refuse(raft, from, 'stale-term');
-    // R2: the term in the answer makes the sender step down.
-    return respond(raft, from, message, { installed: false });
+    return refuseStale(raft, from, message);
   }
   if (state.leaderId !== null && state.leaderId !== from)
     return refuse(raft, from, 'second-leader');

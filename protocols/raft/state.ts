@@ -15,7 +15,7 @@ import {
   type Snapshot,
 } from '../log/state.ts';
 import type { RaftNote } from './events.ts';
-import type { RaftMessage } from './messages.ts';
+import type { AppendEntries, InstallSnapshot, RaftMessage, RequestVote } from './messages.ts';
 import type { Rules } from './rules.ts';
 import type { Incoming } from './snapshots.ts';
 import { votersIn } from './voters.ts';
@@ -283,6 +283,16 @@ export function followTerm(raft: Raft, term: number): void {
   if (raft.rules.mustAdoptTerm(term, raft.state.currentTerm)) {
     becomeFollower(raft, term, 'higher-term');
   }
+}
+
+/** R2: tells the sender of a request of an older term the current one, which makes it step down. */
+export function refuseStale(
+  { state, rules, effects }: Raft,
+  from: ReplicaId,
+  request: AppendEntries | InstallSnapshot | RequestVote,
+): void {
+  const message = rules.answerToStale(request, state.currentTerm);
+  effects.push({ type: 'send', to: [from], message });
 }
 
 /**

@@ -46,6 +46,8 @@ export function summarizeMessage(message: RaftMessage): MessageSummary {
       return { ...request, term: message.term };
     case 'InstallSnapshotResponse':
       return { name, term: message.term, shape: 'granted', heavy: false };
+    case 'StaleTerm':
+      return { name, term: message.term, shape: 'refused', heavy: true };
     default:
       return summarizeForClients(message);
   }
@@ -125,6 +127,7 @@ class Sorter implements CountSorter<RaftMessage> {
       case 'RequestVote':
       case 'RequestVoteResponse':
       case 'TimeoutNow':
+      case 'StaleTerm':
         return 'election';
       case 'InstallSnapshot':
       case 'InstallSnapshotResponse':

@@ -10,6 +10,7 @@ import type { RaftMessage, RequestVote } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import type { RaftState } from '../state.ts';
 import { halvesOf, votersIn } from '../voters.ts';
+import { oldRound } from './scenarios.ts';
 import * as schedules from './schedules.ts';
 
 type RaftBug = Bug<RaftMessage, RaftState, RaftNote>;
@@ -355,6 +356,24 @@ export const bugs: readonly RaftBug[] = [
     },
     { roundAfter: (_answered, _response, begun) => begun },
     [schedules.answeredLate],
+  ),
+  bug(
+    {
+      name: 'old-round-confirms-a-read',
+      title:
+        'The refusal of an old heartbeat has the new term and the old round, and confirms a read',
+      seenIn: 'this implementation, up to version 3 of its messages',
+      breaks: 'safety',
+    },
+    {
+      answerToStale(request, term) {
+        if (request.type !== 'AppendEntries') return honest.answerToStale(request, term);
+        const { prevLogIndex, round } = request;
+        const hint = { index: 0, term: 0 };
+        return { type: 'AppendEntriesResponse', success: false, term, prevLogIndex, hint, round };
+      },
+    },
+    [oldRound],
   ),
   bug(
     {

@@ -171,11 +171,15 @@ const doubleVote: Kind = {
   forecast: () =>
     'Two candidates of one term can both win: two leaders, two logs. One liar is enough.',
   convictedBy: ['E16'],
-  begin: (behaviour, liar) =>
-    editSends(victimsOf(behaviour, liar), (message, to) => {
-      if (message.type !== 'RequestVoteResponse') return send(to, message);
-      return send(to, { ...message, voteGranted: true });
-    }),
+  begin: (behaviour, liar) => (event, step) => {
+    if (event.type !== 'receive' || event.message.type !== 'RequestVote') return step(event);
+    const { term, preVote } = event.message;
+    const granted = { type: 'RequestVoteResponse', term, preVote, voteGranted: true } as const;
+    const grant = editSends<RaftMessage, RaftNote>(victimsOf(behaviour, liar), (_answer, to) =>
+      send(to, granted),
+    );
+    return grant(event, step);
+  },
 };
 
 /** RB3: acknowledges entries and stores nothing. */

@@ -212,6 +212,81 @@ const staleRead = scriptOf('a leader that is cut off answers a local read', five
   until: 1_300,
 });
 
+/** `stands` in a cluster of three. */
+const standsOfThree = (machine: number): Action[] =>
+  stands(machine).filter((action) => 'machine' in action && action.machine <= S3);
+
+/** At the second check, S1 has had no answer since the first, and steps down. */
+const checksQuorum: Action = { type: 'ring', machine: S1, timer: timers.checkQuorum };
+
+/** The first round of term 1 is refused in term 2. The refusal arrives when S1 waits for the first round of term 2. */
+export const oldRound: Script = {
+  ...scriptOf(
+    'the refusal of a heartbeat of an old term arrives while a read of a new term waits',
+    { nodes: 3, clients: 3 },
+    {
+      steps: [
+        ...byHand(
+          0,
+          { type: 'freeze' },
+          standsOfThree(S1),
+          deliverAll,
+          write(S1, 'tea'),
+          deliverAll,
+        ),
+        ...byHand(500, [
+          { type: 'ring', machine: S1, timer: timers.heartbeat },
+          { type: 'hold', from: S1, to: S2, nth: 0 },
+          deliverAll,
+        ]),
+        ...byHand(600, checksQuorum, checksQuorum, standsOfThree(S1), deliverAll),
+        ...byHand(
+          1_000,
+          { type: 'deliver', from: S1, to: S2, nth: 0 },
+          { type: 'hold', from: S2, to: S1, nth: 0 },
+        ),
+        ...byHand(
+          1_200,
+          [
+            { type: 'cut', from: [S1], to: [S3], bothWays: true },
+            { type: 'cut', from: [S1], to: [S2], bothWays: false },
+          ],
+          standsOfThree(S3),
+          deliverAll,
+          write(S3, 'soup'),
+          deliverAll,
+        ),
+        ...byHand(
+          1_700,
+          { type: 'query', client: S1, key: 'x', read: 'index' },
+          { type: 'deliver', from: S2, to: S1, nth: 0 },
+        ),
+      ],
+      until: 1_900,
+    },
+  ),
+  bug: 'old-round-confirms-a-read',
+};
+
+const oldRoundStops = (refusal: string, outcome: string): readonly Stop[] => [
+  {
+    at: 550,
+    title: 'A slow heartbeat',
+    text: 'S1 leads term 1, and has committed “tea”. It numbers its rounds of heartbeats. The heartbeat of round 1 to S2 is delayed.',
+  },
+  {
+    at: 1_150,
+    title: 'The refusal',
+    text: `S1 heard nobody for a while, stepped down, and was elected again for term 2. Now S2 gets the old heartbeat, and refuses it. ${refusal} The refusal is delayed too.`,
+  },
+  {
+    at: 1_750,
+    title: 'A read waits',
+    text: 'S1 is cut off. S3 leads term 3, and has committed “soup”. A client reads x at S1. So S1 begins round 1 of term 2, and waits for one answer.',
+  },
+  { at: 1_900, title: 'The refusal arrives', text: outcome },
+];
+
 const splitVote = scriptOf(
   'two replicas stand for election at the same moment',
   { nodes: 4, clients: 4 },
@@ -280,6 +355,31 @@ export const scenarios: readonly Scenario[] = [
             text: 'The links work again, and the read gets “soup”.',
           },
         ],
+      },
+    ],
+  },
+  {
+    name: 'old-round',
+    title: 'An old refusal confirms a new read',
+    intro:
+      'Synod’s own Raft had this bug. It needs no liar and no bad clock, only two late messages.',
+    script: oldRound,
+    versions: [
+      {
+        title: 'With the bug',
+        bug: 'old-round-confirms-a-read',
+        stops: oldRoundStops(
+          'The refusal says “term 2, round 1”: the term is new, but the round is old.',
+          'S1 takes “term 2, round 1” for the answer, and believes that it still leads. The client gets “tea”, although “soup” was committed before it asked.',
+        ),
+      },
+      {
+        title: 'Repaired',
+        bug: null,
+        stops: oldRoundStops(
+          'The refusal says only “term 2”.',
+          'The refusal names no round, so it confirms nothing. The read still waits, and the client gets no stale answer.',
+        ),
       },
     ],
   },

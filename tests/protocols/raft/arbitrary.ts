@@ -121,6 +121,7 @@ export const raftMessage: fc.Arbitrary<RaftMessage> = fc.oneof(
     preVote: fc.boolean(),
   }),
   fc.record({ type: fc.constant('TimeoutNow' as const), term: hostileInteger }),
+  fc.record({ type: fc.constant('StaleTerm' as const), term: hostileInteger }),
   fc.record({ type: fc.constant('ReadIndex' as const), context, read: leaderRead }),
   fc.record({
     type: fc.constant('ReadIndexResponse' as const),

@@ -1,7 +1,7 @@
 /** Terms and votes, rule by rule (§5.1, §5.2, §5.4.1). */
 import { describe, expect, test } from 'vitest';
 import { isUpToDate } from '#protocols/raft/rules.ts';
-import { append, ask, Bench, notesOf, sentTo, types, vote } from '../fixtures/bench.ts';
+import { append, ask, Bench, notesOf, sentTo, stale, types, vote } from '../fixtures/bench.ts';
 import { r } from '../fixtures/ids.ts';
 import { delays, RaftWorld } from '../fixtures/raft-world.ts';
 
@@ -9,12 +9,16 @@ const [ana, ben, eva] = [r(0), r(1), r(2)];
 
 const no = { voteGranted: false };
 
+/** Stands for election, gets no answer, and begins the next pre-vote. */
+const askAgain = (bench: Bench) => [...bench.stand(), ...bench.timeout('election')];
+
 describe('terms', () => {
   test.each([
     // A leader ignores any other vote request (R24).
     ['RequestVote', ask(5, [9, 4], { transfer: true })],
     ['RequestVoteResponse', vote(5, no)],
     ['AppendEntries', append(5, [0, 0])],
+    ['StaleTerm', stale(5)],
     [
       'AppendEntriesResponse',
       { type: 'AppendEntriesResponse', success: true, term: 5, matchIndex: 0, round: 0 } as const,
@@ -34,7 +38,7 @@ describe('terms', () => {
   test('[R2, RS1] a stale AppendEntries is refused with the current term and changes nothing', () => {
     const bench = new Bench({ term: 3, terms: [1, 2] });
     const effects = bench.receive(ben, append(2, [2, 2], [2], 2));
-    expect(sentTo(effects, ben)).toMatchObject([{ success: false, term: 3 }]);
+    expect(sentTo(effects, ben)).toEqual([stale(3)]);
     expect(types(effects).sort()).toEqual(['note', 'send']);
     expect(bench.terms).toEqual([1, 2]);
     expect(bench.state).toMatchObject({ currentTerm: 3, leaderId: null, commitIndex: 0 });
@@ -42,9 +46,27 @@ describe('terms', () => {
 
   test('[R2] a stale RequestVote is refused with the current term', () => {
     const effects = new Bench({ term: 3 }).receive(ben, ask(2, [9, 2]));
-    expect(sentTo(effects, ben)).toEqual([vote(3, no)]);
+    expect(sentTo(effects, ben)).toEqual([stale(3)]);
     expect(notesOf(effects)).toMatchObject([{ note: 'voteRefused', reason: 'stale-term' }]);
   });
+
+  test.each([
+    ['a vote', ask(2), (bench: Bench) => bench.stand(), 'candidate'],
+    ['a pre-vote', ask(3, [0, 0], { preVote: true }), askAgain, 'preCandidate'],
+  ])(
+    '[R2, R9] the late refusal of %s does not count in a later election',
+    (_, old, begin, role) => {
+      const candidate = new Bench({ term: 2 });
+      begin(candidate);
+      for (const self of [ben, eva]) {
+        const voter = new Bench({ self, term: 3, terms: [1] });
+        const refusals = sentTo(voter.receive(ana, old), ana);
+        expect(refusals).toHaveLength(1);
+        for (const refusal of refusals) candidate.receive(self, refusal);
+      }
+      expect(candidate.state).toMatchObject({ currentTerm: 3, role: { name: role } });
+    },
+  );
 
   test('[R3, RS4] a candidate that hears the leader of its term follows it and keeps its vote', () => {
     const bench = new Bench({ term: 1 });

@@ -14,6 +14,7 @@ import {
   progressOf,
   refuse,
   sentTo,
+  stale,
   types,
 } from '../fixtures/bench.ts';
 import { c, put, r, request, roster } from '../fixtures/ids.ts';
@@ -150,7 +151,7 @@ describe('follower', () => {
 
   test('[R1, R2] a snapshot brings its leader’s term, and never lowers it', () => {
     const bench = new Bench({ term: 5 });
-    expect(answers(bench, first)).toMatchObject({ term: 5, installed: false });
+    expect(sentTo(bench.receive(ben, first), ben)).toEqual([stale(5)]);
     expect(bench.state).toMatchObject({ currentTerm: 5, incoming: null, leaderId: null });
     for (const piece of pieces(6, 10)) bench.receive(ben, piece);
     expect(bench.state).toMatchObject({ currentTerm: 6, leaderId: ben, log: { baseTerm: 1 } });

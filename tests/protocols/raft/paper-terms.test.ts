@@ -155,7 +155,7 @@ describe('§5.2 elections', () => {
       leaderId: null,
     });
     expect(bench.terms).toEqual([]);
-    expect(sentTo(effects, ben)).toMatchObject([{ success: false, term: 5 }]);
+    expect(sentTo(effects, ben)).toEqual([{ type: 'StaleTerm', term: 5 }]);
   });
 
   test('[§5.2] two candidates split the votes of four: neither wins, and the next term decides', () => {

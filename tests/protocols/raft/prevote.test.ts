@@ -8,6 +8,7 @@ import {
   Bench,
   notesOf,
   sentTo,
+  stale,
   types,
   vote,
 } from '../fixtures/bench.ts';
@@ -43,16 +44,13 @@ describe('pre-votes', () => {
   });
 
   test.each([
-    [[2, 2], 3, true],
-    [[1, 1], 3, false],
-    [[2, 2], 2, false],
-    [[2, 2], 1, false],
-  ] as const)('[R23] it says what its vote would be: log %j, term %i: %s', (last, term, yes) => {
+    [[2, 2], 3, vote(3, preVote)],
+    [[1, 1], 3, vote(2, preNo)],
+    [[2, 2], 2, stale(2)],
+    [[2, 2], 1, stale(2)],
+  ] as const)('[R23] it says what its vote would be: log %j, term %i: %j', (last, term, answer) => {
     const bench = new Bench({ term: 2, vote: eva, terms: [1, 2] });
-    const voteGranted = yes;
-    expect(sentTo(bench.receive(ben, ask(term, last, preVote)), ben)).toEqual([
-      vote(voteGranted ? term : 2, { preVote: true, voteGranted }),
-    ]);
+    expect(sentTo(bench.receive(ben, ask(term, last, preVote)), ben)).toEqual([answer]);
   });
 
   test.each([
@@ -81,10 +79,10 @@ describe('pre-votes', () => {
 
   test('[R2] a refused pre-vote tells the candidate the newer term', () => {
     const voter = new Bench({ term: 7 });
-    expect(sentTo(voter.receive(ben, ask(3, [0, 0], preVote)), ben)).toEqual([vote(7, preNo)]);
+    expect(sentTo(voter.receive(ben, ask(3, [0, 0], preVote)), ben)).toEqual([stale(7)]);
     const bench = new Bench({ term: 2 });
     bench.timeout('election');
-    const effects = bench.receive(ben, vote(7, preNo));
+    const effects = bench.receive(ben, stale(7));
     expect(bench.state).toMatchObject({ role: { name: 'follower' }, currentTerm: 7 });
     expect(notesOf(effects)).toMatchObject([{ note: 'steppedDown', from: 'preCandidate' }]);
   });

@@ -47,6 +47,21 @@ describe('index', () => {
     expect(reads(effects)).toEqual(['1 index 2']);
   });
 
+  test.each(['index', 'lease'] as const)(
+    '[R2, R36] the refusal of a heartbeat of an older term confirms no round: %s',
+    (read) => {
+      const bench = new Bench({ term: 1 });
+      bench.lead();
+      bench.receive(ben, acknowledge(2, 1));
+      expect(rounds(ask(bench, query(1, read)))).toEqual([1]);
+      const follower = new Bench({ self: ben, term: 2 });
+      const late = sentTo(follower.receive(r(0), { ...append(1, [0, 0]), round: 1 }), r(0));
+      expect(late).toHaveLength(1);
+      expect(reads(late.flatMap((refusal) => bench.receive(ben, refusal)))).toEqual([]);
+      expect(reads(ask(bench, query(2, read)))).toEqual([]);
+    },
+  );
+
   test('[R37] a majority of voters confirms, each counted once, and only rounds that were begun', () => {
     const bench = leading(5);
     ask(bench, query(1, 'index'));

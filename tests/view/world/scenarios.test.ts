@@ -18,6 +18,13 @@ const ab: Claim[] = [
 const refusals = [/^S2 .*S5.*log/, /^S3 .*S5.*log/];
 const twoLeaders = 'leads 1: tea! | leads 2: tea! soup! | tea! soup! | tea! soup! | tea!';
 
+const staleLeader = 'leads 2: tea! | tea! soup | leads 3: tea! soup!';
+const readWaits: Claim[] = [
+  ['leads 1: tea! | tea | tea!'],
+  ['leads 2: tea! | tea! | tea!', /holds a message from S2 to S1/],
+  [staleLeader, /client reads x$(?!\n)/],
+];
+
 const beforeTheChoice: Claim[] = [
   ['leads 0: bread! pizza cake tea | bread! | bread! | bread! | bread!'],
   ['leads 0: bread! pizza cake tea | leads 1: bread! soup! | bread! soup | bread! soup | bread!'],
@@ -65,6 +72,8 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
       /“get x by index”: = soup/,
     ],
   ],
+  'old-round With the bug': [...readWaits, [staleLeader, /“get x by index”: = tea/, /^Violation/]],
+  'old-round Repaired': [...readWaits, [staleLeader, never('“get x by index”')]],
   'lost-write': [
     ['leads 1: tea! pizza | tea! | tea! | tea! | tea! pizza'],
     ['leads 1: tea! pizza | leads 2: tea! soup! | tea! soup! | tea! soup! | tea! pizza'],

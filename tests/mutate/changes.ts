@@ -1,0 +1,103 @@
+/** The changes that Stryker's mutators can make to a file, and the code that can switch them on. */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Instrumenter } from '@stryker-mutator/instrumenter';
+import { root } from './subjects.ts';
+import { isWording, type SyntaxPath } from './wording.ts';
+
+interface Position {
+  /** Both count from 0. */
+  readonly line: number;
+  readonly column: number;
+}
+
+export interface Change {
+  readonly file: string;
+  readonly location: { readonly start: Position; readonly end: Position };
+  readonly before: string;
+  readonly after: string;
+  /** Names the change by the text of its line, so that it keeps its name when lines above it come and go. */
+  readonly key: string;
+}
+
+export interface Switched {
+  /** The instrumented text of each file that has a change. */
+  readonly sources: Readonly<Record<string, string>>;
+  /** For each change, the id that switches it on. */
+  readonly ids: readonly string[];
+}
+
+const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
+
+/** @param rangesOf the parts of a file to change; `true` for all of it */
+function instrument(
+  files: readonly string[],
+  rangesOf: (file: string) => true | Change['location'][],
+) {
+  const silent = { debug() {}, info() {}, warn() {}, isDebugEnabled: () => false };
+  const wording = {
+    shouldIgnore: (path: unknown) => (isWording(path as SyntaxPath) ? 'wording' : undefined),
+  };
+  return new Instrumenter(silent as never).instrument(
+    files.map((name) => ({ name, content: textOf(name), mutate: rangesOf(name) })),
+    { plugins: null, excludedMutations: [], ignorers: [wording] },
+  );
+}
+
+function textAt(lines: readonly string[], { start, end }: Change['location']): string {
+  const touched = lines.slice(start.line, end.line + 1);
+  touched.push((touched.pop() ?? '').slice(0, end.column));
+  return touched.join('\n').slice(start.column);
+}
+
+/** All possible changes of `files`, and the number of those that were left out as wording. */
+export async function changesIn(
+  files: readonly string[],
+): Promise<{ readonly changes: Change[]; readonly wording: number }> {
+  const { mutants } = await instrument(files, () => true);
+  const linesOf = new Map(files.map((file) => [file, textOf(file).split('\n')]));
+  const seen = new Map<string, number>();
+  const changes = mutants
+    .filter(({ status }) => status !== 'Ignored')
+    .map(({ fileName: file, location, replacement: after }) => {
+      const lines = linesOf.get(file) ?? [];
+      const before = textAt(lines, location);
+      const text = [file, lines[location.start.line]?.trim(), before, after].join('\n');
+      const repeats = seen.get(text) ?? 0;
+      seen.set(text, repeats + 1);
+      return { file, location, before, after, key: `${text}\n${repeats}` };
+    });
+  return { changes, wording: mutants.length - changes.length };
+}
+
+/** `count` of the changes, each with the same chance, in their original order. */
+export function draw(changes: readonly Change[], count: number, seed: number): Change[] {
+  const lots = changes.map((change) => ({
+    change,
+    lot: createHash('sha256').update(`${seed} ${change.key}`).digest().readUIntBE(0, 6),
+  }));
+  lots.sort((a, b) => a.lot - b.lot);
+  const drawn = new Set(lots.slice(0, count).map(({ change }) => change));
+  return changes.filter((change) => drawn.has(change));
+}
+
+/** Instruments only the places of `changes`, so that all other code runs at full speed. */
+export async function switched(changes: readonly Change[]): Promise<Switched> {
+  const { files, mutants } = await instrument(
+    [...new Set(changes.map(({ file }) => file))],
+    (name) => changes.filter(({ file }) => file === name).map(({ location }) => location),
+  );
+  const idOf = new Map(
+    mutants.map(({ fileName, location, replacement, id }) => [
+      JSON.stringify([fileName, location, replacement]),
+      id,
+    ]),
+  );
+  const ids = changes.map(({ file, location, after, key }) => {
+    const id = idOf.get(JSON.stringify([file, location, after]));
+    if (id === undefined) throw new Error(`Stryker did not place this change:\n${key}`);
+    return id;
+  });
+  return { ids, sources: Object.fromEntries(files.map(({ name, content }) => [name, content])) };
+}

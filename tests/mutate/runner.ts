@@ -1,0 +1,82 @@
+/** A worker process as the main process sees it. It starts again after a change that made it run for ever. */
+import { type ChildProcess, fork } from 'node:child_process';
+import { once } from 'node:events';
+import type { Order, Report, Setup } from './worker.ts';
+
+const execArgv = [
+  '--import=@oxc-node/core/register',
+  '--conditions=synod-tests',
+  '--experimental-vm-modules',
+  '--no-warnings',
+  '--max-old-space-size=2048',
+  // As in vitest.config.ts.
+  '--min-semi-space-size=32',
+  '--max-semi-space-size=32',
+  '--max-inlined-bytecode-size-cumulative=150',
+];
+
+const endless: Report = {
+  endless: true,
+  passed: [],
+  hitsAtLoad: {},
+  outside: { cpuMs: 0, hits: {} },
+};
+
+type Answer = { readonly report: Report; readonly cpuMs: number };
+
+export class Runner {
+  /** The processor time of all its processes. */
+  cpuMs = 0;
+  private readonly setup: Setup;
+  private worker: { readonly process: ChildProcess; errors: string; cpuMs: number } | undefined;
+
+  constructor(setup: Setup) {
+    this.setup = setup;
+  }
+
+  async run(order: Order): Promise<Report> {
+    const worker = this.worker ?? (await this.start());
+    worker.process.send(order);
+    const answer = (await this.next(worker.process)) as Answer | undefined;
+    if (answer) {
+      this.cpuMs += answer.cpuMs - worker.cpuMs;
+      worker.cpuMs = answer.cpuMs;
+      return answer.report;
+    }
+    this.worker = undefined;
+    const { signalCode, exitCode } = worker.process;
+    const isOutOfMemory = /heap out of memory|Fatal JavaScript/.test(worker.errors);
+    if (signalCode === 'SIGTERM') this.cpuMs += order.cpuMsMax;
+    if (signalCode === 'SIGTERM' || exitCode === 0 || isOutOfMemory) return endless;
+    throw new Error(`The worker ended with ${signalCode ?? exitCode}.\n${worker.errors}`);
+  }
+
+  /** Ends the process. The next order starts a new one. */
+  stop(): void {
+    this.worker?.process.kill();
+    this.worker = undefined;
+  }
+
+  private async start(): Promise<NonNullable<Runner['worker']>> {
+    const child = fork(new URL('worker.ts', import.meta.url), {
+      cwd: this.setup.root,
+      execArgv,
+      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    });
+    const worker = { process: child, errors: '', cpuMs: 0 };
+    child.stderr?.on('data', (text) => (worker.errors += String(text)));
+    child.send(this.setup);
+    if (!(await this.next(child))) throw new Error(`The worker did not start.\n${worker.errors}`);
+    this.worker = worker;
+    return worker;
+  }
+
+  /** The next message, or `undefined` if the process ends first. */
+  private async next(child: ChildProcess): Promise<unknown> {
+    const done = new AbortController();
+    const { signal } = done;
+    const message = once(child, 'message', { signal }).then(([first]) => first as unknown);
+    const end = once(child, 'close', { signal }).then(() => undefined);
+    return Promise.race([message, end]).finally(() => done.abort());
+  }
+}

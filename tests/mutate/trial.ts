@@ -1,0 +1,163 @@
+/** Finds out which changes the tests notice. */
+import { protocolNames } from '#protocols/registry.ts';
+import { type Change, switched } from './changes.ts';
+import { Runner } from './runner.ts';
+import { root, type Subject } from './subjects.ts';
+import type { Order, Passed, Report } from './worker.ts';
+
+export interface Verdict {
+  readonly change: Change;
+  /** `unreached`: it survived because no test runs its line. */
+  outcome: 'killed' | 'endless' | 'survived' | 'unreached';
+  /** Tests that reach the change, and were not run for lack of time. */
+  testsLeft: number;
+}
+
+export interface Options {
+  readonly jobs: number;
+  /** The processor time that the other tests may take for one change. Its own tests always run. */
+  readonly cpuMsPerChange: number;
+  progress(line: string): void;
+}
+
+export class FailsUnchanged extends Error {}
+
+/** One run of some tests of a file, with its cost on the unchanged code. */
+interface Batch {
+  readonly file: string;
+  readonly tests: readonly string[];
+  readonly cpuMs: number;
+  readonly hits: number;
+}
+
+type Baseline = ReadonlyMap<string, Report>;
+
+/** Tests that are faster than this run together. */
+const fastMs = 100;
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/** The tests that reach a change, the cheapest first. What runs at load or outside a test reaches all tests. */
+function batchesFor(id: string, atLoad: boolean, baseline: Baseline): Batch[] {
+  const batches = [...baseline].flatMap(([file, { passed, outside }]) => {
+    const reaching = passed.filter(({ hits }) => atLoad || outside.hits[id] || hits[id]);
+    const isFast = ({ cpuMs }: Passed) => cpuMs < Math.max(fastMs, outside.cpuMs);
+    const slow = reaching.filter((test) => !isFast(test)).map((test) => [test]);
+    return [reaching.filter(isFast), ...slow]
+      .filter((tests) => tests.length > 0)
+      .map((tests) => ({
+        file,
+        tests: tests.map((test) => test.id),
+        cpuMs: sum([outside, ...tests].map(({ cpuMs }) => cpuMs)),
+        hits: sum([outside, ...tests].map(({ hits }) => hits[id] ?? 0)),
+      }));
+  });
+  return batches.sort((a, b) => a.cpuMs / a.tests.length - b.cpuMs / b.tests.length);
+}
+
+/** Runs a batch with a change. A failure counts only if the same tests pass without the change. */
+async function attempt(
+  runner: Runner,
+  batch: Batch,
+  change: { readonly id: string; readonly atLoad: boolean },
+): Promise<'killed' | 'endless' | 'survived'> {
+  const hitsMax = 100 * batch.hits + 1e6;
+  const control: Order = {
+    file: batch.file,
+    tests: batch.tests,
+    cpuMsMax: 10 * batch.cpuMs + 8_000,
+  };
+  const { failure, endless } = await runner.run({ ...control, change: { ...change, hitsMax } });
+  if (endless) return 'endless';
+  if (!failure) return 'survived';
+  const tests = failure.test ? batch.tests.slice(0, batch.tests.indexOf(failure.test) + 1) : [];
+  if (!(await runner.run({ ...control, tests })).failure) return 'killed';
+
+  // The test needs the tests before it, or a change has left something in a cache.
+  runner.stop();
+  const whole = { id: change.id, atLoad: true, hitsMax: Number.MAX_SAFE_INTEGER };
+  const again = await runner.run({ file: batch.file, change: whole, cpuMsMax: 600_000 });
+  if (again.endless) return 'endless';
+  return again.failure ? 'killed' : 'survived';
+}
+
+/** Gives each item to the next free runner. */
+async function share<T>(
+  runners: readonly Runner[],
+  items: readonly T[],
+  work: (runner: Runner, item: T) => Promise<void>,
+): Promise<void> {
+  const queue = items.values();
+  await Promise.all(
+    runners.map(async (runner) => {
+      for (const item of queue) await work(runner, item);
+    }),
+  );
+}
+
+async function baselineOf(runners: readonly Runner[], files: readonly string[]): Promise<Baseline> {
+  const baseline = new Map<string, Report>();
+  await share(runners, files, async (runner, file) => {
+    const report = await runner.run({ file, cpuMsMax: 600_000 });
+    if (report.endless) throw new FailsUnchanged(`${file} does not end.`);
+    if (report.failure) throw new FailsUnchanged(report.failure.text);
+    baseline.set(file, report);
+  });
+  return baseline;
+}
+
+export async function judge(
+  subject: Subject,
+  changes: readonly Change[],
+  { jobs, cpuMsPerChange, progress }: Options,
+): Promise<{ readonly verdicts: Verdict[]; readonly cpuMs: number }> {
+  const { sources, ids } = await switched(changes);
+  const { protocols } = subject;
+  const otherProtocols = protocolNames.filter((name) => !protocols.includes(name));
+  const setup = { root, sources, protocols, otherProtocols };
+  const runners = Array.from({ length: jobs }, () => new Runner(setup));
+  const cpuMs = () => sum(runners.map((runner) => runner.cpuMs));
+  const verdicts = changes.map((change): Verdict => ({
+    change,
+    outcome: 'unreached',
+    testsLeft: 0,
+  }));
+  const atLoad = new Set<string>();
+
+  async function stage(title: string, files: readonly string[], cpuMsMax: number): Promise<void> {
+    const alive = verdicts.filter(isAlive);
+    if (alive.length === 0 || files.length === 0) return;
+    const say = (text: string) => progress(`${title}: ${text} (${Math.round(cpuMs() / 1e3)} s)`);
+    say(`${files.length} files run on the unchanged code`);
+    const baseline = await baselineOf(runners, files);
+    for (const { hitsAtLoad } of baseline.values()) {
+      for (const id of Object.keys(hitsAtLoad)) atLoad.add(id);
+    }
+    let tried = 0;
+    await share(runners, alive, async (runner, verdict) => {
+      if (tried++ % 25 === 0) say(`change ${tried} of ${alive.length}`);
+      const id = ids[verdicts.indexOf(verdict)] as string;
+      let cpuMsLeft = cpuMsMax;
+      for (const batch of batchesFor(id, atLoad.has(id), baseline)) {
+        if (verdict.outcome === 'unreached') verdict.outcome = 'survived';
+        if (batch.cpuMs > cpuMsLeft) {
+          verdict.testsLeft += batch.tests.length;
+          continue;
+        }
+        cpuMsLeft -= batch.cpuMs;
+        verdict.outcome = await attempt(runner, batch, { id, atLoad: atLoad.has(id) });
+        if (!isAlive(verdict)) return;
+      }
+    });
+  }
+
+  try {
+    await stage('own tests', subject.ownTests, Infinity);
+    await stage('other tests', subject.otherTests, cpuMsPerChange);
+    return { verdicts, cpuMs: cpuMs() };
+  } finally {
+    for (const runner of runners) runner.stop();
+  }
+}
+
+export const isAlive = ({ outcome }: Verdict): boolean =>
+  outcome === 'survived' || outcome === 'unreached';

@@ -1,0 +1,196 @@
+/** The process that runs the tests, with Vitest's own runner and assertions. It stays alive from change to change. */
+import { join } from 'node:path';
+import { runInThisContext } from 'node:vm';
+import { Worker } from 'node:worker_threads';
+import { type File, startTests, type Task, type VitestRunner } from '@vitest/runner';
+import { describe, test } from 'vitest';
+import { Modules } from './modules.ts';
+
+export interface Setup {
+  readonly root: string;
+  readonly sources: Readonly<Record<string, string>>;
+  /** The protocols whose rows of a table run, and those whose rows do not. */
+  readonly protocols: readonly string[];
+  readonly otherProtocols: readonly string[];
+}
+
+export interface Order {
+  readonly file: string;
+  /** The ids of the tests to run; all if left out. */
+  readonly tests?: readonly string[];
+  /** The change to switch on. If `atLoad`, it gets modules of its own. */
+  readonly change?: { readonly id: string; readonly atLoad: boolean; readonly hitsMax: number };
+  readonly cpuMsMax: number;
+}
+
+/** How often the place of each change was reached. */
+export type Hits = Readonly<Record<string, number>>;
+
+export interface Passed {
+  readonly id: string;
+  readonly cpuMs: number;
+  readonly hits: Hits;
+}
+
+export interface Report {
+  /** The first failure. It has no `test` if the file or a hook failed. */
+  readonly failure?: { readonly test?: string; readonly text: string };
+  /** The tests reached `hitsMax` or `cpuMsMax`, ran out of memory, or wait for something that cannot come. */
+  readonly endless?: true;
+  readonly passed: readonly Passed[];
+  /** What the file's imports reached while they were loaded. */
+  readonly hitsAtLoad: Hits;
+  /** What the file reached outside its tests, and the time that this took. */
+  readonly outside: Omit<Passed, 'id'>;
+}
+
+/** The variables that Stryker's instrumented code reads and writes. */
+const stryker: {
+  activeMutant?: string | undefined;
+  currentTestId?: string;
+  hitCount?: number;
+  hitLimit?: number | undefined;
+  readonly mutantCoverage: { readonly static: Hits; perTest: Record<string, Hits> };
+} = { mutantCoverage: { static: {}, perTest: {} } };
+Object.assign(globalThis, { __stryker__: stryker });
+
+function cpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e3;
+}
+
+/** A thread that ends the process once its processor time passes `deadline[0]`. A busy machine does not bring that nearer. */
+const deadline = new Float64Array(new SharedArrayBuffer(8)).fill(Infinity);
+const watchdog = `
+  const { workerData: deadline } = require('node:worker_threads');
+  setInterval(() => {
+    const { user, system } = process.cpuUsage();
+    if ((user + system) / 1e3 > deadline[0]) process.kill(process.pid, 'SIGTERM');
+  }, 200);`;
+new Worker(watchdog, { eval: true, workerData: deadline, execArgv: [] }).unref();
+
+const setup = await new Promise<Setup>((resolve) => process.once('message', resolve));
+
+function isAboutOthers(row: unknown): boolean {
+  const cells: unknown[] = typeof row === 'object' && row !== null ? Object.values(row) : [row];
+  const names = (protocols: readonly string[]) => protocols.some((name) => cells.includes(name));
+  return names(setup.otherProtocols) && !names(setup.protocols);
+}
+
+/** `describe` or `test`, without the rows of other protocols. Skipping would not do: a skipped suite still runs its body. */
+function restricted(define: typeof describe | typeof test): unknown {
+  const each = (rows: readonly unknown[]) => define.each(rows.filter((row) => !isAboutOthers(row)));
+  return new Proxy(define, { get: (_, key) => (key === 'each' ? each : Reflect.get(define, key)) });
+}
+
+/** The test that runs, or `outside`. While imports are evaluated, their hits and their time count for neither. */
+let running = 'outside';
+const loading = { depth: 0, cpuMs: 0 };
+
+function countFor(name: string): void {
+  running = name;
+  stryker.currentTestId = loading.depth > 0 ? 'load' : running;
+}
+
+function newModules(): Modules {
+  return new Modules({
+    sources: new Map(
+      Object.entries(setup.sources).map(([file, text]) => [join(setup.root, file), text]),
+    ),
+    packages: {
+      vitest: { describe: restricted(describe), test: restricted(test), it: restricted(test) },
+      // Without its limit of wall time, which a busy machine could exceed.
+      'node:vm': { runInThisContext: (code: string): unknown => runInThisContext(code) },
+    },
+    async whileLoading(load) {
+      if (loading.depth++ === 0) loading.cpuMs -= cpuMs();
+      countFor(running);
+      try {
+        await load();
+      } finally {
+        if (--loading.depth === 0) loading.cpuMs += cpuMs();
+        countFor(running);
+      }
+    },
+  });
+}
+
+const unchanged = newModules();
+let changed: { readonly id: string; readonly modules: Modules } | undefined;
+
+function modulesFor(change: Order['change']): Modules {
+  if (!change?.atLoad) return unchanged;
+  if (changed?.id !== change.id) changed = { id: change.id, modules: newModules() };
+  return changed.modules;
+}
+
+/** The first error of a task or of its children. A test that exceeds its wall time has not failed. */
+function failureIn(task: Task): Report['failure'] {
+  const error = task.result?.errors?.find(({ message }) => !/^\w+ timed out in/.test(message));
+  if (!error) return 'tasks' in task ? task.tasks.map(failureIn).find(Boolean) : undefined;
+  const text = `${task.fullName}: ${error.message}`;
+  return task.type === 'test' ? { test: task.id, text } : { text };
+}
+
+const config = {
+  root: setup.root,
+  setupFiles: [],
+  passWithNoTests: true,
+  sequence: { seed: 0, hooks: 'stack', setupFiles: 'list' },
+  maxConcurrency: 1,
+  testTimeout: 0,
+  hookTimeout: 0,
+  tags: [],
+} as unknown as VitestRunner['config'];
+
+async function carryOut({ file, tests, change }: Order): Promise<Report> {
+  const hits: Record<string, Hits> = {};
+  stryker.mutantCoverage.perTest = hits;
+  stryker.activeMutant = change?.id;
+  stryker.hitLimit = change?.hitsMax;
+  stryker.hitCount = 0;
+  countFor('outside');
+
+  const clock = () => cpuMs() - loading.cpuMs;
+  const passed: Passed[] = [];
+  const start = clock();
+  let testStart = start;
+  let hasFailed = false;
+  const [result] = await startTests([join(setup.root, file)], {
+    config,
+    importFile: (path) => modulesFor(change).run(path),
+    onBeforeRunTask(task) {
+      if (hasFailed || tests?.includes(task.id) === false) task.mode = 'skip';
+      if (task.mode !== 'run') return;
+      countFor(task.id);
+      testStart = clock();
+    },
+    onAfterRunTask(task) {
+      countFor('outside');
+      if (failureIn(task)) hasFailed = true;
+      else passed.push({ id: task.id, cpuMs: clock() - testStart, hits: hits[task.id] ?? {} });
+    },
+  });
+
+  const outsideMs = clock() - start - passed.reduce((sum, each) => sum + each.cpuMs, 0);
+  const failure = failureIn(result as File);
+  return {
+    ...(failure && { failure }),
+    ...(failure && change && stryker.hitCount > change.hitsMax && { endless: true }),
+    passed,
+    hitsAtLoad: hits['load'] ?? {},
+    outside: { cpuMs: outsideMs, hits: hits['outside'] ?? {} },
+  };
+}
+
+process.on('message', async (order: Order) => {
+  deadline[0] = cpuMs() + order.cpuMsMax;
+  // If a test waits for something that cannot come, nothing keeps the process alive.
+  process.channel?.unref();
+  const report = await carryOut(order);
+  process.channel?.ref();
+  deadline[0] = Infinity;
+  process.send?.({ report, cpuMs: cpuMs() });
+});
+process.on('disconnect', () => process.exit());
+process.send?.('ready');

@@ -83,6 +83,8 @@ export const limits = {
   blockMessagesAnsweredMax: 32,
   /** Unexecuted requests that a PBFT or HotStuff replica keeps. Above this clients are told to retry later. */
   requestsWaitingMax: 16_384,
+  /** The part of those places that one member may fill, of all that the others leave free: 2,048 if it is alone. */
+  requestsShareMax: 1 / 8,
   /** Pieces of a fetched state: a liar's list must not fill the memory before its digest is checked. */
   statePiecesMax: 4_224,
   /** HotStuff blocks executed between two checkpoints: keeps the stored chain from filling the disk. */

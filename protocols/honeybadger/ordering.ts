@@ -12,7 +12,7 @@ import { digestOf } from '../slots/messages.ts';
 import { broadcast } from './broadcast.ts';
 import { isSealed, type Payload, type Position } from './messages.ts';
 import { note, placeOf, proposalAt, proposerOf, send, slotAt } from './state.ts';
-import type { Badger, BadgerState, Proposal, Slot } from './state.ts';
+import type { Badger, Proposal, Slot } from './state.ts';
 
 const labelOf = ({ n, proposer }: Position): Label => ({ kind: 'DECRYPT', instance: n, proposer });
 export const positionIn = ({ instance, proposer }: Label): Position => ({ n: instance, proposer });
@@ -24,7 +24,7 @@ export function beginSlot(badger: Badger): void {
   if (!rules.hasWork(state) || !rules.isInWindow(n, state)) return;
   const slot = slotAt(state, n);
   if (slot.preparing !== null || slot.proposals[placeOf(state)]?.echoed !== null) return;
-  const waiting = [...state.requests.values()];
+  const waiting = [...state.requests.inTurn()];
   if (rules.fitsOneBatch(waiting, state.setting)) return seal(badger, slot, waiting);
   slot.preparing = 'drawing';
   effects.push({ type: 'ask', job: { type: 'flip', below: 2 ** 32 } });
@@ -35,7 +35,7 @@ export function onDrawn(badger: Badger, seed: number): void {
   const { state, rules } = badger;
   const slot = state.slots.get(state.executed + 1);
   if (slot?.preparing !== 'drawing') return;
-  seal(badger, slot, rules.drawBatch([...state.requests.values()], seed, state.setting));
+  seal(badger, slot, rules.drawBatch([...state.requests.inTurn()], seed, state.setting));
 }
 
 function seal(badger: Badger, slot: Slot, batch: Batch): void {
@@ -136,7 +136,8 @@ export function executeReady(badger: Badger): void {
     if (!batches.every((batch) => typeof batch === 'object' && batch !== null)) return;
     slot.executed = newAmong(badger, batches.flat());
     executeSlot(badger, digestOf(slot.executed), slot.executed);
-    dropAnswered(badger, state);
+    // A request that its client has given up gets an outcome without executing. It must not begin slot after slot.
+    state.requests.deleteAnswered(badger.context.service);
     checkpointIfDue(badger);
   }
 }
@@ -149,11 +150,4 @@ function newAmong({ context }: Badger, requests: Batch): Batch {
     if (!first.has(key) && context.service.outcomeOf(request) === null) first.set(key, request);
   }
   return [...first.values()];
-}
-
-/** A request that its client has given up gets an outcome without being executed. It must not begin slot after slot. */
-function dropAnswered({ context }: Badger, { requests }: BadgerState): void {
-  for (const [key, request] of requests) {
-    if (context.service.outcomeOf(request) !== null) requests.delete(key);
-  }
 }

@@ -4,7 +4,7 @@
  * what breaks.
  */
 import type { SignedRequest } from '../contract/client.ts';
-import type { ReplicaId } from '../contract/ids.ts';
+import { ownerOf, type ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import { byzantineQuorum, faultsTolerated } from '../contract/quorum.ts';
 import { sha256Hex } from '../kit/digest.ts';
@@ -29,21 +29,27 @@ export function fitsOneBatch(waiting: Batch, { requestsPerSlot, voters }: Settin
 }
 
 /**
- * HB-1: ⌈B/n⌉ of the first B requests, in their order of arrival. Replicas that know the same requests draw different
- * ones, so the network cannot tell whose batch has a request.
+ * HB-1: ⌈B/n⌉ of the first B requests, in the order of `waiting`. Replicas that know the same requests draw different
+ * ones, so the network cannot tell whose batch has a request. K11: the members keep their turns, and the lots decide
+ * which request of a member takes its turn.
  *
+ * @param waiting the requests of the members in turn
  * @param seed a secret random number from the host
  */
 export function drawBatch(waiting: Batch, seed: number, setting: Setting): Batch {
-  const lots = waiting
-    .slice(0, setting.requestsPerSlot)
-    .map((request) => ({ request, lot: sha256Hex(`${seed} ${requestKey(request)}`) }));
+  const first = waiting.slice(0, setting.requestsPerSlot);
+  const shuffled = first
+    .map((request) => ({ request, lot: sha256Hex(`${seed} ${requestKey(request)}`) }))
+    .toSorted((a, b) => (a.lot < b.lot ? -1 : 1))
+    .map(({ request }) => request);
   const drawn: SignedRequest[] = [];
-  for (const { request } of lots.toSorted((a, b) => (a.lot < b.lot ? -1 : 1))) {
-    if (!fitsOneBatch([...drawn, request], setting)) break;
-    drawn.push(request);
+  for (const { client } of first) {
+    const place = shuffled.findIndex((request) => ownerOf(request.client) === ownerOf(client));
+    const next = shuffled.splice(place, 1);
+    if (!fitsOneBatch([...drawn, ...next], setting)) break;
+    drawn.push(...next);
   }
-  return lots.flatMap(({ request }) => (drawn.includes(request) ? request : []));
+  return first.filter((request) => drawn.includes(request));
 }
 
 /** HB-10: a replica begins the next slot only for a request, or because another replica has begun. */

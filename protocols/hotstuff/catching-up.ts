@@ -192,9 +192,7 @@ export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
   keepDigest(state, snapshot);
   effects.push({ type: 'restore', index });
   if (state.head) onCertified(hotStuff, state.head, state.highQC);
-  for (const request of state.requests.without([])) {
-    if (service.outcomeOf(request) !== null) state.requests.delete(request);
-  }
+  state.requests.deleteAnswered(service);
   if (read.service.stoppedAt !== null && !wasStopped) {
     const at = read.service.stoppedAt;
     note(hotStuff, { note: 'epochEnded', index: at, digest: service.digest() });

@@ -1,7 +1,6 @@
 /** The pool: clients' requests, which every replica keeps until they are executed (C17, C18, H8). */
 import { isQuery, type ClientMessage, type SignedRequest } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
-import { limits } from '../contract/limits.ts';
 import type { Outcome } from '../contract/sessions.ts';
 import { firstBatch, type Batch } from '../kit/signed-batch.ts';
 import { leaderOf } from './rules.ts';
@@ -17,11 +16,6 @@ export function onRequest(hotStuff: HotStuff, messages: readonly ClientMessage[]
   }
   if (hotStuff.state.stopped !== null) return refuse(hotStuff, requests, 'stopped-voting');
   forward(hotStuff, enqueue(hotStuff, requests));
-}
-
-/** Requests that another replica accepted and sent to everybody. */
-export function onForwarded(hotStuff: HotStuff, requests: Batch): void {
-  enqueue(hotStuff, requests);
 }
 
 function isSigned(message: ClientMessage): message is SignedRequest {
@@ -40,7 +34,7 @@ function enqueue(hotStuff: HotStuff, requests: readonly SignedRequest[]): Signed
       continue;
     }
     if (state.requests.has(request)) continue;
-    const hasRoom = state.requests.size < limits.requestsWaitingMax;
+    const hasRoom = state.requests.hasRoomFor(request);
     (hasRoom ? fresh : tooMany).push(request);
     if (hasRoom) state.requests.add(request);
   }
@@ -48,12 +42,14 @@ function enqueue(hotStuff: HotStuff, requests: readonly SignedRequest[]): Signed
   return fresh;
 }
 
-/** Queues the requests of a block too, since the block may be abandoned (C18). */
-export function waitForBatch({ state, context }: HotStuff, batch: Batch): void {
+/**
+ * Queues the requests that another replica forwards, and those of a block, since the block may be abandoned (C18).
+ * K11: old ones get no answer, since their clients did not ask.
+ */
+export function waitForBatch({ state: { requests }, context }: HotStuff, batch: Batch): void {
   for (const request of batch) {
-    if (state.requests.size >= limits.requestsWaitingMax) return;
-    if (state.requests.has(request) || context.service.outcomeOf(request) !== null) continue;
-    state.requests.add(request);
+    if (requests.has(request) || context.service.outcomeOf(request) !== null) continue;
+    if (requests.hasRoomFor(request)) requests.add(request);
   }
 }
 
@@ -66,40 +62,24 @@ function forward(hotStuff: HotStuff, requests: readonly SignedRequest[]): void {
   }
 }
 
-/**
- * Sends the oldest waiting requests to everybody again: a replica that missed them does not know that there is work.
- */
+/** Sends the next waiting requests to everybody again: a replica that missed them does not know that there is work. */
 export function forwardAgain(hotStuff: HotStuff): void {
-  const oldest = firstBatch(hotStuff.state.requests.without([]));
-  if (oldest.length === 0) return;
-  send(hotStuff, othersThan(hotStuff.state), { type: 'REQUEST', requests: oldest });
+  forward(hotStuff, firstBatch(hotStuff.state.requests.inTurn()));
 }
 
 /** Whether any request waits. Drops those that have executed, or that their client gave up. */
 export function hasWaiting({ state, context }: HotStuff): boolean {
-  const { requests } = state;
-  for (let { oldest } = requests; oldest; { oldest } = requests) {
-    if (context.service.outcomeOf(oldest) === null) return true;
-    requests.delete(oldest);
-  }
-  return false;
+  return !state.requests.unanswered(context.service).next().done;
 }
 
 /** The batch for a block on `parent`: waiting requests that are in no uncommitted block below it (C17). */
-export function batchUpon(parent: Node, hotStuff: HotStuff): Batch {
-  const { state, context } = hotStuff;
-  if (!hasWaiting(hotStuff)) return [];
+export function batchUpon(parent: Node, { state, context }: HotStuff): Batch {
   const taken: Batch[] = [];
   for (let node: Node | null = parent; node?.block; node = node.parent) {
     if (node.height <= state.committed.height) break;
     taken.push(node.block.batch);
   }
-  const fresh: SignedRequest[] = [];
-  for (const request of state.requests.without(taken)) {
-    if (fresh.length >= limits.requestsPerMessageMax) break;
-    if (context.service.outcomeOf(request) === null) fresh.push(request);
-  }
-  return firstBatch(fresh);
+  return firstBatch(state.requests.unanswered(context.service, taken));
 }
 
 /** H8: every replica answers, and the client believes f + 1 equal answers. */

@@ -190,7 +190,7 @@ function protocolOf(
     promise: 'Some may lie too. Leaders take turns, and messages grow with n, not with its square.',
     form: { of: 'HotStuff', title: formTitle, why },
     terms,
-    version: 5,
+    version: 6,
     message: messageSchema,
     counts,
     clientMessage: signedRequestSchema,

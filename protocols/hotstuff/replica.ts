@@ -27,7 +27,7 @@ import {
   restoreState,
   updateFetch,
 } from './catching-up.ts';
-import { onForwarded, onRequest } from './clients.ts';
+import { onRequest, waitForBatch } from './clients.ts';
 import { recover, type Recovered } from './durable.ts';
 import type { HotStuffNote } from './events.ts';
 import type { HotStuffMessage } from './messages.ts';
@@ -149,7 +149,7 @@ function onReceive(hotStuff: HotStuff, { from, message }: Received): void {
       // Only for those who collect evidence: it has no effect here.
       return;
     case 'REQUEST':
-      return onForwarded(hotStuff, message.requests);
+      return waitForBatch(hotStuff, message.requests);
     case 'FETCH':
       return onFetch(hotStuff, from, message);
     case 'BLOCKS':

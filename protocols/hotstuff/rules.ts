@@ -262,11 +262,13 @@ function timeoutsFor(view: number, timeouts: ReadonlyMap<ReplicaId, Signed<Timeo
 }
 
 /**
- * C25: how much longer than usual a view lasts. f leaders may be down, and each costs two views: the one whose votes it
- * should have counted, and its own. Only further views without a commit show that the timer is too short.
+ * C25: how much longer than usual a view lasts. f leaders may be down, and each costs its own views and the one whose
+ * votes it should have counted. Only further views without a commit show that the timer is too short.
  */
 export function timerFactor({ fruitlessViews, setting }: HotStuffState): number {
-  const expected = 2 * weakQuorumOf(setting) - 1;
+  const { rotation, voters } = setting;
+  const viewsLed = rotation.type === 'round-robin' ? rotation.views : 1;
+  const expected = faultsTolerated(voters.length) * (viewsLed + 1) + 1;
   return 2 ** Math.min(Math.floor(fruitlessViews / expected), doublingsMax);
 }
 

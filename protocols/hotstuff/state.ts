@@ -1,8 +1,7 @@
 /** The state of one HotStuff replica: its blocks, its votes, and the requests that wait. */
 import type { Answered } from '../kit/answers.ts';
-import type { ClientRequest, SignedRequest } from '../contract/client.ts';
-import type { ClientId, ReplicaId } from '../contract/ids.ts';
-import { NumberTable } from '../kit/number-table.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import { RequestPool } from '../kit/request-pool.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect } from '../contract/replica.ts';
 import type { Signed } from '../kit/signed.ts';
@@ -21,91 +20,6 @@ import type {
   Vote,
 } from './messages.ts';
 import { endsView, type LockedBlock, type Rules } from './rules.ts';
-
-// Known requests that have not executed, oldest first. They are indexed by client, then by number: a combined string
-// key would be built and hashed several times for each request.
-
-type Name = Pick<ClientRequest, 'client' | 'seq'>;
-
-interface Waiting {
-  readonly request: SignedRequest;
-  /** The last {@link RequestPool.without} that left it out. */
-  leftOutBy: number;
-  /** Its neighbours in the order they came. */
-  older: Waiting | null;
-  newer: Waiting | null;
-}
-
-export class RequestPool {
-  readonly #clients = new Map<ClientId, NumberTable<Waiting>>();
-  #oldest: Waiting | null = null;
-  #newest: Waiting | null = null;
-  #size = 0;
-  #asked = 0;
-
-  get size(): number {
-    return this.#size;
-  }
-
-  /** `null` if there is none. */
-  get oldest(): SignedRequest | null {
-    return this.#oldest && this.#oldest.request;
-  }
-
-  has(name: Name): boolean {
-    return this.#find(name) !== undefined;
-  }
-
-  /** The request must not be in the pool yet. */
-  add(request: SignedRequest): void {
-    const { client, seq } = request;
-    const waiting: Waiting = { request, leftOutBy: 0, older: this.#newest, newer: null };
-    let table = this.#clients.get(client);
-    if (!table) this.#clients.set(client, (table = new NumberTable()));
-    table.set(seq, waiting);
-    if (this.#newest) this.#newest.newer = waiting;
-    else this.#oldest = waiting;
-    this.#newest = waiting;
-    this.#size++;
-  }
-
-  delete({ client, seq }: Name): void {
-    const table = this.#clients.get(client);
-    const waiting = table?.get(seq);
-    if (!table || !waiting) return;
-    table.delete(seq);
-    if (table.size === 0) this.#clients.delete(client);
-    const { older, newer } = waiting;
-    if (older) older.newer = newer;
-    else this.#oldest = newer;
-    if (newer) newer.older = older;
-    else this.#newest = older;
-    // Otherwise V8 keeps all later requests in memory until it collects its old space.
-    waiting.older = waiting.newer = null;
-    this.#size--;
-  }
-
-  /** Yields the requests that are in none of `batches`. Requests already yielded may be deleted meanwhile. */
-  *without(batches: readonly (readonly Name[])[]): Generator<SignedRequest> {
-    const asked = ++this.#asked;
-    for (const batch of batches) {
-      for (const name of batch) {
-        const waiting = this.#find(name);
-        if (waiting) waiting.leftOutBy = asked;
-      }
-    }
-    let next = this.#oldest;
-    while (next) {
-      const { request, leftOutBy, newer } = next;
-      next = newer;
-      if (leftOutBy !== asked) yield request;
-    }
-  }
-
-  #find({ client, seq }: Name): Waiting | undefined {
-    return this.#clients.get(client)?.get(seq);
-  }
-}
 
 // The state of one HotStuff replica as data. Handlers change it; checkers and screens read it.
 
@@ -215,7 +129,7 @@ export interface HotStuffState {
   readonly falseSharers: Set<ReplicaId>;
   readonly timeouts: Map<ReplicaId, Signed<Timeout>>;
 
-  /** Requests known and not executed, oldest first. Those of abandoned branches are among them (C18). */
+  /** Requests known and not executed. Those of abandoned branches are among them (C18). */
   readonly requests: RequestPool;
   /** The highest view in which each voter was heard, itself among them. */
   readonly positions: Map<ReplicaId, number>;

@@ -9,7 +9,7 @@ import { limits } from '../contract/limits.ts';
 import { forwardTo, takeRequests } from '../slots/clients.ts';
 import { committedOutcome } from '../slots/state.ts';
 import { executedWrite } from './durable.ts';
-import { type Batch, requestKey } from '../kit/signed-batch.ts';
+import type { Batch } from '../kit/signed-batch.ts';
 import { leads, type Pbft, type WaitingRead } from './state.ts';
 import { primaryOf } from './setting.ts';
 
@@ -24,10 +24,9 @@ export function onRequest(pbft: Pbft, messages: readonly ClientMessage[]): void 
 export function waitForBatch(pbft: Pbft, batch: Batch): void {
   const { requests, queue } = pbft.state;
   for (const request of batch) {
-    const key = requestKey(request);
-    queue.delete(key);
-    if (requests.size >= limits.requestsWaitingMax) return;
-    if (committedOutcome(pbft, request) === null) requests.set(key, request);
+    queue.delete(request);
+    const isOpen = committedOutcome(pbft, request) === null;
+    if (isOpen && requests.hasRoomFor(request)) requests.add(request);
   }
 }
 

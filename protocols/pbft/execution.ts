@@ -1,6 +1,6 @@
 /** Execution of committed slots, decisions that arrive with their proof, and tentative execution. */
 import type { Outcome } from '../contract/sessions.ts';
-import { type Batch, requestKey } from '../kit/signed-batch.ts';
+import type { Batch } from '../kit/signed-batch.ts';
 import type { Signed } from '../kit/signed.ts';
 import { checkpointIfDue } from '../slots/checkpoints.ts';
 import { answer } from '../slots/clients.ts';
@@ -23,7 +23,6 @@ export function executeReady(pbft: Pbft): void {
     const waiting = state.requests.size;
     noteExecuted(pbft, slot.n);
     executeSlot(pbft, decision.digest, batch, outcomes);
-    if (state.queue.size > 0) for (const request of batch) state.queue.delete(requestKey(request));
     // P19: a waiting request was executed in this view, which is progress.
     if (state.requests.size < waiting && state.active) {
       state.fruitlessViewChanges = rules.fruitlessAfterProgress(state);

@@ -9,7 +9,7 @@ import { batchWrite, noBatchWrite } from '../slots/durable.ts';
 import type { PrePrepareRefusal } from './events.ts';
 import type { Commit, PbftMessage, Prepare, PrePrepare } from './messages.ts';
 import { type Checkpoint, digestOf } from '../slots/messages.ts';
-import { type Batch, describeBatch, firstBatch, requestKey } from '../kit/signed-batch.ts';
+import { type Batch, describeBatch, firstBatch } from '../kit/signed-batch.ts';
 import { isNear, isOverheard } from './rules.ts';
 import {
   batchOf,
@@ -20,7 +20,6 @@ import {
   type Slot,
   slotAt,
 } from './state.ts';
-import { committedOutcome } from '../slots/state.ts';
 import { relevanceOfCheckpoint } from '../slots/checkpoints.ts';
 import { primaryOf } from './setting.ts';
 import { quorumOf } from '../slots/setting.ts';
@@ -60,16 +59,10 @@ export function noteProposed(
   effects.push({ type: 'note', note: { note: 'proposed', view, n, batch: what, text } });
 }
 
-/** The next batch. Drops queued requests that have executed meanwhile. */
-function takeBatch(pbft: Pbft): Batch {
-  const { queue, requests } = pbft.state;
-  for (const [key, request] of queue) {
-    if (requests.has(key) && committedOutcome(pbft, request) === null) continue;
-    queue.delete(key);
-    requests.delete(key);
-  }
-  const batch = firstBatch(queue.values());
-  for (const request of batch) queue.delete(requestKey(request));
+/** The next batch, from the members in turn (K11). Drops queued requests that have executed meanwhile. */
+function takeBatch({ state: { queue }, context }: Pbft): Batch {
+  const batch = firstBatch(queue.unanswered(context.service));
+  for (const request of batch) queue.delete(request);
   return batch;
 }
 

@@ -1,4 +1,5 @@
 /** Every timer of a replica, and how long it runs. */
+import type { ClientRequest, SignedRequest } from '../contract/client.ts';
 import { answersTimer } from '../kit/answers.ts';
 import { awaitsCheckpoint } from '../slots/checkpoints.ts';
 import { primaryOf } from './setting.ts';
@@ -19,7 +20,7 @@ export const timers = {
 /** How often the status timer doubles at most while there is no progress. */
 const statusDoublingsMax = 3;
 
-/** P14, P19: runs as long as a Raft follower waits for its leader, and doubles with each fruitless view change. */
+/** P14, P19: runs as long as a Raft follower waits for its leader, and longer after fruitless view changes. */
 function arm(pbft: Pbft, timer: string): void {
   const { effects, rules, state, context } = pbft;
   const { electionTicksMin, electionTicksMax } = context.timing;
@@ -60,21 +61,17 @@ export function updateRequestTimer(pbft: Pbft): void {
   const waits = state.active && primaryOf(state.view, state.setting) !== state.self;
   if (!waits || state.stopped !== null) return disarmRequest(pbft);
   if (state.awaited !== null) return;
-  const oldest = oldestWaiting(pbft);
-  if (oldest === null) return;
-  state.awaited = oldest;
-  arm(pbft, timers.request);
+  state.awaited = nextInTurn(pbft);
+  if (state.awaited !== null) arm(pbft, timers.request);
 }
 
-/** The oldest request without a committed outcome, or `null`. Older ones are dropped. */
-export function oldestWaiting(pbft: Pbft): string | null {
-  const { state } = pbft;
-  for (const [key, request] of state.requests) {
-    if (committedOutcome(pbft, request) === null) return key;
-    state.requests.delete(key);
-    state.queue.delete(key);
-  }
-  return null;
+/**
+ * The next request in turn that has no committed outcome, or `null`; those before it are dropped. So a primary cannot
+ * hide that it ignores one member behind the many requests of another.
+ */
+function nextInTurn(pbft: Pbft): SignedRequest | null {
+  const committed = { outcomeOf: (request: ClientRequest) => committedOutcome(pbft, request) };
+  return pbft.state.requests.unanswered(committed).next().value ?? null;
 }
 
 /** Called after every step: starts the status timer if something is outstanding. */

@@ -106,7 +106,7 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   title: 'PBFT',
   promise: 'Up to f replicas may even lie. All sign what they say, and liars are caught.',
   terms,
-  version: 4,
+  version: 5,
   message: messageSchema,
   counts,
   clientMessage: v.union([signedRequestSchema, clientQuerySchema(['quorum'])]),

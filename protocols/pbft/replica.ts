@@ -110,7 +110,7 @@ export function createReplica(
 
 /** What the slot layer needs from PBFT. */
 function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
-  const { slots, queue, requests } = state;
+  const { slots } = state;
   return {
     slotPrefixes,
     leader: () => primaryOf(state.view, state.setting),
@@ -125,11 +125,10 @@ function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
     onRestored() {
       state.tentative = null;
       state.lastProposed = Math.max(state.lastProposed, state.executed);
-      for (const key of queue.keys()) if (!requests.has(key)) queue.delete(key);
     },
     executeReady: () => executeReady(pbft()),
-    onWaiting(key, request) {
-      if (leads(state)) queue.set(key, request);
+    onWaiting(request) {
+      if (leads(state)) state.queue.add(request);
     },
     onStopped() {
       disarmRequest(pbft());

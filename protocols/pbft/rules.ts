@@ -361,9 +361,12 @@ export function reasonToRefuseNewView(
 /** With more doublings, people would not wait for the end. */
 const doublingsMax = 6;
 
-/** P19: the first view change waits T, and each further one twice as long as the one before. */
-export function timerFactor({ fruitlessViewChanges }: PbftState): number {
-  return 2 ** Math.min(doublingsMax, Math.max(0, fruitlessViewChanges - 1));
+/**
+ * P19: the timers double with every f + 1 view changes that bring no progress. f primaries in a row may be down or lie,
+ * so only the next failure shows that the timers are too short.
+ */
+export function timerFactor({ fruitlessViewChanges, setting }: PbftState): number {
+  return 2 ** Math.min(doublingsMax, Math.floor(fruitlessViewChanges / weakQuorumOf(setting)));
 }
 
 /** P14: the timer runs for one request, and stops only when that request executes. */

@@ -6,6 +6,7 @@ import type { Effect } from '../contract/replica.ts';
 import type { Outcome } from '../contract/sessions.ts';
 import { mayAnswer } from '../kit/answers.ts';
 import { NumberTable } from '../kit/number-table.ts';
+import { RequestPool } from '../kit/request-pool.ts';
 import type { Batch } from '../kit/signed-batch.ts';
 import type { Signed } from '../kit/signed.ts';
 import { type Core, initialSlotState, type SlotState, type Snapshot } from '../slots/state.ts';
@@ -110,12 +111,12 @@ export interface PbftState extends SlotState<Decided> {
   readonly reads: Map<string, WaitingRead>;
 
   /** On the primary: requests that are in no pre-prepare of `view` yet. */
-  readonly queue: Map<string, SignedRequest>;
+  queue: RequestPool;
   /** The request for which the timer runs (P14), `null` if none does. */
-  awaited: string | null;
+  awaited: SignedRequest | null;
   /** The timer of P19 runs. */
   awaitsNewView: boolean;
-  /** View changes since the last progress: each doubles the timers (P19). */
+  /** View changes since the last progress: every f + 1 of them double the timers (P19). */
   fruitlessViewChanges: number;
 
   readonly positions: Map<ReplicaId, Position>;
@@ -155,7 +156,7 @@ export function initialState(
     base,
     executedBefore: 0,
     reads: new Map(),
-    queue: new Map(),
+    queue: new RequestPool(),
     awaited: null,
     awaitsNewView: false,
     fruitlessViewChanges: 0,

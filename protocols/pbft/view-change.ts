@@ -14,11 +14,12 @@ import {
 } from './durable.ts';
 import type { ViewChangeReason } from './events.ts';
 import type { NewView, PrePrepare, ViewChange } from './messages.ts';
-import { requestKey } from '../kit/signed-batch.ts';
+import { RequestPool } from '../kit/request-pool.ts';
+import type { Batch } from '../kit/signed-batch.ts';
 import { advance, missingBatches, noteProposed, sayPrepare, sendToAll } from './ordering.ts';
-import { batchOf, type Pbft, type Slot, slotAt, slotsInOrder } from './state.ts';
-import { othersThan } from '../slots/state.ts';
-import { armNewView, disarmNewView, disarmRequest, oldestWaiting } from './pacemaker.ts';
+import { batchOf, leads, type Pbft, type Slot, slotAt, slotsInOrder } from './state.ts';
+import { committedOutcome, othersThan } from '../slots/state.ts';
+import { armNewView, disarmNewView, disarmRequest } from './pacemaker.ts';
 import { primaryOf } from './setting.ts';
 
 /** P14: a backup that waited too long in a view asks for the next one. */
@@ -27,9 +28,10 @@ export function onRequestTimeout(pbft: Pbft): void {
   const { awaited } = state;
   state.awaited = null;
   if (awaited === null || !state.active) return;
-  // The request may be obsolete because its client gave up. This drops it.
-  oldestWaiting(pbft);
-  if (state.requests.has(awaited)) startViewChange(pbft, state.view + 1, 'request-late');
+  // A request that its client gave up has an outcome, and never executes.
+  if (committedOutcome(pbft, awaited) === null) {
+    startViewChange(pbft, state.view + 1, 'request-late');
+  }
 }
 
 /** P19: if the next view does not begin in time either, it asks for the one after it. */
@@ -183,8 +185,7 @@ function enterView(pbft: Pbft, newView: Signed<NewView>): void {
   });
   leaveBehind(pbft);
   const primary = primaryOf(view, state.setting);
-  const leads = primary === state.self;
-  effects.push({ type: 'note', note: { note: 'viewEntered', view, primary, leads } });
+  effects.push({ type: 'note', note: { note: 'viewEntered', view, primary, leads: leads(state) } });
   const { minStable } = rules.newViewPrePrepares(viewChanges);
   state.minStable = minStable?.n ?? 0;
   // P17: the checkpoint that the NEW-VIEW proves counts here too, and may move the window.
@@ -239,23 +240,13 @@ export function fetchMissing({ state, effects }: Pbft): void {
 /** Requests that are in no slot: the new primary queues them, backups forward them to it. */
 export function regroup(pbft: Pbft): void {
   const { state } = pbft;
-  state.queue.clear();
-  const ordered = new Set<string>();
-  for (const slot of state.slots.values()) for (const key of keysOf(slot)) ordered.add(key);
-  const free = [...state.requests].filter(([key]) => !ordered.has(key));
-  if (primaryOf(state.view, state.setting) === state.self) {
-    for (const [key, request] of free) state.queue.set(key, request);
-  } else {
-    forward(
-      pbft,
-      free.map(([, request]) => request),
-    );
-  }
+  const free = [...state.requests.inTurn(state.slots.values().map(proposedIn))];
+  state.queue = new RequestPool();
+  if (leads(state)) for (const request of free) state.queue.add(request);
+  else forward(pbft, free);
 }
 
-/** The requests of the batch that the slot's pre-prepare names. */
-function keysOf(slot: Slot): string[] {
-  const digest = slot.prePrepare?.body.digest;
-  const batch = digest === undefined ? null : batchOf(slot, digest);
-  return (batch ?? []).map(requestKey);
+/** The batch that the slot's pre-prepare names; empty if it is not known. */
+function proposedIn(slot: Slot): Batch {
+  return (slot.prePrepare && batchOf(slot, slot.prePrepare.body.digest)) ?? [];
 }

@@ -1,10 +1,9 @@
 /** Signed requests of clients: a replica keeps them until they execute, and answers them (P1 to P3). */
 import { type ClientMessage, isQuery, type SignedRequest } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
-import { limits } from '../contract/limits.ts';
 import type { Outcome } from '../contract/sessions.ts';
-import { firstBatch, requestKey } from '../kit/signed-batch.ts';
-import type { Core } from './state.ts';
+import { firstBatch } from '../kit/signed-batch.ts';
+import { committedOutcome, type Core } from './state.ts';
 
 /** Handles the requests among the messages of this replica's own clients. Returns those that wait. */
 export function takeRequests(core: Core, messages: readonly ClientMessage[]): SignedRequest[] {
@@ -27,9 +26,14 @@ export function forwardTo(
   }
 }
 
-/** Requests that another replica forwarded: this replica waits for them, but does not forward them again. */
+/**
+ * Requests that another replica forwarded: this replica waits for them, but does not forward them again. K11: it sends
+ * no answer for old ones, since their clients did not ask.
+ */
 export function onForwarded(core: Core, requests: readonly SignedRequest[]): void {
-  if (core.state.stopped === null) enqueue(core, requests);
+  for (const request of requests) {
+    if (committedOutcome(core, request) === null) waitFor(core, request);
+  }
 }
 
 function isSigned(message: ClientMessage): message is SignedRequest {
@@ -38,13 +42,13 @@ function isSigned(message: ClientMessage): message is SignedRequest {
 
 /** P2, P3: answers executed requests again and keeps the rest waiting. Returns those that wait. */
 function enqueue(core: Core, requests: readonly SignedRequest[]): SignedRequest[] {
-  const { context, ordering } = core;
+  const { context } = core;
   const fresh: SignedRequest[] = [];
   const tooMany: SignedRequest[] = [];
   for (const request of requests) {
     const outcome = context.service.outcomeOf(request);
     if (outcome !== null) answer(core, request, outcome);
-    if (outcome !== null && (ordering.tentativeIn?.(outcome) ?? null) === null) continue;
+    if (committedOutcome(core, request) !== null) continue;
     if (!waitFor(core, request)) tooMany.push(request);
     else fresh.push(request);
   }
@@ -52,14 +56,13 @@ function enqueue(core: Core, requests: readonly SignedRequest[]): SignedRequest[
   return fresh;
 }
 
-/** Keeps a request until it executes. `false` if too many wait already. */
+/** Keeps a request until it executes. `false` if its member's share is full. */
 function waitFor(core: Core, request: SignedRequest): boolean {
   const { requests } = core.state;
-  const key = requestKey(request);
-  if (requests.has(key)) return true;
-  if (requests.size >= limits.requestsWaitingMax) return false;
-  requests.set(key, request);
-  core.ordering.onWaiting?.(key, request);
+  if (requests.has(request)) return true;
+  if (!requests.hasRoomFor(request)) return false;
+  requests.add(request);
+  core.ordering.onWaiting?.(request);
   return true;
 }
 

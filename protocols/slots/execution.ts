@@ -6,7 +6,7 @@ import type { ExecutedSlot } from '../contract/protocol.ts';
 import { isRepeat, type Service, serviceCheckpointSchema } from '../contract/service.ts';
 import type { Outcome } from '../contract/sessions.ts';
 import { digestSchema, sha256Hex } from '../kit/digest.ts';
-import { type Batch, requestKey } from '../kit/signed-batch.ts';
+import type { Batch } from '../kit/signed-batch.ts';
 import { parseSlices, slicesOf } from '../kit/slices.ts';
 import { answer } from './clients.ts';
 import type { SlotRules } from './rules.ts';
@@ -39,7 +39,7 @@ export function executeSlot(
       effects.push({ type: 'note', note: { note: 'epochEnded', index, digest } });
     }
     if (!outcomes) answer(core, request, outcome);
-    state.requests.delete(requestKey(request));
+    state.requests.delete(request);
   }
 }
 
@@ -138,9 +138,7 @@ export function restoreState(
   state.index = read.index;
   resumeHistory(state, snapshot.n, read.history);
   effects.push({ type: 'restore', index: read.index });
-  for (const [key, request] of state.requests) {
-    if (service.outcomeOf(request) !== null) state.requests.delete(key);
-  }
+  state.requests.deleteAnswered(service);
   ordering.onRestored();
   if (read.service.stoppedAt !== null && !wasStopped) {
     const digest = service.digest();

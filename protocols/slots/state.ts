@@ -6,6 +6,7 @@ import type { Effect } from '../contract/replica.ts';
 import type { Outcome } from '../contract/sessions.ts';
 import type { Answered } from '../kit/answers.ts';
 import { NumberTable } from '../kit/number-table.ts';
+import { RequestPool } from '../kit/request-pool.ts';
 import type { Signed } from '../kit/signed.ts';
 import { stoppedWrite } from './durable.ts';
 import type { SlotNote } from './events.ts';
@@ -103,8 +104,8 @@ export interface SlotState<D = unknown> {
   proven: CheckpointProof | null;
   transfer: Transfer | null;
 
-  /** Known requests that have not executed, oldest first (P3). */
-  readonly requests: Map<string, SignedRequest>;
+  /** Known requests that have not executed, with a share for each member (P3, K11). */
+  readonly requests: RequestPool;
   /** What this replica sent to others recently (K11). */
   readonly answered: Answered;
 }
@@ -126,7 +127,7 @@ export interface Ordering<D> {
   /** Executes the decided slots that follow `executed`. */
   executeReady(): void;
   /** A request has begun to wait. */
-  onWaiting?(key: string, request: SignedRequest): void;
+  onWaiting?(request: SignedRequest): void;
   onStopped?(): void;
   /** The view in which this outcome is only tentative; `null` if it is final. */
   tentativeIn?(outcome: Outcome): number | null;
@@ -161,7 +162,7 @@ export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): Slot
     checkpoints: new Map(),
     proven: null,
     transfer: null,
-    requests: new Map(),
+    requests: new RequestPool(),
     answered: new Map(),
   };
 }

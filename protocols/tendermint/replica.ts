@@ -5,7 +5,7 @@ import type { ReplicaContext } from '../contract/protocol.ts';
 import type { DurableState, Event, Replica } from '../contract/replica.ts';
 import { answersTimer } from '../kit/answers.ts';
 import { damage } from '../kit/damage.ts';
-import { bytesOfBatch, requestKey } from '../kit/signed-batch.ts';
+import { bytesOfBatch } from '../kit/signed-batch.ts';
 import { noteReached } from '../slots/checkpoints.ts';
 import { forwardTo, takeRequests } from '../slots/clients.ts';
 import { loadStable, onSlotMessage, refuseUnless, resumeSigning } from '../slots/replica.ts';
@@ -150,9 +150,7 @@ function onTimeout(tm: Tendermint, timer: string): void {
 /** TM17: all replicas get a new request, since any of them may have to propose it. */
 function onRequest(tm: Tendermint, messages: readonly ClientMessage[]): void {
   const { state } = tm;
-  const known = new Set(
-    messages.filter((one) => !isQuery(one) && state.requests.has(requestKey(one))),
-  );
+  const known = new Set(messages.filter((one) => !isQuery(one) && state.requests.has(one)));
   const fresh = takeRequests(tm, messages).filter((request) => !known.has(request));
   forwardTo(tm, othersThan(state), fresh);
 }

@@ -69,12 +69,9 @@ export function hasBegun(tm: Tendermint): boolean {
   return round !== undefined && speakersIn(round).length >= weakQuorumOf(setting);
 }
 
-/** The requests that wait, oldest first. Drops those that their client has given up. */
-export function* waiting({ state: { requests }, context }: Tendermint): Generator<SignedRequest> {
-  for (const [key, request] of requests) {
-    if (context.service.outcomeOf(request) === null) yield request;
-    else requests.delete(key);
-  }
+/** The requests that wait, from the members in turn (K11). Drops those that their client has given up. */
+export function waiting({ state, context }: Tendermint): Generator<SignedRequest> {
+  return state.requests.unanswered(context.service);
 }
 
 /** TM1. If the others have begun and no request waits here, the new batch is empty: the height must end. */

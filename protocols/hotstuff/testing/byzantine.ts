@@ -112,7 +112,7 @@ function batchBelow({ justify }: Block, { state }: Liar): Batch {
 
 /** The block with another batch; with the same if there is no other. */
 function otherBlock(block: Block, liar: Liar): Block {
-  const batch = otherBatch(block.batch, liar.state.requests.without([]));
+  const batch = otherBatch(block.batch, liar.state.requests.inTurn());
   return {
     ...block,
     batch: batch.length + block.batch.length > 0 ? batch : batchBelow(block, liar),

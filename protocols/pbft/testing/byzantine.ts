@@ -116,7 +116,7 @@ const equivocate: Kind = {
       waiting(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
         const { batch } = effect.message;
-        const other = proposing(effect.message, otherBatch(batch, state.requests.values()));
+        const other = proposing(effect.message, otherBatch(batch, state.requests.inTurn()));
         const [first, second] = audiences(effect.to, victims, accomplices);
         return [{ ...effect, to: first }, ...send<PbftMessage, PbftNote>(second, other)];
       });

@@ -231,8 +231,9 @@ class LocalInvariants {
       if (reply.index <= index && wasExecuted(reply.result))
         this.#executedRequests.add(requestKey({ client, seq: reply.seq }));
     }
-    if (awaited === null || stopped !== null || !this.#executedRequests.has(awaited)) return;
-    found.push({ id: 'P14', text: `${self} waits for ${awaited}, which it has executed` });
+    const key = awaited && requestKey(awaited);
+    if (key === null || stopped !== null || !this.#executedRequests.has(key)) return;
+    found.push({ id: 'P14', text: `${self} waits for ${key}, which it has executed` });
   }
 
   /** P16: the view changes that it keeps are valid. */

@@ -126,7 +126,7 @@ const twoProposals: Kind = {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
         const other = proposing(
           effect.message,
-          otherBatch(effect.message.batch, state.requests.values()),
+          otherBatch(effect.message.batch, state.requests.inTurn()),
         );
         const [first, second] = audiences(effect.to, victims, accomplices);
         return [...sent(first, effect.message), ...sent(second, other)];
@@ -217,7 +217,7 @@ const newValue = editing(
   (behaviour, liar) => victimsOf({ ...behaviour, to: null }, liar),
   (liar) => (message, to) => {
     const isOld = isProposal(message, liar) && message.statement.body.validRound !== null;
-    return sent(to, isOld ? proposing(message, firstBatch(liar.state.requests.values())) : message);
+    return sent(to, isOld ? proposing(message, firstBatch(liar.state.requests.inTurn())) : message);
   },
 );
 

@@ -219,3 +219,10 @@ test.each<[number, number, number]>([
     expect(chained.timerFactor(state as HotStuffState)).toBe(factor);
   },
 );
+
+test('[C25] f steady leaders that are down cost five views each, and do not double the timer', () => {
+  const setting = settingOf(roster(7), { rotation: { type: 'round-robin', views: 4 } });
+  const factorAfter = (fruitlessViews: number): number =>
+    chained.timerFactor({ fruitlessViews, setting } as HotStuffState);
+  expect([10, 11].map(factorAfter)).toEqual([1, 2]);
+});

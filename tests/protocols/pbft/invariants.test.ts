@@ -6,7 +6,6 @@ import { Service } from '#protocols/contract/service.ts';
 import { profiles } from '#protocols/contract/timing.ts';
 import type { PbftMessage, ViewChange } from '#protocols/pbft/messages.ts';
 import { digestOf } from '#protocols/slots/messages.ts';
-import { requestKey } from '#protocols/kit/signed-batch.ts';
 import { ClusterInvariants } from '#protocols/pbft/testing/invariants.ts';
 import { initialState, type PbftEffect, type PbftState, slotAt } from '#protocols/pbft/state.ts';
 import { settingOf } from '#protocols/pbft/setting.ts';
@@ -21,6 +20,7 @@ import {
   prepare,
   prePrepare,
   viewChange,
+  signedRequest,
 } from './statements.ts';
 
 const quiet: Event<PbftMessage> = { type: 'wake', elapsedTicks: 0 };
@@ -114,14 +114,14 @@ test('[P5] a pre-prepare comes from the primary', () => {
 test('[P14, PS31] the timer runs only for requests that have not executed', () => {
   const check = cluster();
   const state = replica(1);
-  state.awaited = requestKey({ client: c(0), seq: 7 });
+  state.awaited = signedRequest(7);
   expect(check(state)).toEqual([]);
   state.index = 1;
   const result = { ok: true, value: null } as const;
   const reply = { type: 'done', seq: 7, index: 1, result, leader: r(0) } as const;
   const effects: Effect<never, never>[] = [{ type: 'reply', to: c(0), reply }];
   expect(check(state, { effects })).toEqual(['P14']);
-  state.awaited = requestKey({ client: c(0), seq: 8 });
+  state.awaited = signedRequest(8);
   expect(check(state)).toEqual([]);
 });
 

@@ -230,26 +230,22 @@ describe('a backup', () => {
       { type: 'cancelTimer' },
       { type: 'setTimer' },
     ]);
-    expect(bench.state.awaited).toContain(' 2');
+    expect(bench.state.awaited?.seq).toBe(2);
   });
 
-  test('[PS31] a late copy of an executed request is answered, and starts no timer', () => {
+  test('[PS31] a late copy of an executed request starts no timer; [K11] it is answered only if its client sent it', () => {
     const bench = new Bench();
     bench.decide(1, batch(1));
-    for (const event of [
-      { type: 'request', requests: batch(1) } as const,
-      { type: 'receive', from: r(2), message: { type: 'REQUEST', requests: batch(1) } } as const,
-    ]) {
-      const effects = bench.step(event);
-      expect(types(effects)).toEqual(['reply']);
-    }
+    expect(types(bench.step({ type: 'request', requests: batch(1) }))).toEqual(['reply']);
+    expect(bench.receive({ type: 'REQUEST', requests: batch(1) })).toEqual([]);
     expect(bench.state.awaited).toBeNull();
   });
 
-  test('[K11] accepts only a limited number of requests', () => {
+  test('[K11] accepts only a limited number of requests of one member', () => {
     const bench = new Bench();
-    const requests = Array.from({ length: limits.requestsWaitingMax + 1 }, (_, i) =>
-      signedRequest(i + 1),
+    const requests = Array.from(
+      { length: limits.requestsWaitingMax * limits.requestsShareMax + 1 },
+      (_, i) => signedRequest(i + 1),
     );
     const effects = bench.step({ type: 'request', requests });
     expect(effects.filter(({ type }) => type === 'reply')).toMatchObject([

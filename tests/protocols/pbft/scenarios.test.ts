@@ -1,5 +1,6 @@
 /** Named scenarios of a whole cluster with at most f liars. The invariants are checked after every step. */
 import { expect, test } from 'vitest';
+import { profiles } from '#protocols/contract/timing.ts';
 import { r } from '../fixtures/ids.ts';
 import { censoring, equivocating, forgetful, forging, silent } from './liars.ts';
 import { PbftWorld } from './world.ts';
@@ -52,6 +53,15 @@ test('[PS16] [PS17] f silent primaries in a row, n = 7: progress in view f', () 
   world.writeEach(2);
   expect(world.state(2).view).toBe(2);
   expect(world.state(3).fruitlessViewChanges).toBe(0);
+});
+
+test('[PS17] [P19] f dead primaries in a row, n = 13, cost one timeout each', () => {
+  const world = new PbftWorld(13, { checkers: 'off' });
+  const { electionTicksMax, clientRetryTicks } = profiles.fast;
+  for (const i of [0, 1, 2, 3]) world.crash(i);
+  world.write();
+  world.run(1.5 * clientRetryTicks + 4 * electionTicksMax + 100);
+  expect(world.settled.size).toBe(1);
 });
 
 test('[PS18] a primary cut off with a minority: no fork, and it catches up once the network heals', () => {

@@ -67,7 +67,7 @@ describe('leaving a view', () => {
     expect(bench.state.viewChanges.size).toBe(1);
   });
 
-  test('[PS16] [P19] with a quorum of view changes the timer runs, and doubles with each silent primary', () => {
+  test('[PS16] [P19] with a quorum of view changes the timer runs, and doubles with every f + 1 silent primaries', () => {
     const bench = new Bench();
     const ticks = (view: number) => {
       const effects = receiveAll(bench, empty(view, [0, 2, 3]));
@@ -82,7 +82,9 @@ describe('leaving a view', () => {
     expect(ticks(2)).toEqual([600, 1_200]);
     bench.timeout('new view');
     expect(bench.state.view).toBe(3);
-    expect(ticks(3)).toEqual([1_200, 2_400]);
+    expect(ticks(3)).toEqual([600, 1_200]);
+    bench.timeout('new view');
+    expect(ticks(4)).toEqual([1_200, 2_400]);
   });
 
   test('[P19] view changes to later views count too: two thirds do not wait for ever for the rest', () => {

@@ -59,6 +59,8 @@ export const limits = {
   snapshotCharactersMax: 16_777_216,
   /** Paxos slots in use above the executed ones (MP5): a liar must not make a new leader fill endless gaps. */
   slotsUndecidedMax: 1_024,
+  /** Requests of one member that wait for a Paxos slot, so that a flood leaves room for the others. */
+  requestsQueuedMax: 4_096,
   /** Decided Paxos slots kept before a snapshot, so that a replica that is slightly behind needs no snapshot. */
   slotsBehindSnapshot: 256,
   /** Characters of a fetched piece of a snapshot: at 6 bytes each, below the limit of a message. */
@@ -79,6 +81,8 @@ export const limits = {
   statusesAnsweredMax: 4,
   /** NEW-VIEWs sent in that time to one replica that missed it, or claims to. */
   newViewsAnsweredMax: 2,
+  /** How often a Paxos acceptor reports its large vote in one slot to one replica in that time. */
+  votesReportedMax: 3,
   /** Messages with blocks that a HotStuff replica is sent in that time: all kept blocks, unless they are large. */
   blockMessagesAnsweredMax: 32,
   /** Unexecuted requests that a PBFT or HotStuff replica keeps. Above this clients are told to retry later. */

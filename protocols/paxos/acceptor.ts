@@ -2,13 +2,14 @@
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import type { Write } from '../contract/replica.ts';
+import { mayGive } from '../kit/answers.ts';
 import { cutIntoBatches } from '../kit/batches.ts';
-import { fetchUpTo, tellDecided } from './catching-up.ts';
+import { fetchUpTo } from './catching-up.ts';
 import { persist, promiseWrite, voteWrite } from './durable.ts';
 import { follow, hearsLeader } from './leader.ts';
 import { noop, valueBytes, type Message, type Value, type Vote } from './messages.ts';
 import { onHigherBallot } from './proposer.ts';
-import { ownerOf, promisedIn, record, send, tell, type Paxos } from './state.ts';
+import { arm, ownerOf, promisedIn, record, send, tell, timers, type Paxos } from './state.ts';
 
 /** Phase 1b (SP1). */
 export function onPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'Prepare'>): void {
@@ -25,11 +26,34 @@ export function onPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'Prepa
     .values()
     .filter((vote) => (isLed ? vote.slot >= slot : vote.slot === slot))
     .map((vote) => rules.reported(vote, promised));
+  if (!mayReport(paxos, from, votes)) return;
   const pieces = cutIntoBatches(votes, ({ value }) => valueBytes(value), limits.slotsUndecidedMax);
   const head = { ballot, slot, decidedUpTo: state.decidedUpTo, count: votes.length };
   for (const piece of pieces.length > 0 ? pieces : [[]]) {
     send(paxos, [from], { type: 'Promise', ...head, votes: piece });
   }
+}
+
+/** A question of a few bytes may always draw a vote of this size. */
+const smallVotesBytes = 4_096;
+
+/** K11: whether `asker` gets these votes once more in this period. An honest one needs them once in a ballot. */
+export function mayReport(paxos: Paxos, asker: ReplicaId, votes: readonly Vote[]): boolean {
+  const { state, context } = paxos;
+  const bytes = votes.reduce((sum, { value }) => sum + valueBytes(value), 0);
+  if (asker === state.self || bytes <= smallVotesBytes) return true;
+  if (!state.running.has(timers.answers)) {
+    arm(paxos, timers.answers, Math.ceil(context.timing.electionTicksMin / 2));
+  }
+  return votes.every(({ slot }) =>
+    mayGive(state.answered, asker, `vote ${slot}`, limits.votesReportedMax),
+  );
+}
+
+/** Answers a question about a decided slot. The decision is usually on its way, so the asker only learns where it is. */
+export function tellLate(paxos: Paxos, asker: ReplicaId): void {
+  const { self, decidedUpTo } = paxos.state;
+  if (asker !== self) send(paxos, [asker], { type: 'Decided', votes: [], decidedUpTo });
 }
 
 /** Phase 2b (SP2). */
@@ -42,7 +66,7 @@ export function onAccept(paxos: Paxos, from: ReplicaId, message: Message<'Accept
   if (!rules.mayAccept(promisedIn(paxos, slot), ballot)) return refuse(paxos, from, message);
   promise(paxos, slot, ballot);
   if (isLed && from !== state.self) follow(paxos, from, message);
-  if (values.length > 0 && slot <= state.decidedUpTo) tellDecided(paxos, from, slot);
+  if (values.length > 0 && slot <= state.decidedUpTo) tellLate(paxos, from);
   const votes: Vote[] = [];
   for (let i = 0; i < values.length; i++) {
     if (!rules.isInWindow(state.decidedUpTo, slot + i)) continue;
@@ -58,9 +82,9 @@ export function onAccept(paxos: Paxos, from: ReplicaId, message: Message<'Accept
   send(paxos, [from], { type: 'Accepted', ballot, slot: first, count: votes.length, round, last });
 }
 
-/** Without a leader: whether to answer a ballot in `slot`. If one of the two lacks decisions, it gets them. */
+/** Without a leader: whether to answer a ballot in `slot`. If one of the two lacks decisions, it fetches them. */
 function isOpen(paxos: Paxos, from: ReplicaId, slot: number): boolean {
-  if (slot <= paxos.state.decidedUpTo) tellDecided(paxos, from, slot);
+  if (slot <= paxos.state.decidedUpTo) tellLate(paxos, from);
   else fetchUpTo(paxos, from, slot - 1);
   return paxos.rules.isInWindow(paxos.state.decidedUpTo, slot);
 }

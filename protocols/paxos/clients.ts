@@ -1,59 +1,56 @@
 /** Clients' requests: a replica takes them, and keeps them until a slot or a leader has them. */
+import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
-import { cutIntoBatches, requestBytes } from '../kit/batches.ts';
-import { requestKey } from '../kit/signed-batch.ts';
 import { refuseRequests } from '../log/clients.ts';
-import { freeSlot, offer } from './fast.ts';
+import { freeSlot, offerNext } from './fast.ts';
 import type { Value } from './messages.ts';
 import { prepare, propose } from './proposer.ts';
-import { officeOf, send, timers, type Paxos } from './state.ts';
+import { officeOf, send, timers, type Paxos, type Proposer } from './state.ts';
+import { dequeue, enqueue, hasWaiting, want } from './waiting.ts';
 
-/** Adds the requests to those that wait, unless they are among them. The later ones of a taker share a slot. */
-export function take(paxos: Paxos, { taker, requests }: Value): void {
-  const { waiting, voters, self, stopped } = paxos.state;
+/** The replica `by` got these requests from their clients. */
+export function take(paxos: Paxos, by: ReplicaId, requests: Value['requests']): void {
+  const { state } = paxos;
   if (requests.length === 0) return;
-  const count = waiting.reduce((sum, value) => sum + value.requests.length, 0);
-  if (stopped !== null || count >= limits.requestsWaitingMax) {
-    const reason = stopped === null ? 'overloaded' : 'stopped-voting';
-    return refuseRequests(paxos, voters[taker] ?? self, requests, reason);
-  }
-  let fresh = requests;
-  // A leader soon proposes all that waits. Elsewhere the retries of clients would pile up.
-  if (count > 0 && !officeOf(paxos.state)) {
-    const own = waiting.filter((value) => value.taker === taker);
-    const known = new Set(own.flatMap((value) => value.requests.map(requestKey)));
-    fresh = requests.filter((request) => !known.has(requestKey(request)));
-  }
-  const last = waiting.findLastIndex((value) => value.taker === taker);
-  if (last > 0) fresh = (waiting.splice(last, 1)[0] as Value).requests.concat(fresh);
-  for (const batch of cutIntoBatches(fresh, requestBytes, limits.requestsPerMessageMax)) {
-    waiting.push({ taker, requests: batch });
-  }
+  if (state.stopped !== null) return refuseRequests(paxos, by, requests, 'stopped-voting');
+  const refused = enqueue(state, { taker: state.voters.indexOf(by), requests });
+  if (refused.length > 0) refuseRequests(paxos, by, refused, 'overloaded');
 }
 
-/** After every step: proposes or forwards the waiting values, as far as that is possible now. */
+/** After every step: proposes or forwards the waiting requests, as far as that is possible now. */
 export function proposeWaiting(paxos: Paxos): void {
-  const { state, rules } = paxos;
-  const { waiting, leaderId: leader } = state;
-  if (waiting.length === 0 || state.offeredIn !== null) return;
-  if (!state.setting.isLed) return state.running.has(timers.retry) ? undefined : prepare(paxos);
-  if (leader === null) return;
+  const { state } = paxos;
+  if (!hasWaiting(state)) return;
+  if (!state.setting.isLed) {
+    want(state);
+    if (!state.running.has(timers.retry)) prepare(paxos);
+    return;
+  }
+  if (state.leaderId === null || state.offered) return;
   const anyFrom = state.anyFrom ?? Infinity;
   const office = officeOf(state);
-  if (office && office.last + 1 < anyFrom) {
-    // MP5: with many slots in flight, later requests wait, and share a slot.
-    const end = Math.min(anyFrom - 1, state.decidedUpTo + limits.appendsInFlightMax);
-    if (end <= office.last) return;
-    propose(paxos, office, office.last + 1, waiting.splice(0, end - office.last));
-  }
-  const first = waiting[0];
-  if (!first || (office && office.last + 1 < anyFrom)) return;
+  if (office && office.last + 1 < anyFrom) return order(paxos, office, anyFrom - 1);
   const slot = Math.max(freeSlot(paxos), office ? anyFrom : 0);
-  if (slot < anyFrom) {
-    // What others have forwarded is never forwarded again: their clients repeat it.
-    for (const { taker, requests } of waiting.splice(0)) {
-      if (state.voters[taker] === state.self)
-        send(paxos, [leader], { type: 'ForwardRequests', requests });
-    }
-  } else if (rules.isInWindow(state.decidedUpTo, slot)) offer(paxos, slot, first);
+  if (slot < anyFrom) return forward(paxos, state.leaderId);
+  want(state);
+  if (paxos.rules.isInWindow(state.decidedUpTo, slot)) offerNext(paxos, slot);
+}
+
+/** MP5: with many slots in flight, later requests wait, and share a slot. */
+function order(paxos: Paxos, office: Proposer, lastClassic: number): void {
+  const { state } = paxos;
+  const end = Math.min(lastClassic, state.decidedUpTo + limits.appendsInFlightMax);
+  const values: Value[] = [];
+  while (office.last + values.length < end && hasWaiting(state)) values.push(dequeue(state));
+  propose(paxos, office, office.last + 1, values);
+}
+
+/** What others have forwarded is never forwarded again: their clients repeat it. */
+function forward(paxos: Paxos, leader: ReplicaId): void {
+  const { state } = paxos;
+  while (hasWaiting(state)) {
+    const { taker, requests } = dequeue(state);
+    if (state.voters[taker] !== state.self) continue;
+    send(paxos, [leader], { type: 'ForwardRequests', requests });
+  }
 }

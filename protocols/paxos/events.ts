@@ -115,6 +115,7 @@ const kinds = {
       slots: number,
       reason: oneOf({
         collisions: 'values collide too often',
+        'too-slow': 'the votes of a fast quorum come too late',
         'too-few': 'it hears fewer than a fast quorum',
       }),
     },

@@ -6,6 +6,7 @@ import { stepDown } from './leader.ts';
 import type { Vote } from './messages.ts';
 import { disarm, officeOf, tell, timers, type Paxos, type PaxosState } from './state.ts';
 import { textOf } from './summary.ts';
+import { askForHelp, endWanting } from './waiting.ts';
 
 /** These votes are chosen. */
 export function learn(paxos: Paxos, chosen: readonly Vote[]): void {
@@ -36,17 +37,15 @@ function settle(paxos: Paxos, { slot, value }: Vote): void {
     office.open.delete(slot);
     office.last = Math.max(office.last, slot);
   }
-  const wanted = state.waiting[0];
-  const wasProposed = state.setting.isLed
-    ? state.offeredIn === slot
+  const hasCompeted = state.setting.isLed
+    ? state.offered?.slot === slot
     : state.running.has(timers.retry);
-  if (wanted && isSame(wanted, value)) {
-    state.waiting.shift();
-    state.slotsLost = 0;
-    state.offeredIn = null;
-  } else if (wanted && wasProposed) {
-    if (!state.setting.isLed) state.slotsLost++;
+  if (isSame(state.offered?.value, value)) state.offered = null;
+  endWanting(paxos, value);
+  const wanted = state.wanted.get(state.self);
+  if (wanted && hasCompeted) {
     tell(paxos, { note: 'slotLost', slot, wanted: textOf(wanted), value: textOf(value) });
+    askForHelp(paxos, slot, wanted);
   }
   forget(state, slot);
   endProposals(paxos, slot);
@@ -62,8 +61,8 @@ export function forget({ accepted, tallies, promises, setting }: PaxosState, slo
 /** All slots up to `upTo` are decided, so its proposals for them have ended. */
 export function endProposals(paxos: Paxos, upTo: number): void {
   const { state } = paxos;
-  if ((state.offeredIn ?? Infinity) <= upTo) state.offeredIn = null;
-  if (state.offeredIn === null) disarm(paxos, timers.retry);
+  if (state.offered && state.offered.slot <= upTo) state.offered = null;
+  if (!state.offered) disarm(paxos, timers.retry);
   if (state.setting.isLed) return;
   Object.assign(state, { proposer: null, seen: 0, failures: 0, idleSince: state.polls });
 }

@@ -1,11 +1,10 @@
 /** Fast Paxos: a value goes from its taker straight to the acceptors, and their votes go to everybody. */
 import type { ReasonOf } from '../contract/events.ts';
 import type { ReplicaId } from '../contract/ids.ts';
-import { accept } from './acceptor.ts';
-import { tellDecided } from './catching-up.ts';
+import { accept, mayReport, tellLate } from './acceptor.ts';
 import type { PaxosNote } from './events.ts';
 import { learn } from './execution.ts';
-import { noop, type Value, type Vote } from './messages.ts';
+import { noop, type Vote } from './messages.ts';
 import { prepare, propose } from './proposer.ts';
 import { armTimeout, officeOf, promisedIn, send, tell, timers } from './state.ts';
 import type { Paxos, Proposer } from './state.ts';
@@ -18,12 +17,22 @@ export function freeSlot(paxos: Paxos): number {
   return slot;
 }
 
-/** The taker asks all acceptors to vote for `value`. */
-export function offer(paxos: Paxos, slot: number, value: Value): void {
-  const { state } = paxos;
-  state.offeredIn = slot;
-  const vote = { slot, ballot: promisedIn(paxos, slot), step: 0, value };
-  send(paxos, state.voters, { type: 'Propose', vote });
+/** SP10: offers the oldest wanted value in the free `slot`, unless that value is on its way into a lower one. */
+export function offerNext(paxos: Paxos, slot: number): void {
+  const { decidedUpTo, decided, accepted, wanted } = paxos.state;
+  const below: Vote[] = [];
+  for (let at = decidedUpTo + 1; at < slot; at++) {
+    const vote = decided.get(at) ?? accepted.get(at);
+    if (vote) below.push(vote);
+  }
+  const value = [...wanted.values()].find((one) => paxos.rules.votesFor(one, below) === 0);
+  if (value) offer(paxos, { slot, ballot: promisedIn(paxos, slot), step: 0, value });
+}
+
+/** Asks all acceptors to cast `vote`. */
+export function offer(paxos: Paxos, vote: Vote): void {
+  paxos.state.offered = vote;
+  send(paxos, paxos.state.voters, { type: 'Propose', vote });
   armTimeout(paxos, timers.retry);
 }
 
@@ -38,9 +47,10 @@ function isFast(paxos: Paxos, { slot, ballot, step }: Vote): boolean {
 /** FP2. The coordinator gets an earlier vote again, because it asks when votes are lost. */
 export function onPropose(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   const { state } = paxos;
-  if (vote.slot <= state.decidedUpTo) return tellDecided(paxos, from, vote.slot);
+  if (vote.slot <= state.decidedUpTo) return tellLate(paxos, from);
   if (!isFast(paxos, vote) || cast(paxos, vote) || from !== state.leaderId) return;
-  send(paxos, [from], { type: 'Vote', vote: state.accepted.get(vote.slot) as Vote });
+  const earlier = state.accepted.get(vote.slot) as Vote;
+  if (mayReport(paxos, from, [earlier])) send(paxos, [from], { type: 'Vote', vote: earlier });
 }
 
 function cast(paxos: Paxos, vote: Vote): boolean {
@@ -68,14 +78,19 @@ export function onVote(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   if (!tally.hasCollided) {
     tally.hasCollided = true;
     tell(paxos, { note: 'collided', slot, ballot, needed: fast });
-    if (office && rules.collidesOften(slot, office.collidedAt))
-      return fallBack(paxos, 'collisions');
-    if (office) office.collidedAt = slot;
+    if (office && failsOften(paxos, office, slot)) return fallBack(paxos, 'collisions');
   }
   const next = recovered(paxos, votes);
   // FP6: the next step is fast too, so each acceptor votes by itself. FP5: it is classic, so the coordinator proposes.
   if (next.step < state.setting.fastSteps) cast(paxos, next);
   else if (office && !office.open.has(slot)) propose(paxos, office, slot, [next.value]);
+}
+
+/** FP8: notes that the fast step of `slot` has failed. Whether that of another slot did shortly before. */
+function failsOften({ rules }: Paxos, office: Proposer, slot: number): boolean {
+  const before = office.collidedAt;
+  office.collidedAt = slot;
+  return before !== slot && rules.collidesOften(slot, before);
 }
 
 /** FP7: the `votes` of a classic quorum in one step stand for its promises in the very next step. */
@@ -89,10 +104,12 @@ function recovered({ state, rules }: Paxos, votes: readonly Vote[]): Vote {
 export function repair(paxos: Paxos, office: Proposer, slot: number): void {
   const { state, rules } = paxos;
   const votes = [...(state.tallies.get(slot)?.steps.at(-1)?.values() ?? [])];
-  const vote =
-    votes.length >= rules.classicQuorum(state.voters.length)
-      ? recovered(paxos, votes)
-      : (votes[0] ?? { slot, ballot: office.ballot, step: 0, value: noop });
+  const hasQuorum = votes.length >= rules.classicQuorum(state.voters.length);
+  // A classic step would have ended by now, so the fast one waits for slow acceptors.
+  if (hasQuorum && failsOften(paxos, office, slot)) return fallBack(paxos, 'too-slow');
+  const vote = hasQuorum
+    ? recovered(paxos, votes)
+    : (votes[0] ?? { slot, ballot: office.ballot, step: 0, value: noop });
   if (vote.step < state.setting.fastSteps) send(paxos, state.voters, { type: 'Propose', vote });
   else propose(paxos, office, slot, [vote.value]);
 }

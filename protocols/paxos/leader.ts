@@ -69,8 +69,10 @@ export function becomeLeader(paxos: Paxos, proposer: Proposer, reports: readonly
 export function forgetLeader(paxos: Paxos, by: number): void {
   const { state } = paxos;
   if (state.proposer?.ballot !== by) stepDown(paxos, 'outbid');
-  Object.assign(state, { leaderId: null, anyFrom: null, offeredIn: null });
+  Object.assign(state, { leaderId: null, anyFrom: null, offered: null });
   state.tallies.clear();
+  // The new ballot may have no fast steps. If it has, the others ask for help again.
+  for (const other of othersOf(state)) state.wanted.delete(other);
   disarm(paxos, timers.leaderHeard);
   armTimeout(paxos, timers.election);
 }
@@ -81,7 +83,7 @@ export function stepDown(paxos: Paxos, reason: ReasonOf<PaxosNote, 'steppedDown'
   const office = officeOf(state);
   state.proposer = null;
   if (!office) return;
-  Object.assign(state, { leaderId: null, anyFrom: null, offeredIn: null });
+  Object.assign(state, { leaderId: null, anyFrom: null, offered: null });
   tell(paxos, { note: 'steppedDown', ballot: office.ballot, reason });
   armTimeout(paxos, timers.election);
 }
@@ -153,6 +155,7 @@ export function onHeartbeatTimeout(paxos: Paxos, office: Proposer): void {
       const silent = state.voters.filter((id) => !proposal.acceptors.includes(id));
       send(paxos, silent, acceptOf(paxos, office, slot, [proposal.vote.value]));
     } else if (slot >= (state.anyFrom ?? Infinity)) repair(paxos, office, slot);
+    if (state.proposer !== office) return;
   }
   office.overdueUpTo = office.last;
 }

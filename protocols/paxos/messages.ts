@@ -70,6 +70,8 @@ export const messageSchema = v.variant('type', [
     },
     data: v.pipe(v.string(), v.maxLength(limits.pieceCharactersMax), wellFormed),
   }),
+  /** SP10: `value` has lost `slot`. Asks the receiver to propose it before its own next value. */
+  message('Help', { slot: int, value }),
   /** MP10: asks whether the receiver would promise, and its yes. */
   message('PreVote', { ballot: int }),
   message('PreVoteResponse', { ballot: int, promised: int }),

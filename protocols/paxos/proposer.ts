@@ -13,15 +13,14 @@ import { noop, valueBytes, type Message, type Value, type Vote } from './message
 import { arm, armTimeout, othersOf, promisedIn, record, send, tell, timers } from './state.ts';
 import type { Paxos, Proposer, Report } from './state.ts';
 import { textOf } from './summary.ts';
+import { firstWanted } from './waiting.ts';
 
 /** Its next ballot, for the first slot that it does not know; `null` if the numbers are used up (K7). */
 export function newProposer(paxos: Paxos, phase: Proposer['phase'], classicSlots = 0) {
   const { state, rules } = paxos;
   const { voters, self, decidedUpTo } = state;
   const slot = decidedUpTo + 1;
-  // SP9: a value begins one round higher for each slot that it has lost. Otherwise the last place would always win.
-  const seen = Math.max(state.seen, state.slotsLost * voters.length);
-  const above = rules.ballotToOutbid(promisedIn(paxos, slot), seen);
+  const above = rules.ballotToOutbid(promisedIn(paxos, slot), state.seen);
   const ballot = rules.nextBallot(above, voters.indexOf(self), voters.length);
   if (ballot > limits.integerMax) return null;
   const proposer: Proposer = {
@@ -47,17 +46,23 @@ export function newProposer(paxos: Paxos, phase: Proposer['phase'], classicSlots
 
 /** Phase 1a. */
 export function prepare(paxos: Paxos, classicSlots = 0): void {
-  const { state, rules, context } = paxos;
+  const { state } = paxos;
   const proposer = (state.proposer = newProposer(paxos, 'preparing', classicSlots));
   if (!proposer) return;
   const { ballot, slot } = proposer;
   promise(paxos, slot, ballot);
   send(paxos, state.voters, { type: 'Prepare', ballot, slot });
   if (state.setting.isLed) return tell(paxos, { note: 'electionStarted', ballot });
-  const [value = noop] = state.waiting;
+  const value = firstWanted(state) ?? noop;
   state.idleSince = state.polls;
   record(paxos, 'want', { slot, ballot, step: 0, value });
   tell(paxos, { note: 'prepared', slot, ballot, wanted: textOf(value) });
+  awaitAnswers(paxos);
+}
+
+/** SP7: without a leader, each phase has this long. The time grows with each lost ballot, so that slow links suffice. */
+function awaitAnswers(paxos: Paxos): void {
+  const { state, rules, context } = paxos;
   const { electionTicksMin: ticks } = context.timing;
   const [least] = rules.backOff(state.failures + 1, ticks);
   arm(paxos, timers.retry, Math.max(ticks, least), 2 * Math.max(ticks, least));
@@ -98,7 +103,7 @@ export function endPhaseOne(paxos: Paxos, proposer: Proposer): void {
   proposer.reports.clear();
   if (state.setting.isLed) return becomeLeader(paxos, proposer, reports);
   const { slot, ballot } = proposer;
-  const [wanted = noop] = state.waiting;
+  const wanted = firstWanted(state) ?? noop;
   const found = pickFrom(paxos, reports, slot);
   const value = found?.value ?? wanted;
   if (found && !isSame(value, wanted)) {
@@ -106,6 +111,7 @@ export function endPhaseOne(paxos: Paxos, proposer: Proposer): void {
     tell(paxos, { note: 'inherited', slot, ballot, ...texts, acceptedIn: found.ballot });
   } else tell(paxos, { note: 'proposed', slot, ballot, value: textOf(value) });
   propose(paxos, proposer, slot, [value]);
+  awaitAnswers(paxos);
 }
 
 export function pickFrom({ state, rules }: Paxos, reports: readonly Report[], slot: number) {

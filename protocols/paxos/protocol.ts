@@ -26,6 +26,7 @@ const says: Readonly<Record<string, string>> = {
   Decided: 'tells you what is decided',
   Commit: 'tells you what is decided',
   Fetch: 'asks what is decided',
+  Help: 'asks you to propose its command too',
   Heartbeat: 'sends a heartbeat',
   HeartbeatResponse: 'answers your heartbeat',
   PreVote: 'asks if you would promise',
@@ -77,6 +78,8 @@ const ledTerms: Terms = {
     [timers.checkQuorum]: { does: 'Check the majority' },
     [timers.retry]: { does: 'Propose again' },
     [timers.poll]: { does: 'Ask what is decided' },
+    [timers.help]: { does: 'Stop waiting for help' },
+    [timers.answers]: { does: 'Reset the answer quota' },
     [timers.fetch]: { does: 'Stop waiting for decisions' },
   },
 };
@@ -132,7 +135,7 @@ function formOf(
   const protocol: PaxosProtocol = {
     promise: 'For machines that crash: the original, in which any replica may propose at any time.',
     form: { of: 'Paxos', title, why },
-    ...{ version: 1, message: messageSchema, codec, clientMessage: clientRequestSchema },
+    ...{ version: 2, message: messageSchema, codec, clientMessage: clientRequestSchema },
     ...{ events: paxosEvents, signed: false, accountability: null, switches: [], operations: [] },
     ...{ votersMin: 1, votersMax: limits.votersMax, quorum: majority },
     ...{ detail: detailSchema, summarize, summarizeMessage },

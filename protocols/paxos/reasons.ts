@@ -20,7 +20,7 @@ export const reasons: Readonly<Record<string, Why>> = {
   },
   slotLost: {
     lesson: carry,
-    text: 'A slot has only one value. The other command is not lost: it gets a later slot.',
+    text: 'A slot has only one value. The other command is not lost: it gets a later slot. Its replica asks the others to propose it too, or a faster one could win every slot.',
   },
   steppedDown: {
     lesson: duel,

@@ -16,6 +16,7 @@ import * as proposer from './proposer.ts';
 import * as honestRules from './rules.ts';
 import { arm, armTimeout, initialState, officeOf, tell, timers } from './state.ts';
 import type { Paxos, PaxosState } from './state.ts';
+import { onHelp } from './waiting.ts';
 
 const following = { name: 'follower' };
 
@@ -69,7 +70,7 @@ function handle(paxos: Paxos, event: Event<PaxosMessage>): void {
     case 'request': {
       if (event.requests.some(isQuery)) onRequest(paxos, event.requests.filter(isQuery));
       const requests = event.requests.filter((one): one is ClientRequest => !isQuery(one));
-      return take(paxos, { taker: state.voters.indexOf(state.self), requests });
+      return take(paxos, state.self, requests);
     }
     case 'operate':
       return tell(paxos, { note: 'operationRefused', operation: event.operation.type });
@@ -107,6 +108,8 @@ function onReceive(paxos: Paxos, from: ReplicaId, message: PaxosMessage): void {
       return tellDecided(paxos, from, message.slot, message);
     case 'Snapshot':
       return onSnapshot(paxos, from, message);
+    case 'Help':
+      return onHelp(paxos, from, message);
   }
   if (!paxos.state.setting.isLed) return;
   switch (message.type) {
@@ -118,7 +121,7 @@ function onReceive(paxos: Paxos, from: ReplicaId, message: PaxosMessage): void {
       return leader.onCommit(paxos, from, message);
     case 'ForwardRequests':
       if (!paxos.state.proposer) return onForClients(paxos, from, message);
-      return take(paxos, { taker: paxos.state.voters.indexOf(from), requests: message.requests });
+      return take(paxos, from, message.requests);
     case 'Propose':
       return onPropose(paxos, from, message.vote);
     case 'Vote':
@@ -134,9 +137,10 @@ function onTimeout(paxos: Paxos, timer: string): void {
   switch (timer) {
     case timers.retry:
       if (!state.setting.isLed) return proposer.onRetryTimeout(paxos);
-      if (state.offeredIn !== null && state.waiting[0])
-        offer(paxos, state.offeredIn, state.waiting[0]);
+      if (state.offered) offer(paxos, state.offered);
       return;
+    case timers.answers:
+      return state.answered.clear();
     case timers.poll:
       return proposer.onPollTimeout(paxos);
     case timers.election:
@@ -160,6 +164,7 @@ function onWake(paxos: Paxos, elapsedTicks: Ticks): void {
   }
   const running = new Set(state.running);
   state.running.clear();
+  state.answered.clear();
   for (const timer of [timers.retry, timers.poll, timers.election, timers.checkQuorum]) {
     if (running.has(timer)) armTimeout(paxos, timer);
   }

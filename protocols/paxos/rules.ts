@@ -142,7 +142,7 @@ export function mayElect(hearsLeader: boolean): boolean {
   return !hearsLeader;
 }
 
-/** FP8: two collisions within ten slots cost more than the fast path saves. */
+/** FP8: two failed fast steps within ten slots cost more than the fast path saves. */
 export function collidesOften(slot: number, collidedBefore: number | null): boolean {
   return collidedBefore !== null && Math.abs(slot - collidedBefore) < 10;
 }

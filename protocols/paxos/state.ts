@@ -1,7 +1,9 @@
 /** The state of one replica, which is acceptor, proposer and learner at once; and the effects that all parts need. */
+import type { ClientRequest } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect, Ticks } from '../contract/replica.ts';
+import { answersTimer, type Answered } from '../kit/answers.ts';
 import { NumberTable } from '../kit/number-table.ts';
 import { arm as setTimer, initialLogState } from '../log/state.ts';
 import type { Core, Leading, LogState, Snapshot as LogSnapshot } from '../log/state.ts';
@@ -39,6 +41,7 @@ export interface Proposer extends Leading {
   readonly rounds: Map<ReplicaId, number>;
   /** The `decidedUpTo` that it last told all others. */
   toldUpTo: number;
+  /** FP8: the slot whose fast step failed last. */
   collidedAt: number | null;
   /** MP14: the round with which its lease timer began. */
   leaseRound: number;
@@ -48,6 +51,12 @@ export interface Proposer extends Leading {
 export interface Tally {
   readonly steps: Map<ReplicaId, Vote>[];
   hasCollided: boolean;
+}
+
+/** The waiting requests of one member that one replica has taken, oldest first. Never empty. */
+export interface Queue {
+  readonly taker: number;
+  readonly requests: ClientRequest[];
 }
 
 /** It replaces all slots up to `slot`. */
@@ -89,21 +98,24 @@ export interface PaxosState extends LogState {
   proposer: Proposer | null;
   /** The highest ballot that others have told it of; without a leader, in the next slot. */
   seen: number;
-  /** Values that wait for a slot. Only the first may have been proposed, so it never changes. */
-  readonly waiting: Value[];
+  /** Requests that are in no value yet, by taker and member, in the order of their turns (SP11). */
+  readonly queues: Map<string, Queue>;
+  /** The value for which this replica competes, and one of each replica that has asked for help; oldest first (SP10). */
+  readonly wanted: Map<ReplicaId, Value>;
+  /** The large answers that each replica has got in this period (K11). */
+  readonly answered: Answered;
   /** The timers that run, of those that must not be set twice. */
   readonly running: Set<string>;
-  /** Without a leader: ballots lost in the next slot, slots lost with the first waiting value, and polls so far. */
+  /** Without a leader: ballots lost in the next slot, and polls so far. */
   failures: number;
-  slotsLost: number;
   polls: number;
   /** `polls` when it last had no vote in the next slot, or began a ballot. */
   idleSince: number;
 
   /** FP1: the first fast slot of the promised ballot; `null`: none is known. */
   anyFrom: number | null;
-  /** The fast slot in which it has proposed the first waiting value. */
-  offeredIn: number | null;
+  /** The fast vote that it has asked all acceptors for, until its slot or its value is decided. */
+  offered: Vote | null;
   readonly tallies: Map<number, Tally>;
   readonly deeds: Deed[];
 }
@@ -133,14 +145,15 @@ export function initialState(context: ReplicaContext, setting: Setting): PaxosSt
     incoming: null,
     proposer: null,
     seen: 0,
-    waiting: [],
+    queues: new Map(),
+    wanted: new Map(),
+    answered: new Map(),
     running: new Set(),
     failures: 0,
-    slotsLost: 0,
     polls: 0,
     idleSince: 0,
     anyFrom: null,
-    offeredIn: null,
+    offered: null,
     tallies: new Map(),
     deeds: [],
     ...initialLogState(context),
@@ -155,6 +168,9 @@ export const timers = {
   poll: 'poll',
   /** While it runs, a Fetch is on its way. */
   fetch: 'fetch',
+  /** While it runs, the replica does not ask for help again (SP10). */
+  help: 'help',
+  answers: answersTimer,
   election: 'election',
   /** While it runs, the replica helps nobody to depose its leader (MP10). */
   leaderHeard: 'leader heard',

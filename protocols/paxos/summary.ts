@@ -66,7 +66,8 @@ function summarizeBallots(
   state: Readonly<PaxosState>,
   log: readonly EntrySummary[],
 ): BallotSummary {
-  const { setting, voters, deeds, promises, decided, decidedUpTo, proposer, failures } = state;
+  const { self, setting, voters, deeds, promises, decided, decidedUpTo, proposer, failures } =
+    state;
   return {
     steps: setting.isLed ? setting.fastSteps + 1 : 0,
     quorum: rules.classicQuorum(voters.length),
@@ -74,7 +75,7 @@ function summarizeBallots(
     deeds: deeds.slice(-deedsMax).map(summarizeDeed),
     promised: promises.get(0) ?? 0,
     known: log.map(({ index }) => index).filter((slot) => slot > decidedUpTo && decided.has(slot)),
-    backsOff: failures > 0 && !proposer && state.waiting.length > 0,
+    backsOff: failures > 0 && !proposer && state.wanted.has(self),
   };
 }
 

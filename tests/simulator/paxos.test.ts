@@ -34,11 +34,8 @@ describe.each([
 /** The seed and the size with which a bug shows, unless it has a schedule or shows with seed 1 and five replicas. */
 const found: Readonly<Record<string, readonly [number, number]>> = {
   'half-is-a-majority': [3, 4],
-  'any-reported-value': [3, 4],
-  'vote-restamped': [3, 4],
   'commands-into-gaps': [3, 4],
   'any-vote-is-decided': [4, 5],
-  'decided-slots-are-free': [5, 7],
 };
 
 describe.each(['paxos', 'multipaxos', 'fastpaxos'] as const)('the bugs of %s', (name) => {

@@ -95,6 +95,16 @@ const latePromise = scriptOf(
   ),
 );
 
+/** SPS3. */
+const twoReports = scriptOf(
+  ['paxos', 3, 'Two promises report different values'],
+  byHand(
+    ...[write(1, 'pizza'), deliver(1, 0), answer(1, 0), dropAll],
+    ...[write(2, 'soup'), deliver(2, 0), answer(2, 0), deliver(2, 0), dropAll],
+    ...[ring(1, timers.retry), deliver(1, 0), answer(1, 0)],
+  ),
+);
+
 /** MPS5. */
 const lateAcceptance = scriptOf(
   ['multipaxos', 5, 'An acceptance arrives one ballot late'],
@@ -137,6 +147,8 @@ const chosenFast = scriptOf(
 
 export const bugScripts: Readonly<Record<string, readonly Script[]>> = {
   'old-promises-count': [latePromise],
+  'any-reported-value': [twoReports],
+  'vote-restamped': [twoReports],
   'old-acceptances-count': [lateAcceptance],
   'leader-fights-back': [twoCandidates],
   'no-back-off': [twoProposers],

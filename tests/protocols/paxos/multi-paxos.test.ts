@@ -119,7 +119,7 @@ test('[MPS6] a command that is chosen and sent again has two slots, and executes
 test('[MPS7] [MP5] a full window waits, and a new leader proposes all of it in one message', () => {
   const desk = led();
   for (let i = 0; i <= limits.appendsInFlightMax; i++) desk.write(0, 'x');
-  expect(desk.state(0).waiting).toHaveLength(1);
+  expect(desk.state(0).queues.size).toBe(1);
   desk.delay([0, 1]);
   desk.crash(0);
   desk.sent.length = 0;

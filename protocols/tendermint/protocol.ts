@@ -13,7 +13,6 @@ import { tendermintAccountability } from './evidence.ts';
 import { messageSchema, type TendermintMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
 import { steps } from './rounds.ts';
-import { timeoutOf } from './rules.ts';
 import type { TendermintState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 import { relevanceOf } from './votes.ts';
@@ -50,8 +49,8 @@ const terms: Terms = {
   onDisk: 'its round, its votes, its lock and its decisions',
   withoutLeader: (withinMs) =>
     `Each of its rounds ends within about ${seconds(withinMs)}, and the next replica proposes.`,
-  pace: (timing) =>
-    `A replica waits ${seconds(timeoutOf('propose', 0, timing))} for a proposal, and longer in each later round.`,
+  pace: ({ electionTicksMin }) =>
+    `A replica waits ${seconds(electionTicksMin)} for a proposal, and longer after every f + 1 rounds without a decision.`,
   letters: [
     {
       message: 'PROPOSAL',

@@ -216,7 +216,7 @@ function updateTimers(tm: Tendermint, round: Round): void {
     )
       continue;
     running[step] = current.round;
-    const ticks = rules.timeoutOf(step, current.round, context.timing);
+    const ticks = rules.timeoutOf(step, current.round, context.timing, setting);
     effects.push({ type: 'setTimer', timer: step, ticksMin: ticks, ticksMax: ticks });
   }
 }

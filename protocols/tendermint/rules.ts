@@ -165,8 +165,12 @@ export function isTimerOf(setFor: number, { round }: Height): boolean {
   return setFor === round;
 }
 
-/** TM15: timers grow with every round, until they are long enough for the network. Each height starts anew. */
-export function timeoutOf(step: Step, round: number, { electionTicksMin }: Timing): number {
-  const delta = Math.ceil(electionTicksMin / 2);
-  return (step === 'propose' ? electionTicksMin : delta) + round * delta;
+/**
+ * TM15: timers grow with the rounds, until they are long enough for the network. Each height starts anew. f proposers in
+ * a row may be down, so only f + 1 failed rounds show that the timers are too short.
+ */
+export function timeoutOf(step: Step, round: number, timing: Timing, setting: Voters): number {
+  const delta = Math.ceil(timing.electionTicksMin / 2);
+  const growth = round - (round % weakQuorumOf(setting));
+  return (step === 'propose' ? timing.electionTicksMin : delta) + growth * delta;
 }

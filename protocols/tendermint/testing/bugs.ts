@@ -134,7 +134,7 @@ export const bugs: readonly TendermintBug[] = [
       'TM15',
       'Every round waits as long as the first, even if the network is slower.',
     ],
-    { timeoutOf: (step, _round, timing) => honest.timeoutOf(step, 0, timing) },
+    { timeoutOf: (step, _round, ...rest) => honest.timeoutOf(step, 0, ...rest) },
   ),
   stalling(
     [

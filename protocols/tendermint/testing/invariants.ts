@@ -261,12 +261,15 @@ export class ClusterInvariants implements Checker<
     this.#found.fail('TM16', `${self} dropped a ${body.kind} of round ${body.round}`);
   }
 
-  /** TM15: each step waits longer than in the round before. */
-  #checkTimer({ self, current: { round }, running }: State, timer: string, ticks: number): void {
+  /** TM15: each step waits longer than f + 1 rounds before. */
+  #checkTimer(state: State, timer: string, ticks: number): void {
+    const { self, running, setting } = state;
+    const { round } = state.current;
     if (!(timer in running)) return;
     this.#timeouts.set(`${timer} ${round}`, ticks);
-    if (ticks > (this.#timeouts.get(`${timer} ${round - 1}`) ?? 0)) return;
-    this.#found.fail('TM15', `${self} waits no longer in round ${round} than before`);
+    const before = round - Math.ceil(setting.voters.length / 3);
+    if (ticks > (this.#timeouts.get(`${timer} ${before}`) ?? 0)) return;
+    this.#found.fail('TM15', `${self} waits no longer in round ${round} than in round ${before}`);
   }
 }
 

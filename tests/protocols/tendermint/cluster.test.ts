@@ -111,6 +111,13 @@ test('[TMS17] in 200 heights, each turn of a crashed replica costs one propose t
   expect(Math.max(...waits)).toBeLessThanOrEqual(300 + 150 + 7 * delay);
 });
 
+test('[TM15] f dead proposers in a row cost the same time each', () => {
+  const dead = [0, 1, 2].map((machine) => crash(1, machine));
+  const { applied } = watched(scriptOf(10, [...dead, ...writes(1, 100, 3)], 3_000));
+  expect(applied).toHaveLength(7);
+  expect(Math.max(...applied)).toBeLessThanOrEqual(100 + 3 * (300 + 150 + 2 * delay) + 5 * delay);
+});
+
 test.each([
   ['decisions', 5],
   ['a state or the decisions behind checkpoints', 100],

@@ -177,7 +177,7 @@ describe('locking and precommitting', () => {
     expect([bench.lockedOn, bench.state.current.valid?.digest]).toEqual([null, digestOf(A)]);
   });
 
-  test('[TM6] [TM8] [TM10] [TM15] [TMS2] without a proposal: nil, nil, a wait, and a longer round', () => {
+  test('[TM6] [TM8] [TM10] [TM15] [TMS2] without a proposal: nil, nil, a wait, and the next round', () => {
     const bench = new Bench();
     request(bench);
     expect(sent(bench.expire('propose'))).toEqual(['PREVOTE 0 nil']);
@@ -185,7 +185,7 @@ describe('locking and precommitting', () => {
     expect(timersIn(bench.precommits([1, 2], 0, null))).toEqual(['precommit 150']);
     expect(timersIn(bench.precommits([0], 0, null))).toEqual([]);
     expect(bench.state.current.round).toBe(0);
-    expect(timersIn(bench.expire('precommit'))).toEqual(['propose 450']);
+    expect(timersIn(bench.expire('precommit'))).toEqual(['propose 300']);
     bench.offer(1, A);
     bench.prevotes([1, 2], 1, A);
     bench.precommits([1, 2], 1, A);
@@ -242,7 +242,7 @@ describe('deciding, and later rounds', () => {
     expect(bench.restarted().state.current.n).toBe(2);
   });
 
-  test.each([5, 500])(
+  test.each([6, 500])(
     '[TM12] [TMS9] it stays for f replicas in round %i, and follows f + 1',
     (round) => {
       const bench = new Bench();

@@ -2,8 +2,9 @@
 import type { ClientRequest } from '../contract/client.ts';
 import { isRepeat } from '../contract/service.ts';
 import { isSame } from '../kit/same.ts';
+import { requestKey } from '../kit/signed-batch.ts';
 import { stepDown } from './leader.ts';
-import type { Vote } from './messages.ts';
+import { requestsBytes, type Vote } from './messages.ts';
 import { disarm, officeOf, tell, timers, type Paxos, type PaxosState } from './state.ts';
 import { textOf } from './summary.ts';
 import { askForHelp, endWanting } from './waiting.ts';
@@ -21,7 +22,11 @@ export function learn(paxos: Paxos, chosen: readonly Vote[]): void {
     if (!vote) return;
     if (!isSame(accepted.get(vote.slot)?.value, vote.value)) state.unstored.push(vote);
     settle(paxos, vote);
-    execute(paxos, vote, state.voters[vote.value.taker] === state.self ? 'answer' : 'silent');
+    const isTaker = state.voters[vote.value.taker] === state.self;
+    if (isTaker) {
+      state.forwardedBytes = Math.max(0, state.forwardedBytes - requestsBytes(vote.value.requests));
+    }
+    execute(paxos, vote, isTaker ? 'answer' : 'silent');
   }
 }
 
@@ -76,7 +81,9 @@ export function execute(paxos: Paxos, { slot, value }: Vote, mode: 'answer' | 's
   }
   for (const request of value.requests) {
     const { index, result } = apply(paxos, request);
-    if (mode === 'silent') continue;
+    // Its client may have asked this replica too, after the taker.
+    const isAwaited = state.unanswered.size > 0 && state.unanswered.delete(requestKey(request));
+    if (mode === 'silent' && !isAwaited) continue;
     const reply = {
       type: 'done',
       seq: request.seq,

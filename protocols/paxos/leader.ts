@@ -9,8 +9,9 @@ import { learn } from './execution.ts';
 import { fallBack, repair } from './fast.ts';
 import { noop, type Message, type Value, type Vote } from './messages.ts';
 import { acceptOf, newProposer, pickFrom, prepare, propose } from './proposer.ts';
-import { arm, armTimeout, disarm, officeOf, othersOf, promisedIn, send, tell } from './state.ts';
-import { timers, type Paxos, type PaxosState, type Proposer, type Report } from './state.ts';
+import { arm, armTimeout, disarm, officeOf, othersOf, ownerOf, promisedIn } from './state.ts';
+import { send, tell, timers } from './state.ts';
+import type { Paxos, PaxosState, Proposer, Report } from './state.ts';
 
 export const hearsLeader = ({ leaderId, self, running }: PaxosState): boolean =>
   leaderId === self || running.has(timers.leaderHeard);
@@ -77,7 +78,7 @@ export function forgetLeader(paxos: Paxos, by: number): void {
   armTimeout(paxos, timers.election);
 }
 
-/** MP9. Its clients get no answer, so they ask again: their commands may still be chosen. */
+/** MP9. Its proposals may still be chosen. Their takers hand them to the next leader too (MP16). */
 export function stepDown(paxos: Paxos, reason: ReasonOf<PaxosNote, 'steppedDown'>): void {
   const { state } = paxos;
   const office = officeOf(state);
@@ -102,6 +103,7 @@ export function follow(paxos: Paxos, from: ReplicaId, message: Message<'Accept'>
 /** MP8. */
 export function onCommit(paxos: Paxos, from: ReplicaId, news: Message<'Commit' | 'Accept'>): void {
   const { state, rules } = paxos;
+  if (ownerOf(state, news.ballot) !== from) return;
   const chosen: Vote[] = [];
   for (let slot = state.decidedUpTo + 1; slot <= news.decidedUpTo; slot++) {
     const vote = state.decided.get(slot) ?? state.accepted.get(slot);

@@ -30,9 +30,11 @@ export const voteSchema = v.strictObject({ slot: int, ballot: int, step: int, va
 export type Vote = Frozen<v.InferOutput<typeof voteSchema>>;
 const votes = listOf(voteSchema, limits.slotsUndecidedMax);
 
+export const requestsBytes = (requests: Value['requests']): number =>
+  requests.reduce((sum, request) => sum + requestBytes(request), 0);
+
 /** An upper bound for the bytes of a vote for this value. */
-export const valueBytes = ({ requests }: Value): number =>
-  requests.reduce((sum, request) => sum + requestBytes(request), 128);
+export const valueBytes = ({ requests }: Value): number => 128 + requestsBytes(requests);
 
 /** K7: leaves room to count on. */
 export const countSchema = v.pipe(int, v.maxValue(limits.integerMax / 2));

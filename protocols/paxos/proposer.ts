@@ -151,6 +151,7 @@ export function onAccepted(paxos: Paxos, from: ReplicaId, message: Message<'Acce
   const { proposer } = state;
   const { ballot, slot, count, round, last } = message;
   if (proposer?.phase !== 'proposing' || !rules.acceptanceCounts(proposer.ballot, ballot)) return;
+  if (round > proposer.round) return;
   proposer.heard.add(from);
   if (round > (proposer.rounds.get(from) ?? 0)) proposer.rounds.set(from, round);
   if (state.anyFrom !== null && last >= state.anyFrom) {

@@ -79,6 +79,7 @@ const ledTerms: Terms = {
     [timers.retry]: { does: 'Propose again' },
     [timers.poll]: { does: 'Ask what is decided' },
     [timers.help]: { does: 'Stop waiting for help' },
+    [timers.forward]: { does: 'Forward more commands' },
     [timers.answers]: { does: 'Reset the answer quota' },
     [timers.fetch]: { does: 'Stop waiting for decisions' },
   },

@@ -6,7 +6,7 @@ import type { DurableState, Event, Replica, Ticks } from '../contract/replica.ts
 import { onForClients, onRequest, updateReads } from '../log/clients.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { compact, onDecided, onSnapshot, tellDecided } from './catching-up.ts';
-import { proposeWaiting, take } from './clients.ts';
+import { handToNewLeader, proposeWaiting, take } from './clients.ts';
 import { recover } from './durable.ts';
 import type { PaxosNote } from './events.ts';
 import { offer, onPropose, onVote } from './fast.ts';
@@ -42,6 +42,7 @@ export function createReplica(
       if (state.stopped === null || event.type === 'request') handle(paxos, event);
       if (state.stopped !== null) return paxos.effects;
       if (state.proposer?.phase === 'preparing') proposer.endPhaseOne(paxos, state.proposer);
+      handToNewLeader(paxos);
       proposeWaiting(paxos);
       if (rules.isSnapshotDue(state)) compact(paxos);
       state.role = officeOf(state) ?? following;
@@ -138,6 +139,9 @@ function onTimeout(paxos: Paxos, timer: string): void {
     case timers.retry:
       if (!state.setting.isLed) return proposer.onRetryTimeout(paxos);
       if (state.offered) offer(paxos, state.offered);
+      return;
+    case timers.forward:
+      state.forwardedBytes = 0;
       return;
     case timers.answers:
       return state.answered.clear();

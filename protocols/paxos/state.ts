@@ -102,6 +102,12 @@ export interface PaxosState extends LogState {
   readonly queues: Map<string, Queue>;
   /** The value for which this replica competes, and one of each replica that has asked for help; oldest first (SP10). */
   readonly wanted: Map<ReplicaId, Value>;
+  /** The requests of its own clients that have not executed, oldest first (MP16). */
+  readonly unanswered: Map<string, ClientRequest>;
+  /** The ballot whose leader got them; 0 while it knows no leader. */
+  handedIn: number;
+  /** An upper bound for the bytes of forwarded requests that may still be on their way. */
+  forwardedBytes: number;
   /** The large answers that each replica has got in this period (K11). */
   readonly answered: Answered;
   /** The timers that run, of those that must not be set twice. */
@@ -147,6 +153,9 @@ export function initialState(context: ReplicaContext, setting: Setting): PaxosSt
     seen: 0,
     queues: new Map(),
     wanted: new Map(),
+    unanswered: new Map(),
+    handedIn: 0,
+    forwardedBytes: 0,
     answered: new Map(),
     running: new Set(),
     failures: 0,
@@ -170,6 +179,8 @@ export const timers = {
   fetch: 'fetch',
   /** While it runs, the replica does not ask for help again (SP10). */
   help: 'help',
+  /** When it ends, the forwarded requests count as arrived or lost. */
+  forward: 'forward',
   answers: answersTimer,
   election: 'election',
   /** While it runs, the replica helps nobody to depose its leader (MP10). */

@@ -9,7 +9,7 @@ import { listBytesMax, requestBytes } from '../kit/batches.ts';
 import { isSame } from '../kit/same.ts';
 import { requestKey } from '../kit/signed-batch.ts';
 import type { Message, Value } from './messages.ts';
-import { arm, disarm, officeOf, othersOf, send, timers } from './state.ts';
+import { arm, disarm, othersOf, send, timers } from './state.ts';
 import type { Paxos, PaxosState } from './state.ts';
 
 /** Whether this replica has requests that it must bring into a slot. */
@@ -20,10 +20,7 @@ const queuesOf = ({ queues }: PaxosState, taker: number) =>
   [...queues].filter(([, queue]) => queue.taker === taker);
 
 /** Adds the requests to the queues of their members. Returns those that find no room (K11). */
-export function enqueue(state: PaxosState, value: Value): ClientRequest[] {
-  const { taker } = value;
-  // A leader soon proposes all that waits. Elsewhere the retries of clients would pile up.
-  const requests = officeOf(state) ? value.requests : withoutWaiting(state, value);
+export function enqueue(state: PaxosState, { taker, requests }: Value): ClientRequest[] {
   let count = queuesOf(state, taker).reduce((sum, [, queue]) => sum + queue.requests.length, 0);
   const refused: ClientRequest[] = [];
   for (const request of requests) {
@@ -40,12 +37,12 @@ export function enqueue(state: PaxosState, value: Value): ClientRequest[] {
   return refused;
 }
 
-function withoutWaiting(state: PaxosState, { taker, requests }: Value): ClientRequest[] {
+export function withoutWaiting(state: PaxosState, { taker, requests }: Value): Value {
   const held = [state.wanted.get(state.self), ...state.queues.values()];
   const known = new Set(
     held.flatMap((one) => (one?.taker === taker ? one.requests.map(requestKey) : [])),
   );
-  return requests.filter((request) => !known.has(requestKey(request)));
+  return { taker, requests: requests.filter((request) => !known.has(requestKey(request))) };
 }
 
 /** Takes the next value out of all that waits at this replica. Something must wait. */

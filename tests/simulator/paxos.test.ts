@@ -35,7 +35,7 @@ describe.each([
 const found: Readonly<Record<string, readonly [number, number]>> = {
   'half-is-a-majority': [3, 4],
   'commands-into-gaps': [3, 4],
-  'any-vote-is-decided': [4, 5],
+  'any-vote-is-decided': [1, 3],
 };
 
 describe.each(['paxos', 'multipaxos', 'fastpaxos'] as const)('the bugs of %s', (name) => {

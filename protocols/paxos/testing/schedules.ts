@@ -113,7 +113,7 @@ const lateAcceptance = scriptOf(
     [{ type: 'hold', from: 1, to: 0, nth: 0 }, dropAll],
     [1, 3, 4].map((to): Action => ({ type: 'filter', from: 0, to, message: 'Accept' })),
     ...[ring(0, timers.checkQuorum), ring(0, timers.checkQuorum), stands(0, 5), deliverAll],
-    answer(0, 1),
+    [ring(0, timers.heartbeat), ...answer(0, 1)],
   ),
 );
 

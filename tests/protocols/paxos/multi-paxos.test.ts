@@ -39,7 +39,7 @@ test('[MPS2] [MP7] a chosen slot above a gap is neither executed nor answered', 
   expect(desk.log(0)).toBe('a b');
 });
 
-test('[MPS3] [MP1] [MP8] [MP9] the old leader is refused, steps down, and never executes its leftovers', () => {
+test('[MPS3] [MP1] [MP8] [MP9] the old leader is refused, steps down, and its leftovers get new slots', () => {
   const desk = led();
   desk.write(0, 'old');
   desk.drop();
@@ -50,8 +50,8 @@ test('[MPS3] [MP1] [MP8] [MP9] the old leader is refused, steps down, and never 
   desk.flow();
   expect(desk.noted('steppedDown')).toMatchObject([{ ballot: 3, reason: 'outbid' }]);
   expect(leaders(desk)).toEqual([1]);
-  desk.beat(1);
-  expect(desk.all.map((i) => desk.log(i))).toEqual(['new', 'new', 'new']);
+  desk.beat(1, 2);
+  expect(desk.all.map((i) => desk.log(i))).toEqual(Array(3).fill('new old+older'));
 });
 
 test('[MP8] a leader that learns another value for its slot announces nothing more', () => {
@@ -113,7 +113,7 @@ test('[MPS6] a command that is chosen and sent again has two slots, and executes
   desk.step(2, { type: 'request', requests: [request] });
   desk.flow();
   expect(desk.log(2)).toBe('x x');
-  expect(desk.replies).toMatchObject([{ type: 'done', index: 1 }]);
+  expect(desk.replies).toMatchObject(Array(2).fill({ type: 'done', index: 1 }));
 });
 
 test('[MPS7] [MP5] a full window waits, and a new leader proposes all of it in one message', () => {
@@ -151,7 +151,7 @@ test('[MP3] a candidate fetches what a promiser has compacted, in pieces, before
   expect(desk.sent.filter(({ name }) => name === 'Snapshot').length).toBeGreaterThan(1);
   desk.write(2, 'z');
   desk.flow();
-  expect([desk.state(2).decidedUpTo, desk.log(2)]).toEqual([13, 'z']);
+  expect([desk.state(2).decidedUpTo, desk.log(2)]).toEqual([14, 'y z']);
 });
 
 test('[MP11] a restarted leader follows, keeps its decisions, and needs a new ballot', () => {

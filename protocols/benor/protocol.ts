@@ -64,6 +64,7 @@ const terms: Terms = {
   timers: {
     [timers.status]: { does: 'Ask for lost messages' },
     [timers.toss]: { does: 'Flip the coin' },
+    [timers.answers]: { does: 'Reset the answer quota' },
   },
 };
 
@@ -73,7 +74,7 @@ export const benOr: Protocol<BenOrMessage, BenOrState, BenOrNote> = {
   promise: 'No leader and no timeout. If the replicas cannot agree, each flips its own coin.',
   terms,
   instances,
-  version: 1,
+  version: 2,
   message: messageSchema,
   counts,
   clientMessage: signedRequestSchema,

@@ -11,6 +11,7 @@ import {
   recoverSeries,
   takeInput,
 } from '../instances/series.ts';
+import { mayAnswer } from '../kit/answers.ts';
 import type { Signed } from '../kit/signed.ts';
 import type { BenOrNote } from './events.ts';
 import type { BenOrMessage, Status, Vote } from './messages.ts';
@@ -28,6 +29,7 @@ import {
   armStatus,
   armToss,
   beginPhase,
+  lastPhaseKey,
   onDecided,
   onFlipped,
   onVote,
@@ -41,6 +43,8 @@ export type BenOrReplica = Replica<BenOrMessage, BenOrState, BenOrNote>;
 
 /** BO8: the phases whose votes one STATUS brings back (K11). */
 const phasesRepeated = 4;
+/** BO8: how often a replica gets the same answer in one period. An honest one asks again after a restart or a sleep. */
+const answersMax = 2;
 
 export function createReplica(context: ReplicaContext, rules: Rules = honest): BenOrReplica {
   const n = context.voters.length;
@@ -51,9 +55,11 @@ export function createReplica(context: ReplicaContext, rules: Rules = honest): B
     thresholds: rules.thresholdsOf(n, rules.faultsOf(n, model), model),
     step: 'input',
     own: [],
+    lastPhase: null,
     heard: new Map(),
     hasFlipped: false,
     statistics: { phases: 0, results: [] },
+    answered: new Map(),
   };
   const benOr: BenOr = { state, rules, context, effects: [] };
   return {
@@ -80,8 +86,10 @@ function handle(benOr: BenOr, event: Event<BenOrMessage>): void {
     case 'timeout':
       if (event.timer === timers.status) askForMissing(benOr);
       if (event.timer === timers.toss) toss(benOr);
+      if (event.timer === timers.answers) benOr.state.answered.clear();
       return;
     case 'wake':
+      benOr.state.answered.clear();
       if (benOr.state.step === 'toss') armToss(benOr);
       return askForMissing(benOr);
     case 'request':
@@ -97,6 +105,7 @@ function onStart(benOr: BenOr, durable: DurableState): void {
   while (kept.has(`${phaseOf(state) + 1}`)) {
     state.own.push(kept.get(`${phaseOf(state) + 1}`) as OwnVotes);
   }
+  state.lastPhase = (kept.get(lastPhaseKey) as number | undefined) ?? null;
   state.statistics = (durable.get(statisticsKey) as Statistics | undefined) ?? state.statistics;
   const { instance, decision } = series.open;
   if (decision !== null) hearDecision(series, series.self, { instance, value: decision });
@@ -138,18 +147,27 @@ function askForMissing(benOr: BenOr): void {
 function onStatus(benOr: BenOr, from: ReplicaId, { instance, phase }: Status): void {
   const { series } = benOr.state;
   for (const decision of decisionsFrom(series, instance)) {
+    if (!mayRepeat(benOr, from, `decision ${decision.instance}`)) continue;
     send(benOr, [from], { kind: 'DECIDED', ...decision });
   }
-  if (instance === series.open.instance && phase > 0) repeatVotes(benOr, [from], phase);
+  if (instance !== series.open.instance || phase === 0) return;
+  const last = Math.min(phaseOf(benOr.state), phase + phasesRepeated - 1);
+  for (let one = phase; one <= last; one++) {
+    if (mayRepeat(benOr, from, `votes ${instance} ${one}`)) repeatVotes(benOr, [from], one);
+  }
 }
 
-function repeatVotes(benOr: BenOr, to: readonly ReplicaId[], first: number): void {
+/** K11. */
+function mayRepeat({ state, context, effects }: BenOr, to: ReplicaId, what: string): boolean {
+  const answering = { self: state.series.self, setting: state.series, answered: state.answered };
+  return mayAnswer({ state: answering, context, effects }, to, what, answersMax);
+}
+
+function repeatVotes(benOr: BenOr, to: readonly ReplicaId[], phase: number): void {
   const { own, series } = benOr.state;
   const { instance } = series.open;
-  own.slice(first - 1, first - 1 + phasesRepeated).forEach(([report, proposal], i) => {
-    const phase = first + i;
-    send(benOr, to, { kind: 'REPORT', instance, phase, value: report });
-    if (proposal === undefined) return;
-    send(benOr, to, { kind: 'PROPOSAL', instance, phase, value: proposal });
-  });
+  const [report, proposal] = own[phase - 1] as OwnVotes;
+  send(benOr, to, { kind: 'REPORT', instance, phase, value: report });
+  if (proposal === undefined) return;
+  send(benOr, to, { kind: 'PROPOSAL', instance, phase, value: proposal });
 }

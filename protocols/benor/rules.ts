@@ -66,6 +66,12 @@ export function outcomeOf(proposals: readonly (Bit | null)[], thresholds: Thresh
   return count >= thresholds.adopt ? { type: 'adopt', value } : { type: 'flip' };
 }
 
+/**
+ * BO6: the last phase of a replica that heard enough proposals to decide in `phase`. Every honest replica begins the
+ * next phase with that value, and decides there, so nobody needs later votes.
+ */
+export const lastPhaseAfter = (phase: number): number => phase + 1;
+
 /** BO4: where the next value comes from if the proposals give none. `reports` begins with the replica's own. */
 export const nextValue = (_reports: readonly Bit[]): Bit | 'flip' => 'flip';
 

@@ -1,6 +1,7 @@
 /** What all replicas of an epoch share. */
 import type { Instances } from '../contract/instances.ts';
 import type { Switch } from '../contract/switches.ts';
+import { answersTimer } from '../kit/answers.ts';
 import type { Model } from './rules.ts';
 
 export const instances: Instances = { values: ['tea', 'soup'], inputs: 'all' };
@@ -28,4 +29,4 @@ export const switches: readonly Switch[] = [
 export const modelOf = (on: readonly string[] = []): Model =>
   on.includes(byzantineSwitch) ? 'byzantine' : 'crash';
 
-export const timers = { status: 'status', toss: 'toss' } as const;
+export const timers = { status: 'status', toss: 'toss', answers: answersTimer } as const;

@@ -4,6 +4,7 @@ import type { Bit } from '../contract/instances.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect } from '../contract/replica.ts';
 import type { Series } from '../instances/series.ts';
+import type { Answered } from '../kit/answers.ts';
 import type { Signed } from '../kit/signed.ts';
 import type { BenOrNote } from './events.ts';
 import type { BenOrMessage, Vote } from './messages.ts';
@@ -36,12 +37,16 @@ export interface BenOrState {
   step: (typeof steps)[number];
   /** On the disk: its votes in the open instance, by phase from 1. The last one is the phase that it is in. */
   own: OwnVotes[];
+  /** On the disk: the phase after which it sends no more votes (BO6); `null` until proposals decide. */
+  lastPhase: number | null;
   /** By instance and phase: the open instance and the next, up to `phasesAhead` phases of each. */
   readonly heard: Map<number, Map<number, Tallies>>;
   /** Whether its present value came from its coin. */
   hasFlipped: boolean;
   /** On the disk. */
   statistics: Statistics;
+  /** What each replica got in answer to its `STATUS` in this period (K11). */
+  readonly answered: Answered;
 }
 
 /** What a handler works with. */

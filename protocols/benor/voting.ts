@@ -11,10 +11,12 @@ import {
 } from '../instances/series.ts';
 import { say, type Signed } from '../kit/signed.ts';
 import type { BenOrStatement, Said, Vote } from './messages.ts';
+import { lastPhaseAfter } from './rules.ts';
 import { timers, tossSwitch } from './setting.ts';
 import { counted, phaseOf, placeOf, resultsMax, type BenOr, type OwnVotes } from './state.ts';
 
 export const statisticsKey = 'statistics';
+export const lastPhaseKey = 'last';
 
 export function send(
   { state, effects }: BenOr,
@@ -44,7 +46,7 @@ function vote(benOr: BenOr, body: Vote, own: OwnVotes, judged: Said['saw']): voi
   state.step = body.kind;
   if (rules.isDurable(body.kind)) keep(`${body.phase}`, own, effects);
   send(benOr, state.series.voters, body, judged);
-  // A replica that has decided goes from phase to phase, but it waits for announcements.
+  // A replica that has decided waits for announcements, which its own votes do not bring closer.
   if (state.series.open.decision === null) armStatus(benOr);
 }
 
@@ -92,9 +94,10 @@ function onReports(benOr: BenOr, reports: readonly Signed<Vote>[]): void {
   vote(benOr, { kind: 'PROPOSAL', instance, phase, value }, [report, value], reports);
 }
 
-/** BO3. */
+/** BO3, BO6. */
 function onProposals(benOr: BenOr, proposals: readonly Signed<Vote>[]): void {
   const { state, rules, effects } = benOr;
+  if (phaseOf(state) === state.lastPhase) return;
   const outcome = rules.outcomeOf(valuesOf(proposals), state.thresholds);
   if (outcome.type === 'flip') return needValue(benOr);
   const { value } = outcome;
@@ -104,6 +107,10 @@ function onProposals(benOr: BenOr, proposals: readonly Signed<Vote>[]): void {
     if (haltIfKnown(benOr, { instance, value })) return;
   } else if (decision === null) {
     effects.push({ type: 'note', note: { note: 'adopted', ...placeOf(state), value } });
+  }
+  if (outcome.type === 'decide') {
+    state.lastPhase = lastPhaseAfter(phaseOf(state));
+    keep(lastPhaseKey, state.lastPhase, effects);
   }
   beginPhase(benOr, value);
 }
@@ -204,6 +211,7 @@ function leaveFor(benOr: BenOr, next: number): void {
   moveTo(state.series, next, effects);
   for (const old of state.heard.keys()) if (old < next) state.heard.delete(old);
   state.own = [];
+  state.lastPhase = null;
   state.step = 'input';
   state.hasFlipped = false;
   armStatus(benOr);

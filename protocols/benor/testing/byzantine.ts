@@ -24,7 +24,9 @@ function changed(
 }
 
 const forecast = (within: string, beyond: string) => (room: LiarsRoom) =>
-  room.liars <= room.f ? within : `${beyond} These thresholds tolerate ${room.f} liars.`;
+  room.liars <= room.f
+    ? within
+    : `${beyond} These thresholds tolerate ${['no liar', 'one liar', 'two liars'][room.f]}.`;
 
 /** Tells one half of the others 0, and the other half 1. */
 const twoFaced =
@@ -56,7 +58,7 @@ const own: readonly Kind[] = [
     title: 'Propose tea to some, and soup to the others',
     forecast: forecast(
       'Nobody adopts a value for liars alone. The others show each other your two proposals.',
-      'Each half adopts what you tell it, even after a decision.',
+      'Each half can adopt what you tell it, even after a decision.',
     ),
     convictedBy: ['E2'],
     begin: twoFaced('PROPOSAL'),
@@ -66,7 +68,7 @@ const own: readonly Kind[] = [
     title: 'Propose your own input without a majority',
     forecast: forecast(
       'Nobody adopts a value for liars alone. Nobody can prove what you heard.',
-      'The others adopt your value, even after a decision for the other one.',
+      'The others can adopt your value, even after a decision for the other one.',
     ),
     convictedBy: [],
     begin: (behaviour, liar) =>
@@ -92,7 +94,7 @@ const own: readonly Kind[] = [
     title: 'Announce your own input as the decision',
     forecast: forecast(
       'Nobody believes it: that takes f + 1 announcements.',
-      'The others believe it at once, even if another value is decided.',
+      'The others can believe it, even if another value is decided.',
     ),
     convictedBy: [],
     begin: (behaviour, liar) =>
@@ -134,14 +136,14 @@ const mutator: Mutator<BenOrMessage> = {
 const general: Readonly<Record<string, Kind['forecast'] | null>> = {
   G1: ({ n, liars }) => `It counts as crashed: ${n - liars} of ${n} still answer.`,
   G2: () => 'The replicas that it ignores count the votes of others.',
-  G3: () => 'Nothing: nobody waits for the slowest replicas.',
+  G3: () => 'Nothing false is decided. The others wait for you only if they need your votes.',
   G4: null,
   G5: null,
   G6: null,
   G9: forecast('Each half hears other votes, which is safe.', 'Two halves can decide differently.'),
   G10: forecast('It may vote twice, which is safe.', 'It may vote twice, and undo a decision.'),
   G15: null,
-  G16: forecast('Nobody moves for one replica.', 'The others skip to its instance.'),
+  G16: forecast('Nobody moves for one replica.', 'The others can skip to its instance.'),
   G18: null,
   MU1: null,
 };

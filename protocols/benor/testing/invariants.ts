@@ -1,4 +1,4 @@
-/** BOI1 to BOI6, checked from outside after every step of every honest replica. */
+/** BOI1 to BOI7, checked from outside after every step of every honest replica. */
 import type { Checker, DiskOf, Violation } from '../../checking/checker.ts';
 import type { ReplicaId } from '../../contract/ids.ts';
 import type { Bit } from '../../contract/instances.ts';
@@ -106,6 +106,11 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
       found.push({ id: 'BOI3', text: `both values were proposed ${where}` });
     }
     checkAfterDecision(instance, number, found);
+    // BOI7: all hear enough proposals in the phase after the first decision, and then vote in one more.
+    if (instance.decided && phase > instance.decided.phase + 2) {
+      const text = `a replica still votes ${where}, after a decision in phase ${instance.decided.phase}`;
+      found.push({ id: 'BOI7', text });
+    }
     return found;
   }
 

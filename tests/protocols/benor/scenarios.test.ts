@@ -77,7 +77,11 @@ function attack(n: number): Move[] {
     return { type: 'turn', machine: liar, behaviour: { what, to: victims, with: [], when: null } };
   });
   return [
-    [...lies, ...flips(...all.map((): Bit[] => [1])), ...inputs(...all.map((): Bit => 0))],
+    [
+      ...lies,
+      ...flips(...all.map((): Bit[] => [1])),
+      ...inputs(...all.map((i): Bit => (i === liar ? 1 : 0))),
+    ],
     ...[0, ...victims].map((from) => hear('REPORT', 1, Array<number>(n).fill(from))),
     ...[liar, ...victims].map((from) => hear('PROPOSAL', 1, [from])),
     [{ type: 'cut', from: [0], to: all, bothWays: false }, deliverAll],
@@ -223,6 +227,16 @@ describe('rules', () => {
     expect(of(0)?.open.instance).toBe(2);
   });
 
+  test('[BO6] [K11] if announcements stay away, a replica votes in one more phase, and stops', () => {
+    const lose = (from: number) =>
+      [0, 1, 2, 3, 4].map((to): Action => ({ type: 'filter', from, to, message: 'DECIDED' }));
+    const again = [...crash(0), restart(0), ...ring('status', 1, 2, 3, 4)];
+    const moves = [[...lose(3), ...lose(4), ...crash(5)], inputs(1, 1, 1, 1, 1), deliverAll];
+    const { all, of } = play(6, [...moves, again, deliverAll], byzantine);
+    expect(all('proposed').slice(0, 5)).toEqual(Array(5).fill('1@1 1@2'));
+    expect(of(0)?.open).toMatchObject({ instance: 1, decision: 1 });
+  });
+
   test('[BO7] a restart keeps the flip, and repeats the report', () => {
     const flipped = [flips([1, 0], [1], [1]), inputs(0, 0, 1), ...split(1)];
     const { all } = play(3, [
@@ -283,6 +297,15 @@ describe('rules', () => {
     playback.simulation.start();
     while (playback.next <= script.until) playback.runNext();
     expect(values).toEqual(new Set([0, 1]));
+  });
+});
+
+describe('the cards', () => {
+  test.each(harness.cards)('%s: one liar of six stops nobody, and changes no decision', (what) => {
+    const behaviour = { what, to: null, with: [], when: null };
+    const moves = [{ type: 'turn', machine: 0, behaviour } as const, inputs(0, 1, 1, 1, 1, 1)];
+    const { all } = play(6, [...moves, deliverAll], byzantine);
+    expect(all('instanceDecided').slice(1)).toEqual(Array(5).fill(expect.stringMatching(/^1@\d$/)));
   });
 });
 

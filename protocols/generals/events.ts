@@ -1,5 +1,13 @@
 /** What a general reports to screens. */
-import { event, eventTable, number, optional, replica, replicas } from '../contract/events.ts';
+import {
+  event,
+  eventTable,
+  number,
+  oneOf,
+  optional,
+  replica,
+  replicas,
+} from '../contract/events.ts';
 import type { NoteOf } from '../contract/events.ts';
 import type { Instances } from '../contract/instances.ts';
 import { instanceEvents, valueField } from '../instances/events.ts';
@@ -26,6 +34,18 @@ const kinds = {
     told,
     '{who} ignores “{order}” from {from}: its round is over. Either {from} is faulty, or the network is slower than assumed',
     { once: ['instance', 'from'], rule: 'BG3' },
+  ),
+  notBegun: event(
+    'warning',
+    {
+      instance: number,
+      reason: oneOf({
+        many: 'too many orders of the commander are still open',
+        old: 'the commander has given a later order already',
+      }),
+    },
+    '{who} does not begin instance {instance} without more witnesses: {reason}',
+    { once: ['instance'], rule: 'BG9' },
   ),
   orderRefused: event(
     'warning',

@@ -13,6 +13,10 @@ export const reasons: Reasons<GeneralsNote> = {
     lesson,
     text: 'The general has already acted on the silence. The generals assume that every honest message arrives within a known time. If that is false, they may decide differently although nobody lies.',
   },
+  notBegun: {
+    lesson,
+    text: 'An honest commander gives one order after the other. A lying one could fill a lieutenant’s memory with orders, so that it forgets one that the others carry out. So a lieutenant begins only a few at a time, and further ones only if other lieutenants confirm them.',
+  },
   orderRefused: {
     lesson,
     text: 'A message names the generals who passed the order on: the commander first, its sender last, and nobody twice. Otherwise one liar could count as several generals.',

@@ -1,10 +1,11 @@
 /** One general: hands each event to its handler. */
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Event, Operation, Replica } from '../contract/replica.ts';
+import { command, onOrder } from './beginning.ts';
 import { recover } from './durable.ts';
 import type { GeneralsNote } from './events.ts';
 import type { OrderMessage } from './messages.ts';
-import { arm, command, endRound, onOrder, passOn } from './rounds.ts';
+import { arm, endRound, passOn } from './rounds.ts';
 import { commander, rules as honest, type Rules } from './rules.ts';
 import { settingOf } from './setting.ts';
 import { nextInstance, type GeneralsState, type Step } from './state.ts';
@@ -18,8 +19,15 @@ export function createReplica(
   const { isSigned, m } = settingOf(switches);
   const place = { self: voters.indexOf(self), n: voters.length, m: rules.depthFor(m) };
   const state: GeneralsState = {
-    ...{ self, voters, place, isSigned, timing },
-    ...{ instances: [], forgotten: 0, waiting: voters.map(() => []) },
+    self,
+    voters,
+    place,
+    isSigned,
+    timing,
+    instances: [],
+    forgotten: 0,
+    waiting: voters.map(() => new Map()),
+    begunOn: new Map(),
   };
   return {
     state,

@@ -2,82 +2,24 @@
 import type { ReplicaId } from '../contract/ids.ts';
 import { delayBoundOf } from '../contract/timing.ts';
 import { say } from '../kit/signed.ts';
-import { forgetting, writing } from './durable.ts';
+import { writing } from './durable.ts';
 import type { GeneralsNote } from './events.ts';
 import type { OrderMessage } from './messages.ts';
 import { commander, generalsOn, othersThan, pathsOf, valueOf } from './rules.ts';
-import type { Order, Path } from './rules.ts';
-import { generalsMax, instancesMax, roundTicks, timers } from './setting.ts';
+import type { Path } from './rules.ts';
+import { roundTicks, timers } from './setting.ts';
 import type { Instance, Step } from './state.ts';
 
-/** K11: in OM(2), a lieutenant sends another fewer than n messages for each instance. */
-const waitingMax = instancesMax * generalsMax;
-
-const note = ({ effects }: Step, told: GeneralsNote): void =>
+export const note = ({ effects }: Step, told: GeneralsNote): void =>
   void effects.push({ type: 'note', note: told });
 const idsOf = ({ state }: Step, places: readonly number[]): ReplicaId[] =>
   places.map((place) => state.voters[place] as ReplicaId);
 
-/** The commander gives an order. It keeps the rounds too, so that its next order comes after them. */
-export function command(step: Step, number: number, order: Order): void {
-  const instance = open(step, number);
-  note(step, { note: 'inputTaken', instance: number, value: order });
-  instance.heard.push({ path: '', order, chain: [] });
-  // Oral round 1 ends with the order.
-  if (!step.state.isSigned && step.state.place.m > 0) instance.round = 2;
-  save(step, instance, 0);
-}
-
-export function onOrder(step: Step, sender: number, message: OrderMessage): void {
-  const { state, rules } = step;
-  if (message.instance <= state.forgotten) return;
-  if (!rules.isPath(message.path.join(''), sender, state.place) || !isChain(step, message)) {
-    return note(step, { note: 'orderRefused', from: state.voters[sender] as ReplicaId });
-  }
-  const known = state.instances.find(({ number }) => number === message.instance);
-  if (known) return hear(step, known, message);
-  // BG7: a signature proves that the commander has begun. The word of a single lieutenant does not.
-  const queue = state.waiting[sender] as OrderMessage[];
-  if (queue.push(message) > waitingMax) queue.shift();
-  const isAbout = ({ instance }: OrderMessage): boolean => instance === message.instance;
-  const witnesses = state.waiting.filter((one) => one.some(isAbout)).length;
-  const isProved = state.isSigned || sender === commander;
-  if (!isProved && witnesses < rules.witnessesNeeded(state.place)) return;
-  const messages = state.waiting.flat().filter(isAbout);
-  state.waiting.forEach((one, i) => (state.waiting[i] = one.filter((other) => !isAbout(other))));
-  const instance = open(step, message.instance);
-  if (message.instance <= state.forgotten) return;
-  for (const one of messages) hear(step, instance, one);
-}
-
-/** BG5: each general on the path has signed this order, and the path before it. The host has checked the signatures. */
-function isChain({ state }: Step, { instance, order, path, chain }: OrderMessage): boolean {
-  if (chain.length !== (state.isSigned ? path.length : 0)) return false;
-  return chain.every(
-    ({ signer, body }, i) =>
-      signer === state.voters[path[i] as number] &&
-      body.instance === instance &&
-      body.order === order &&
-      body.before.join() === path.slice(0, i).join(),
-  );
-}
-
-/** K11: with too many instances, the lowest is forgotten. That may be the new one. */
-function open({ state, effects }: Step, number: number): Instance {
-  const { instances } = state;
-  if (instances.length === instancesMax) {
-    const lowest = instances[0] as Instance;
-    state.forgotten = Math.min(number, lowest.number);
-    effects.push({ type: 'persist', writes: forgetting(state.forgotten) });
-    if (lowest.number < number) instances.shift();
-  }
-  const instance = { number, round: 1, timer: null, heard: [], decision: null };
-  if (number > state.forgotten) instances.push(instance);
-  instances.sort((a, b) => a.number - b.number);
-  return instance;
-}
-
-function hear(step: Step, instance: Instance, { order, chain, ...message }: OrderMessage): void {
+export function hear(
+  step: Step,
+  instance: Instance,
+  { order, chain, ...message }: OrderMessage,
+): void {
   const { state, rules } = step;
   const { heard, number, round } = instance;
   const path = message.path.join('');
@@ -130,7 +72,7 @@ function decide(step: Step, instance: Instance): void {
 }
 
 /** K2: writes the instance, and then passes on what it has heard from `first` on. */
-function save(step: Step, instance: Instance, first: number): void {
+export function save(step: Step, instance: Instance, first: number): void {
   if (instance.timer === null && mayTime(step, instance)) arm(step, instance);
   step.effects.push({ type: 'persist', writes: [writing(instance)] });
   passOn(step, instance, first);
@@ -153,7 +95,8 @@ export function passOn(step: Step, { number, heard }: Instance, first: number): 
     const order = one.order ?? rules.orderOn(one.path, heard);
     const before = generalsOn(one.path);
     const own = say(self, { kind: 'ORDER', instance: number, order, before } as const);
-    const [path, chain] = [[...before, place.self], isSigned ? [...one.chain, own] : []];
+    const path = [...before, place.self];
+    const chain = isSigned ? [...one.chain, own] : [];
     const message = { type: 'ORDER', instance: number, order, path, chain } as const;
     if (to.length > 0) effects.push({ type: 'send', to, message });
   }

@@ -92,7 +92,7 @@ export function choice(heard: readonly Heard[]): Order {
 }
 
 /**
- * BG7, oral: so many lieutenants must speak of an order before a lieutenant believes that there is one. One of m + 1 is
+ * BG7, oral: so many generals must speak of an order before a lieutenant believes that there is one. One of m + 1 is
  * honest. With too few generals, all other lieutenants must do.
  */
 export const witnessesNeeded = ({ n, m }: Place): number => Math.min(m + 1, n - 2);
@@ -103,9 +103,53 @@ export const witnessesNeeded = ({ n, m }: Place): number => Math.min(m + 1, n - 
  */
 export const speakersNeeded = ({ n, m }: Place): number => n - m;
 
+/** How far a general is in one instance. */
+export interface Progress {
+  readonly number: number;
+  /** `null` while no clock runs. */
+  readonly timer: string | null;
+  readonly decision: Order | null;
+}
+
+/**
+ * BG9: so many open instances may begin on the word of the generals on `path`, who may all be liars. A loyal commander
+ * has at most two open. A loyal lieutenant passes on what its own share allows, and delays can double that.
+ */
+export const shareOf = (path: Path): number => 4 * path.length;
+
+/** The highest of these instances that is decided; 0 for none. */
+export const newestDecided = (all: readonly Progress[]): number =>
+  all.findLast(({ decision }) => decision !== null)?.number ?? 0;
+
+/** BG9: an instance that never got enough speakers stops counting when a higher one is `decided`. */
+export const isOpen = ({ number, timer }: Progress, decided: number): boolean =>
+  timer !== null || number > decided;
+
+/**
+ * BG9: a loyal commander's order comes before the clock of any higher one starts. A loyal lieutenant has passed it on
+ * before any higher one is decided.
+ */
+export function isOvertaken(number: number, path: Path, all: readonly Progress[]): boolean {
+  const higher = all.filter((one) => one.number > number);
+  const isDirect = path.length === 1;
+  return higher.some(({ timer, decision }) => decision !== null || (isDirect && timer !== null));
+}
+
+/** BG10: with the shares of BG9, fewer higher instances than these can begin before an instance ends. */
+export const instancesKept = (n: number): number => 32 * n;
+
 /** The rules that a planted bug or an exhibit may replace. */
 export const rules = {
-  ...{ depthFor, isPath, orderOn, majority, isInTime, isNews, choice },
-  ...{ witnessesNeeded, speakersNeeded },
+  depthFor,
+  isPath,
+  orderOn,
+  majority,
+  isInTime,
+  isNews,
+  choice,
+  witnessesNeeded,
+  speakersNeeded,
+  shareOf,
+  instancesKept,
 };
 export type Rules = typeof rules;

@@ -2,15 +2,13 @@
 import type { Ticks } from '../contract/replica.ts';
 import type { Switch } from '../contract/switches.ts';
 import { delayBoundOf, type Timing } from '../contract/timing.ts';
+import { instancesKept } from './rules.ts';
 
 /** BG8: one digit names a general, and OM(2) has 65 paths for each of so many. */
 export const generalsMax = 10;
 
-/** K11: a general keeps so many instances. An honest commander has at most two open. */
-export const instancesMax = 16;
-
-/** A round takes the first of these timers that is free. */
-export const timers = Array.from({ length: instancesMax }, (_, i) =>
+/** A round takes the first of these timers that is free. A general begins an instance before it forgets one. */
+export const timers = Array.from({ length: instancesKept(generalsMax) + 1 }, (_, i) =>
   i === 0 ? 'round' : `round-${i + 1}`,
 );
 

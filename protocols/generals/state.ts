@@ -4,7 +4,7 @@ import type { Effect } from '../contract/replica.ts';
 import type { Timing } from '../contract/timing.ts';
 import type { GeneralsNote } from './events.ts';
 import type { OrderMessage } from './messages.ts';
-import type { Heard, Order, Place, Rules } from './rules.ts';
+import type { Heard, Order, Path, Place, Rules } from './rules.ts';
 
 /** One order of the commander, and all talk about it. It is durable as a whole. */
 export interface Instance {
@@ -19,18 +19,23 @@ export interface Instance {
   decision: Order | null;
 }
 
+/** By instance: the messages of one sender, at most one for each path. */
+export type Waiting = Map<number, readonly OrderMessage[]>;
+
 export interface GeneralsState {
   readonly self: ReplicaId;
   readonly voters: readonly ReplicaId[];
   readonly place: Place;
   readonly isSigned: boolean;
   readonly timing: Timing;
-  /** By rising number, at most `instancesMax`. */
+  /** By rising number, at most `instancesKept`. */
   readonly instances: Instance[];
   /** The instances up to this one are forgotten, and their messages ignored. */
   forgotten: number;
-  /** By the sender's place: oral messages about instances that this general does not believe in yet (BG7). */
-  readonly waiting: OrderMessage[][];
+  /** By the sender's place: oral messages about instances that this general has not begun (BG7). */
+  readonly waiting: readonly Waiting[];
+  /** By instance: the path whose share it took (BG9). Not durable, so a restart frees all shares. */
+  readonly begunOn: Map<number, Path>;
 }
 
 /** What a handler works with. */

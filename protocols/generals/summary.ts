@@ -9,7 +9,7 @@ import type { MessageSummary, ReplicaSummary } from '../contract/summary.ts';
 import { delayBoundOf } from '../contract/timing.ts';
 import { wordFor } from './events.ts';
 import { roundsMax, type OrderMessage } from './messages.ts';
-import { commander, generalsOn, pathsOf } from './rules.ts';
+import { commander, generalsOn, newestDecided, pathsOf } from './rules.ts';
 import { generalsMax, messagesIn } from './setting.ts';
 import { nextInstance, type GeneralsState, type Instance } from './state.ts';
 
@@ -28,7 +28,9 @@ export const detailOf = (summary: ReplicaSummary | null): GeneralsDetail =>
   (summary?.detail as GeneralsDetail | undefined) ?? { delayTicks: 0, instance: 0, heard: [] };
 
 const resultOf = ({ number, heard, decision, round }: Instance) => ({
-  ...{ instance: number, decision, phase: round },
+  instance: number,
+  decision,
+  phase: round,
   input: heard.find(({ path }) => path === '')?.order ?? null,
 });
 
@@ -47,12 +49,19 @@ export function summarize(state: Readonly<GeneralsState>): ReplicaSummary {
     .map((path) => generalsOn(path).at(-1));
   const waitsFor = voters.filter((_, i) => missing.includes(i));
   const wantsInput = nextInstance(state) !== null;
-  const decided = instances.findLast(({ decision }) => decision !== null)?.number ?? 0;
+  const decided = newestDecided(instances);
   const heard = newest?.heard.map(({ path, order }) => ({ path, order })) ?? [];
   return {
     role: place.self === commander ? 'leader' : 'follower',
-    ...{ term: newest?.round ?? 0, leader: voters[commander] ?? null, votedFor: null, votes: [] },
-    ...{ commitIndex: decided, lastIndex: decided, log: [], match: {}, snapshotIndex: 0 },
+    term: newest?.round ?? 0,
+    leader: voters[commander] ?? null,
+    votedFor: null,
+    votes: [],
+    commitIndex: decided,
+    lastIndex: decided,
+    log: [],
+    match: {},
+    snapshotIndex: 0,
     configuration: { voters, votersOld: [], learners: [] },
     assumptionBroken: null,
     instances: {
@@ -65,7 +74,9 @@ export function summarize(state: Readonly<GeneralsState>): ReplicaSummary {
 
 export const summarizeMessage = ({ order, path }: OrderMessage): MessageSummary => ({
   name: wordFor(order).toUpperCase(),
-  ...{ term: path.length, shape: 'request', heavy: true },
+  term: path.length,
+  shape: 'request',
+  heavy: true,
 });
 
 const upTo = (rounds: number) => (n: number) =>

@@ -107,12 +107,20 @@ export const mistakes: readonly Mistake[] = [
     replaced: { speakersNeeded: () => 0 },
     shownBy: [4, lie(ana, 'GL4', { to: [] }), slow(ana, eva, 3_000), slow(ana, ida, 3_000)],
   },
+  {
+    name: 'begins-every-order',
+    title: 'A lieutenant begins every order of the commander, and forgets the lowest of 16',
+    seenIn: 'Synod itself, before BG9',
+    replaced: { shareOf: () => Infinity, instancesKept: () => 16 },
+    shownBy: [4, lie(ana, 'GL9', { to: [ida] })],
+  },
 ];
 
 export const bugs = mistakes.map(({ replaced, shownBy, ...mistake }): GeneralsBug => {
   const [nodes, ...lies] = shownBy;
   return {
-    ...{ ...mistake, breaks: 'safety' },
+    ...mistake,
+    breaks: 'safety',
     scripts: [attackWith(mistake.title, nodes, [...(mistake.switches ?? [])], lies)],
     create: (context) => createReplica(context, { ...rules, ...replaced }),
   };

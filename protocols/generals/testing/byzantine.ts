@@ -3,7 +3,7 @@ import { accomplicesOf, audiences, editSends, halfOf, send } from '../../byzanti
 import { victimsOf } from '../../byzantine/edits.ts';
 import { pace } from '../../byzantine/pace.ts';
 import { silence } from '../../byzantine/silence.ts';
-import type { BehaviourKind, LiarsRoom } from '../../checking/behaviour.ts';
+import type { Behaviour, BehaviourKind, LiarContext, LiarsRoom } from '../../checking/behaviour.ts';
 import type { ReplicaId } from '../../contract/ids.ts';
 import { otherThan } from '../../contract/instances.ts';
 import type { Effect } from '../../contract/replica.ts';
@@ -36,7 +36,7 @@ const opposite = (message: OrderMessage, self: ReplicaId): OrderMessage =>
 const outcome = (within: string) => (room: LiarsRoom) =>
   room.liars <= room.f
     ? within
-    : 'These generals are too few for so many liars: honest ones may act differently, or disobey.';
+    : 'These generals are too few for so many liars: honest ones may act differently, disobey, or never decide.';
 
 const twoOrders: Kind['begin'] = (behaviour, liar) => {
   const [victims, accomplices] = [halfOf(behaviour, liar), accomplicesOf(behaviour, liar)];
@@ -67,6 +67,18 @@ const together: Kind['begin'] = (behaviour, liar) => {
     return send(known?.[0]?.order === message.order ? to : some, message);
   });
 };
+
+/** The marked generals, or else the last m lieutenants: so few that the others outvote their silence. */
+function ignoredBy(
+  behaviour: Behaviour,
+  liar: LiarContext<OrderMessage, GeneralsState, GeneralsNote>,
+): ReplicaId[] {
+  const victims = victimsOf(behaviour, liar);
+  const { n, m } = liar.state.place;
+  return behaviour.to === null ? victims.slice(-Math.min(m, n - 2)) : victims;
+}
+
+const furtherOrders = 20;
 
 const lateTimer = 'byzantine late';
 
@@ -107,15 +119,18 @@ const own: readonly Kind[] = [
   {
     id: 'GL3',
     title: 'Speak only to some',
-    forecast: outcome('The others learn it from those who heard you. All still do the same.'),
+    forecast: (room) =>
+      outcome(
+        `Those you mark hear nothing from you. The lieutenants compare what they heard, and all do the same. But as the commander you must reach ${room.f + 1} lieutenants who pass it on, or one with signed orders. Otherwise nobody decides.`,
+      )(room),
     convictedBy: [],
-    begin: (behaviour, liar) => editSends(halfOf(behaviour, liar), () => []),
+    begin: (behaviour, liar) => editSends(ignoredBy(behaviour, liar), () => []),
   },
   {
     id: 'GL4',
     title: 'Say nothing',
     forecast: outcome(
-      'A silent lieutenant changes nothing. With a silent commander, nobody begins.',
+      'A silent lieutenant changes nothing. If the commander is silent to all, nobody begins.',
     ),
     convictedBy: [],
     begin: (behaviour, liar) => editSends(victimsOf(behaviour, liar), () => []),
@@ -130,7 +145,9 @@ const own: readonly Kind[] = [
   {
     id: 'GL6',
     title: 'Speak of the next order before it is given',
-    forecast: outcome('One lieutenant cannot start the clocks of the others.'),
+    forecast: outcome(
+      'One lieutenant cannot start the clocks of the others. The commander can: then all carry out that order early, or none does.',
+    ),
     convictedBy: ['E1'],
     begin: (behaviour, liar) =>
       editSends(halfOf(behaviour, liar), (message, to) => {
@@ -157,6 +174,22 @@ const own: readonly Kind[] = [
         const statement = say(self, { kind: 'ORDER', instance, order, before: [] } as const);
         const chain = state.isSigned ? [statement] : [];
         return send(to, { ...message, order, path: [state.place.self], chain });
+      }),
+  },
+  {
+    id: 'GL9',
+    title: `As the commander, first give some the next ${furtherOrders} orders`,
+    forecast: outcome(
+      'A lieutenant begins only a few orders on your word alone. Each order is carried out by all, or by none.',
+    ),
+    convictedBy: ['E1'],
+    begin: (behaviour, liar) =>
+      editSends(halfOf(behaviour, liar).slice(0, behaviour.to?.length ?? 1), (message, to) => {
+        if (message.path.length > 1) return send(to, message);
+        const further = Array.from({ length: furtherOrders }, (_, i) =>
+          changed(message, liar.self, { instance: message.instance + 1 + i }),
+        );
+        return [...further, message].flatMap((one): Effects => send(to, one));
       }),
   },
 ];

@@ -9,7 +9,10 @@ import { GeneralsInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 
 export const generalsHarness = harnessOf(generals, {
-  ...{ bugs, scenarios, behaviours, cards },
+  bugs,
+  scenarios,
+  behaviours,
+  cards,
   milestoneOf: (note) => milestoneOf(note),
   messageNames: ['ATTACK', 'RETREAT'],
   plots: [['GL5'], ['GL5', 'GL7'], ['GL1', 'GL7'], ['GL1', 'GL2', 'GL3']],

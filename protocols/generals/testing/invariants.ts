@@ -1,4 +1,4 @@
-/** BGI1 to BGI5, checked from outside. A general who has ever lied, crashed or slept is not loyal. */
+/** BGI1 to BGI6, checked from outside. A general who has ever lied, crashed or slept is not loyal. */
 import type { Checker, DiskOf, Violation } from '../../checking/checker.ts';
 import type { ReplicaId } from '../../contract/ids.ts';
 import type { Effect, Event } from '../../contract/replica.ts';
@@ -7,6 +7,7 @@ import { wordFor, type GeneralsNote } from '../events.ts';
 import type { OrderMessage } from '../messages.ts';
 import { commander, valueOf, type Order, type Place } from '../rules.ts';
 import type { GeneralsState, Instance } from '../state.ts';
+import { Endings } from './endings.ts';
 
 type Effects = readonly Effect<OrderMessage, GeneralsNote>[];
 
@@ -23,6 +24,7 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
   readonly #decided = new Map<number, Decided[]>();
   /** What each has sent: its instance, path and order. */
   readonly #sent = new Set<string>();
+  readonly #endings = new Endings(this.#faulty);
 
   constructor(diskOf: DiskOf) {
     this.#diskOf = diskOf;
@@ -41,13 +43,17 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
       const instance = instances.find(({ number }) => number === note.instance) as Instance;
       yield* this.#checkDecision(state, instance);
     }
+    yield* this.#endings.check(state, effects, event);
   }
 
   /** K2 */
   *checkSent(self: ReplicaId, effect: Effects[number]): Iterable<Violation> {
     if (effect.type !== 'send') return;
     const { instance, path } = effect.message;
-    const kept = this.#diskOf(self).get(keyOf(instance)) as Instance | undefined;
+    const disk = this.#diskOf(self);
+    // The same write may also have forgotten the instance.
+    if (instance <= ((disk.get('forgotten') as number | undefined) ?? 0)) return;
+    const kept = disk.get(keyOf(instance)) as Instance | undefined;
     if (kept?.heard.some((one) => one.path === path.slice(0, -1).join(''))) return;
     yield { id: 'K2', text: `${self} passes on an order that is not on its disk` };
   }

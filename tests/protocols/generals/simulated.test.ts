@@ -7,7 +7,8 @@ import { profiles } from '#protocols/contract/timing.ts';
 import type { OrderMessage } from '#protocols/generals/messages.ts';
 import { generals } from '#protocols/generals/protocol.ts';
 import { createReplica } from '#protocols/generals/replica.ts';
-import { instancesMax } from '#protocols/generals/setting.ts';
+import { instancesKept } from '#protocols/generals/rules.ts';
+import type { GeneralsState } from '#protocols/generals/state.ts';
 import * as schedules from '#protocols/generals/testing/schedules.ts';
 import { say } from '#protocols/kit/signed.ts';
 import { playbackOf } from '#lib/simulator/playback.ts';
@@ -69,6 +70,51 @@ test.each<[string, Script, (string | undefined)[]]>([
   expect(await endOf(script)).toEqual(expected);
 });
 
+describe('the cards', () => {
+  const rooms: [number, string[]][] = [
+    [4, []],
+    [5, []],
+    [7, ['two-liars']],
+    [3, ['signed']],
+    [4, ['signed', 'two-liars']],
+  ];
+
+  /** The first decisions of the honest lieutenants, without repetitions. */
+  function decisionsWith(n: number, switches: string[], liar: number, ...lies: Action[]) {
+    const playback = playbackOf(attackWith('', n, switches, lies), harness);
+    const { simulation } = playback;
+    simulation.start();
+    while (playback.next < Infinity) playback.runNext();
+    expect(simulation.watch.violation).toBeNull();
+    const honest = simulation.machines.filter((_, i) => i !== ana && i !== liar);
+    const firsts = honest.map(({ state }) => (state as GeneralsState).instances[0]);
+    return [...new Set(firsts.map((one) => (one?.number === 1 ? one.decision : null)))];
+  }
+
+  test.each(harness.cards)(
+    '%s, with nobody marked: all do the same, and obey if they can',
+    (id) => {
+      const ofCommander = { GL1: [[0], [1]], GL4: [[null]], GL5: [[0], [1]], GL7: [[0], [1]] }[id];
+      for (const [n, switches] of rooms) {
+        expect(decisionsWith(n, switches, ben, lie(ben, id))).toEqual([1]);
+        expect(ofCommander ?? [[1]]).toContainEqual(decisionsWith(n, switches, ana, lie(ana, id)));
+      }
+    },
+  );
+
+  test.each(rooms)('[GL3] of %i with %j, all decide if the card says so', (n, switches) => {
+    const f = harness.liarsTolerated(n, switches);
+    const card = harness.behaviours.find(({ id }) => id === 'GL3');
+    expect(card?.forecast({ n, f, liars: 1 })).toContain(`reach ${f + 1} lieutenants`);
+    const needed = switches.includes('signed') ? 1 : f + 1;
+    for (let told = 0; told < n; told++) {
+      const to = Array.from({ length: n - 1 - told }, (_, i) => i + 1);
+      const decisions = decisionsWith(n, switches, ana, lie(ana, 'GL3', { to }));
+      expect(told < needed ? [[null]] : [[0], [1]]).toContainEqual(decisions);
+    }
+  });
+});
+
 test('[K2] generals who all crash in round 2 repeat their words, and decide', async () => {
   const all = [ana, ben, eva, ida];
   const crashed = andThen(honest, 250, ...all.map(crash), { type: 'dropAll' });
@@ -105,6 +151,7 @@ test.each([
   [3, ['signed']],
   [4, ['signed', 'two-liars']],
 ])('[V1] %i generals with %j keep their invariants in random runs', (nodes, switches) => {
+  let decided = 0;
   for (let seed = 1; seed <= 12; seed++) {
     const mode = seed % 2 ? 'safety' : 'liveness';
     const told = {
@@ -115,39 +162,40 @@ test.each([
       eventsMax: 50 * nodes,
       liars: 'tolerated',
     } as const;
-    expect(runSeed({ harness }, told).violation).toBeNull();
+    const { violation, commits } = runSeed({ harness }, told);
+    expect(violation).toBeNull();
+    decided += commits;
   }
+  expect(decided).toBeGreaterThanOrEqual(12);
 });
 
 test.each([
   [4, [], 1],
   [7, ['two-liars'], 2],
   [4, ['signed', 'two-liars'], 2],
-])(
-  '[BG7] %i generals with %j all decide alike, or none does, if links take up to Δ',
-  (n, switches, m) => {
-    const all = Array.from({ length: n }, (_, i) => i);
-    for (let seed = 1; seed <= 160 / n; seed++) {
-      const random = new Random(seed, 'links');
-      const some = () => ({ to: all.filter(() => random.chance(500)) });
-      const lies = all
-        .slice(0, m)
-        .flatMap((liar) => ['GL1', 'GL2', 'GL7', 'GL7'].map((what) => lie(liar, what, some())));
-      // Every link takes 100 ms, or 490 of the 500 that are assumed.
-      const faults = { delay: 390, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
-      const links = all.map((machine): Action => {
-        return { type: 'link', machine, peers: some().to, cut: null, faults };
-      });
-      const script = attackWith('', n, switches, [...lies, ...links]);
-      const playback = playbackOf({ ...script, world: { ...script.world, seed } }, harness);
-      const { simulation } = playback;
-      simulation.start();
-      while (playback.next < 60_000) playback.runNext();
-      const ends = all.slice(m).map((i) => simulation.summary(i)?.instances?.past[0]?.decision);
-      expect([simulation.watch.violation, new Set(ends).size]).toEqual([null, 1]);
-    }
-  },
-);
+])('[BG7] %i generals with %j all decide alike if links take up to Δ', (n, switches, m) => {
+  const all = Array.from({ length: n }, (_, i) => i);
+  for (let seed = 1; seed <= 160 / n; seed++) {
+    const random = new Random(seed, 'links');
+    const some = () => ({ to: all.filter(() => random.chance(500)) });
+    const lies = all
+      .slice(0, m)
+      .flatMap((liar) => ['GL1', 'GL2', 'GL7'].map((what) => lie(liar, what, some())));
+    // Every link takes 100 ms, or 490 of the 500 that are assumed.
+    const faults = { delay: 390, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
+    const links = all.map((machine): Action => {
+      return { type: 'link', machine, peers: some().to, cut: null, faults };
+    });
+    const script = attackWith('', n, switches, [...lies, ...links]);
+    const playback = playbackOf({ ...script, world: { ...script.world, seed } }, harness);
+    const { simulation } = playback;
+    simulation.start();
+    while (playback.next < 60_000) playback.runNext();
+    const ends = all.slice(m).map((i) => simulation.summary(i)?.instances?.past[0]?.decision);
+    expect(simulation.watch.violation).toBeNull();
+    expect([[0], [1]]).toContainEqual([...new Set(ends)]);
+  }
+});
 
 describe('a lieutenant', () => {
   const lieutenant = (switches: string[] = []) =>
@@ -197,13 +245,13 @@ describe('a lieutenant', () => {
     const random = new Random(1, 'flood');
     for (let i = 0; i < 6_000; i++) {
       const path = [0, ...random.shuffle([2, 3, 4, 5, 6]).slice(0, random.between(0, 2))];
-      const instance = random.between(1, random.pick([40, 2 ** 30]));
+      const instance = random.between(1, i < 3_000 ? 400 : 2 ** 30);
       notesOn(general, path.at(-1) as number, oral(path, instance));
       if (i % 5 === 0) general.step({ type: 'timeout', timer: random.pick(['round', 'round-2']) });
     }
     const { instances, waiting } = general.state;
-    expect(instances).toHaveLength(instancesMax);
-    expect(Math.max(...waiting.map(({ length }) => length))).toBeLessThanOrEqual(160);
+    expect(instances).toHaveLength(instancesKept(7));
+    expect(Math.max(...waiting.map(({ size }) => size))).toBe(instancesKept(7));
     v.parse(summarySchema(generals.detail), generals.summarize(general.state));
   });
 });

@@ -83,8 +83,10 @@ export const limits = {
   newViewsAnsweredMax: 2,
   /** How often a Paxos acceptor reports its large vote in one slot to one replica in that time. */
   votesReportedMax: 3,
-  /** Messages with blocks that a HotStuff replica is sent in that time: all kept blocks, unless they are large. */
-  blockMessagesAnsweredMax: 32,
+  /** Batches, blocks and pieces that a protocol for liars sends one replica in that time, however it varies its questions. */
+  answerBytesMax: 1_572_864,
+  /** Slots whose decisions answer one question: so many that a replica with a slow link gains on the others. */
+  slotsPerAnswerMax: 256,
   /** Unexecuted requests that a PBFT or HotStuff replica keeps. Above this clients are told to retry later. */
   requestsWaitingMax: 16_384,
   /** The part of those places that one member may fill, of all that the others leave free: 2,048 if it is alone. */

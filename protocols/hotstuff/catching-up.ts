@@ -1,6 +1,15 @@
 /** How a replica that fell behind catches up: by the blocks that it lacks, or by a whole state. */
-import { mayAnswer } from '../kit/answers.ts';
+import { hasHadEnough, mayAnswer, sendAnswer } from '../kit/answers.ts';
 import { listBytesMax } from '../kit/batches.ts';
+import {
+  beginDownload,
+  downloaded,
+  firstWanted,
+  givePieces,
+  nextWanted,
+  type Pieces,
+  takePiece,
+} from '../kit/certified-state.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import { statementBytesMax, bytesOfBatch } from '../kit/signed-batch.ts';
@@ -17,7 +26,7 @@ import type {
 } from './messages.ts';
 import { addBlock, isOfPhase, onCertified } from './ordering.ts';
 import { armFetch, disarmFetch } from './pacemaker.ts';
-import { snapshotFrom, type Snapshot, parseState } from './setting.ts';
+import { type Snapshot, parseState } from './setting.ts';
 import {
   type HotStuff,
   send,
@@ -29,7 +38,7 @@ import {
   missingIn,
 } from './state.ts';
 
-// C15: if a replica's missing blocks are deleted, it fetches a state in pieces from one that vouched for it.
+// C15: if a replica's missing blocks are deleted, it fetches a state in pieces (`kit/certified-state.ts`).
 
 /**
  * Offers a state instead of the deleted blocks above height `above`. The state is kept long enough to be fetched:
@@ -41,59 +50,37 @@ export function sayStable(hotStuff: HotStuff, to: ReplicaId, above: number): voi
   if (!shown || !mayAnswer(hotStuff, to, `stable ${shown.height}`)) return;
   state.lent ??= shown;
   const { block, certificate } = shown;
-  send(hotStuff, [to], { type: 'STABLE', block, certificate });
+  sendAnswer<HotStuffMessage>(hotStuff, to, { type: 'STABLE', block, certificate });
 }
 
-/** Accepts only a state that a quorum voted for and that is ahead of this replica. */
+/** Accepts the state that the helper offers if a quorum voted for it and it is ahead of this replica. */
 export function onStable(
   hotStuff: HotStuff,
   from: ReplicaId,
   { block, certificate }: Extract<HotStuffMessage, { type: 'STABLE' }>,
 ): void {
   const { state, rules } = hotStuff;
+  const { fetching, helper, incoming, committed } = state;
   const { checkpoint } = block;
-  if (!state.fetching || !checkpoint) return;
-  if (checkpoint.height <= Math.max(state.committed.height, state.incoming?.height ?? 0)) return;
+  if (!fetching || from !== helper || !checkpoint) return;
+  const { height } = checkpoint;
+  if (height <= Math.max(committed.height, incoming?.height ?? 0)) return;
   const isProven =
     certificate.block === digestOf(block, state.setting) &&
     isOfPhase(hotStuff, certificate, rules.phases[0]);
-  if (!isProven) return note(hotStuff, { note: 'stateRefused', height: checkpoint.height, from });
-  // If the sender is honest, it has this state. The others may only have a later one.
-  state.helper = from;
-  state.incoming = {
-    ...checkpoint,
-    block,
-    certificate,
-    pieceDigests: null,
-    pieces: new Map(),
-    asked: 0,
-  };
-  note(hotStuff, { note: 'stateFetched', height: checkpoint.height, from });
-  ask(hotStuff, state.incoming);
+  if (!isProven) return note(hotStuff, { note: 'stateRefused', height, from });
+  // A liar that offers one state after another would keep this replica from ever finishing one.
+  if (incoming?.isOfHelper) return onFetchTimeout(hotStuff);
+  state.incoming = { ...checkpoint, block, certificate, download: null, isOfHelper: true };
+  note(hotStuff, { note: 'stateFetched', height, from });
+  askForState(hotStuff, state.incoming);
 }
 
-/** The timer expired without a useful answer. */
-export function turnToAnother(hotStuff: HotStuff, incoming: Incoming): void {
-  findHelper(hotStuff.state, incoming.certificate, true);
-  incoming.asked = 0;
-  ask(hotStuff, incoming);
-}
-
-/** Asks for the list of digests, or for the next pieces. */
-function ask(
-  hotStuff: HotStuff,
-  incoming: Incoming,
-  count: number = limits.chunksInFlightMax,
-): void {
-  const { height, pieceDigests, pieces } = incoming;
+/** Asks for the first missing pieces, or for the list of pieces if that is missing. */
+function askForState(hotStuff: HotStuff, { height, download }: Incoming): void {
+  const pieces = download ? firstWanted(download) : [];
+  send(hotStuff, [hotStuff.state.helper], { type: 'FETCH-STATE', height, pieces });
   armFetch(hotStuff);
-  const wanted: number[] = [];
-  while (pieceDigests && wanted.length < count && incoming.asked < pieceDigests.length) {
-    const piece = incoming.asked++;
-    if (!pieces.has(piece)) wanted.push(piece);
-  }
-  if (pieceDigests && wanted.length === 0) return;
-  send(hotStuff, [hotStuff.state.helper], { type: 'FETCH-STATE', height, pieces: wanted });
 }
 
 /** Sends what is asked for, or offers the state that it has instead. */
@@ -102,69 +89,62 @@ export function onFetchState(
   from: ReplicaId,
   { height, pieces }: FetchState,
 ): void {
-  const { lent, stable, snapshots } = hotStuff.state;
-  const shown = [lent, stable].find((held) => held?.height === height);
-  const held = shown?.snapshot ?? snapshots.get(height);
-  if (!held) return sayStable(hotStuff, from, height);
+  const { state } = hotStuff;
+  const shown = [state.lent, state.stable].find((held) => held?.height === height);
+  if (!shown) return sayStable(hotStuff, from, height);
+  state.lent ??= shown;
+  const { snapshot } = shown;
   if (pieces.length === 0 && mayAnswer(hotStuff, from, `pieces ${height}`)) {
-    send(hotStuff, [from], { type: 'STATE', height, pieces: held.pieceDigests });
+    const list: StatePieces = { type: 'STATE', height, pieces: snapshot.pieceDigests };
+    sendAnswer(hotStuff, from, list);
   }
-  for (const piece of pieces) {
-    const data = held.pieces[piece];
-    if (data === undefined || !mayAnswer(hotStuff, from, `piece ${height} ${piece}`)) continue;
-    send(hotStuff, [from], { type: 'DATA', height, piece, data });
-  }
+  const messageOf = (piece: number, data: string): StateData => {
+    return { type: 'DATA', height, piece, data };
+  };
+  givePieces(hotStuff, { by: from, checkpoint: height, wanted: pieces }, snapshot, messageOf);
 }
 
-/** The list must have the digest that a quorum vouched for. */
+/** Any replica may send the list: it must have the digest that a quorum vouched for. */
 export function onStatePieces(
   hotStuff: HotStuff,
   from: ReplicaId,
   { height, pieces }: StatePieces,
 ): void {
-  const { state, rules } = hotStuff;
-  const { incoming, helper } = state;
-  if (incoming?.height !== height || helper !== from || incoming.pieceDigests) return;
-  if (!rules.isVouchedFor(pieces, incoming))
-    return note(hotStuff, { note: 'stateRefused', height, from });
-  incoming.pieceDigests = pieces;
-  ask(hotStuff, incoming);
-}
-
-export function onStateData(
-  hotStuff: HotStuff,
-  from: ReplicaId,
-  { height, piece, data }: StateData,
-): void {
-  const { incoming, helper } = hotStuff.state;
-  if (incoming?.height !== height || helper !== from) return;
-  const { pieceDigests, pieces } = incoming;
-  const digest = pieceDigests?.[piece];
-  if (!pieceDigests || digest === undefined || pieces.has(piece)) return;
-  if (!hotStuff.rules.isPiece(data, digest)) {
+  const { incoming, stable } = hotStuff.state;
+  if (incoming?.height !== height || incoming.download) return;
+  if (!hotStuff.rules.isVouchedFor(pieces, incoming)) {
     return note(hotStuff, { note: 'stateRefused', height, from });
   }
-  pieces.set(piece, data);
-  if (pieces.size < pieceDigests.length) return ask(hotStuff, incoming, 1);
-  install(
-    hotStuff,
-    incoming,
-    pieceDigests.map((_, i) => pieces.get(i) ?? ''),
-  );
+  incoming.download = beginDownload(pieces, [stable?.snapshot]);
+  askForState(hotStuff, incoming);
+}
+
+/** Any replica may send a piece: the digest shows whether it is right. */
+export function onStateData(hotStuff: HotStuff, from: ReplicaId, message: StateData): void {
+  const { incoming, helper } = hotStuff.state;
+  const { height } = message;
+  if (incoming?.height !== height || !incoming.download) return;
+  const result = takePiece(incoming.download, message, hotStuff.rules);
+  if (result === 'false') note(hotStuff, { note: 'stateRefused', height, from });
+  if (result !== 'taken') return;
+  const whole = downloaded(incoming.download);
+  if (whole) return install(hotStuff, incoming, whole);
+  const pieces = nextWanted(incoming.download);
+  if (pieces.length > 0) send(hotStuff, [helper], { type: 'FETCH-STATE', height, pieces });
+  armFetch(hotStuff);
 }
 
 /**
  * Installs everything in one step, on the disk too. After an earlier crash the old state is intact, and fetching starts
  * again.
  */
-function install(hotStuff: HotStuff, incoming: Incoming, pieces: readonly string[]): void {
+function install(hotStuff: HotStuff, incoming: Incoming, whole: Pieces): void {
   const { state, effects } = hotStuff;
   const { height, block, certificate, digest } = incoming;
   state.incoming = null;
   state.fetching = null;
-  if (height <= state.committed.height) return;
-  const snapshot = snapshotFrom(height, pieces);
-  if (!restoreState(hotStuff, snapshot)) return;
+  const snapshot = { height, digest, ...whole };
+  if (height <= state.committed.height || !restoreState(hotStuff, snapshot)) return;
   const stable: StableCheckpoint = { height, digest, block, certificate, snapshot };
   makeStable(hotStuff, stable);
   effects.push({ type: 'persist', writes: installWrites(stable) });
@@ -235,9 +215,15 @@ function askForBlocks(hotStuff: HotStuff, above: number, failures = 0): void {
  * from a lower height.
  */
 export function onFetchTimeout(hotStuff: HotStuff): void {
-  const { incoming, fetching, committed } = hotStuff.state;
-  if (incoming) return turnToAnother(hotStuff, incoming);
+  const { state } = hotStuff;
+  const { incoming, fetching, committed } = state;
   if (!fetching) return;
+  if (incoming) {
+    fetching.failures++;
+    incoming.isOfHelper = false;
+    findHelper(state, incoming.certificate, true);
+    return askForState(hotStuff, incoming);
+  }
   const { above, failures } = fetching;
   const lower = above - Math.floor(2 ** (failures - 1));
   askForBlocks(hotStuff, Math.max(committed.height, lower), failures + 1);
@@ -250,13 +236,13 @@ export function onFetch(
   { block, above }: Extract<HotStuffMessage, { type: 'FETCH' }>,
 ): void {
   const { state } = hotStuff;
+  if (hasHadEnough(hotStuff, from)) return;
   const path: { readonly digest: string; readonly block: Block }[] = [];
   let node: Node | null = state.nodes.get(block) ?? null;
   for (; node?.block && node.height > above; node = node.parent) {
     path.push({ digest: node.digest, block: node.block });
   }
   if (path.at(-1)?.block.height !== above + 1) return sayStable(hotStuff, from, above);
-  if (!mayAnswer(hotStuff, from, 'blocks', limits.blockMessagesAnsweredMax)) return;
   const blocks: Block[] = [];
   let lastQC: Certificate | null = null;
   // There is room for one block at least, since none has a larger batch than `batchSchema` lets through.
@@ -270,7 +256,8 @@ export function onFetch(
     }
     blocks.push(next);
   }
-  if (blocks.length > 0) send(hotStuff, [from], { type: 'BLOCKS', blocks, lastQC });
+  if (blocks.length === 0) return;
+  sendAnswer<HotStuffMessage>(hotStuff, from, { type: 'BLOCKS', blocks, lastQC });
 }
 
 /**

@@ -1,6 +1,7 @@
 /** When views begin and end. */
 import { answersTimer, mayAnswer } from '../kit/answers.ts';
 import type { ReplicaId } from '../contract/ids.ts';
+import { patienceAfter } from '../kit/certified-state.ts';
 import { say } from '../kit/signed.ts';
 import { sayCountable } from './certificates.ts';
 import { leaderKnown, learnSync, learnTimeouts, onVote } from './ordering.ts';
@@ -84,8 +85,9 @@ function laggards({ self, setting, positions }: HotStuffState): ReplicaId[] {
   return setting.voters.filter((id) => (positions.get(id) ?? 0) < heard);
 }
 
-export function armFetch({ effects, context }: HotStuff): void {
-  const ticks = Math.ceil(context.timing.electionTicksMin / 2);
+export function armFetch({ state, effects, context }: HotStuff): void {
+  const patience = patienceAfter(state.fetching?.failures ?? 0, state.setting.voters);
+  const ticks = Math.ceil(context.timing.electionTicksMin / 2) * patience;
   effects.push({ type: 'setTimer', timer: timers.fetch, ticksMin: ticks, ticksMax: ticks });
 }
 

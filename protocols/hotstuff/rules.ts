@@ -4,7 +4,6 @@
  * README. What a replica votes for, locks and commits is in `chained.ts`, `jolteon.ts` and `basic.ts`.
  */
 import type { ClientRequest } from '../contract/client.ts';
-import { sha256Hex } from '../kit/digest.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import { faultsTolerated } from '../contract/quorum.ts';
@@ -352,10 +351,7 @@ export function isVouchedFor(
   return stateDigest(pieceDigests) === digest;
 }
 
-/** C15: `data` is the piece that has this digest. */
-export function isPiece(data: string, digest: string): boolean {
-  return sha256Hex(data) === digest;
-}
+export { isPiece } from '../kit/certified-state.ts';
 
 /**
  * C14: from which height on blocks are kept, never above the committed one. K below the stable checkpoint, so that a

@@ -7,9 +7,10 @@ import type { Switch } from '../contract/switches.ts';
 import type { Rotation } from './chained.ts';
 import * as v from 'valibot';
 import { integerSchema } from '../contract/client.ts';
+import { cutIntoPieces, type Pieces, withDigests } from '../kit/certified-state.ts';
 import { digestSchema, sha256Hex } from '../kit/digest.ts';
 import { serviceCheckpointSchema, type Service } from '../contract/service.ts';
-import { slicesOf, parseSlices } from '../kit/slices.ts';
+import { parseSlices } from '../kit/slices.ts';
 import type { Node } from './certificates.ts';
 
 // What an epoch of HotStuff may turn on: who leads which view (C28), and the form of certificates.
@@ -117,13 +118,11 @@ const stateSchema = v.strictObject({
 
 type CheckpointState = v.InferOutput<typeof stateSchema>;
 
-/** A state in pieces, each of which fits a message and a record. */
-export interface Snapshot {
+/** The state after the block at `height`. */
+export interface Snapshot extends Pieces {
   readonly height: number;
   /** What blocks name: {@link stateDigest} of the pieces' digests. */
   readonly digest: string;
-  readonly pieces: readonly string[];
-  readonly pieceDigests: readonly string[];
 }
 
 export function stateDigest(pieceDigests: readonly string[]): string {
@@ -142,12 +141,12 @@ export function snapshotOf(node: Node, index: number, service: Service): Snapsho
     index,
     service: service.checkpoint(),
   };
-  return snapshotFrom(height, slicesOf(JSON.stringify(state), limits.chunkCharactersMax));
+  return snapshotFrom(height, cutIntoPieces(state));
 }
 
 export function snapshotFrom(height: number, pieces: readonly string[]): Snapshot {
-  const pieceDigests = pieces.map(sha256Hex);
-  return { height, digest: stateDigest(pieceDigests), pieces, pieceDigests };
+  const held = withDigests(pieces);
+  return { height, digest: stateDigest(held.pieceDigests), ...held };
 }
 
 /** The state in the pieces, or `null` if no replica can have written them. */

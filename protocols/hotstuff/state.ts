@@ -1,6 +1,7 @@
 /** The state of one HotStuff replica: its blocks, its votes, and the requests that wait. */
 import type { Answered } from '../kit/answers.ts';
 import type { ReplicaId } from '../contract/ids.ts';
+import type { Download } from '../kit/certified-state.ts';
 import { RequestPool } from '../kit/request-pool.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect } from '../contract/replica.ts';
@@ -40,12 +41,10 @@ export interface StableCheckpoint extends Checkpoint {
 
 /** A state that is being fetched (C15). */
 export interface Incoming extends Omit<StableCheckpoint, 'snapshot'> {
-  /** `null` until the list has come. */
-  pieceDigests: readonly string[] | null;
-  /** By their place. Each was checked against its digest. */
-  readonly pieces: Map<number, string>;
-  /** All pieces below this place were requested from {@link HotStuffState.helper}. */
-  asked: number;
+  /** `null` until the list of its pieces has come. */
+  download: Download | null;
+  /** Whether {@link HotStuffState.helper} offered it. */
+  isOfHelper: boolean;
 }
 
 interface Fetching {
@@ -53,8 +52,8 @@ interface Fetching {
   readonly block: string;
   /** The blocks above this height are requested. */
   readonly above: number;
-  /** Consecutive requests without a useful answer. */
-  readonly failures: number;
+  /** Requests without a useful answer: in a row for blocks, and in all for a state. */
+  failures: number;
 }
 
 export interface HotStuffState {

@@ -4,6 +4,7 @@
  * content of the answer, not to the question, so rephrasing the question brings nothing more.
  */
 import type { MemberId, ReplicaId } from '../contract/ids.ts';
+import { limits } from '../contract/limits.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect } from '../contract/replica.ts';
 
@@ -26,14 +27,14 @@ export function mayGive(answered: Answered, asker: MemberId, what: string, times
 export const answersTimer = 'answers';
 
 /** The parts of a replica that are needed to limit its answers. */
-interface Answering {
+export interface Answering<M = never> {
   readonly state: {
     readonly self: ReplicaId;
     readonly setting: { readonly voters: readonly ReplicaId[] };
     readonly answered: Answered;
   };
   readonly context: Pick<ReplicaContext, 'timing'>;
-  readonly effects: { push(effect: Effect<never, never>): unknown };
+  readonly effects: { push(effect: Effect<M, never>): unknown };
 }
 
 /** {@link mayGive} for a replica, which answers only the other voters. */
@@ -51,4 +52,23 @@ export function mayAnswer(
     effects.push({ type: 'setTimer', timer: answersTimer, ticksMin: ticks, ticksMax: ticks });
   }
   return mayGive(answered, asker, what, timesMax);
+}
+
+/** The entry of {@link Answered} that counts the characters of large answers. */
+const spent = 'bytes';
+
+/** Whether `asker` has had all its bytes in this period. It asks again later, or asks another replica. */
+export function hasHadEnough({ state }: Pick<Answering, 'state'>, asker: ReplicaId): boolean {
+  return (state.answered.get(asker)?.get(spent) ?? 0) >= limits.answerBytesMax;
+}
+
+/**
+ * Sends an answer that may be large, unless `asker` has had enough. Different questions bring different things, so only
+ * this limits their sum. {@link mayAnswer} must have allowed the answer.
+ */
+export function sendAnswer<M>(giver: Answering<M>, asker: ReplicaId, message: M): void {
+  const given = giver.state.answered.get(asker);
+  if (!given || hasHadEnough(giver, asker)) return;
+  given.set(spent, (given.get(spent) ?? 0) + JSON.stringify(message).length);
+  giver.effects.push({ type: 'send', to: [asker], message });
 }

@@ -62,7 +62,7 @@ import {
   regroup,
   sayViewChange,
 } from './view-change.ts';
-import { mayAnswer } from '../kit/answers.ts';
+import { mayAnswer, sendAnswer } from '../kit/answers.ts';
 import { listBytesMax } from '../kit/batches.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
@@ -372,7 +372,7 @@ export function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   for (const slot of slotsInOrder(state)) {
     if (slot.n <= status.executed) continue;
     for (const message of missingOf(slot, status, pbft)) {
-      send(message);
+      sendAnswer(pbft, from, message);
       if ('batch' in message) bytes += bytesOfBatch(message.batch);
     }
     // K11: a small question must not bring a flood. The other replica asks again later.

@@ -4,7 +4,7 @@ import type { ReplicaId } from '../contract/ids.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect } from '../contract/replica.ts';
 import type { Outcome } from '../contract/sessions.ts';
-import { mayAnswer } from '../kit/answers.ts';
+import { mayAnswer, sendAnswer } from '../kit/answers.ts';
 import { NumberTable } from '../kit/number-table.ts';
 import { RequestPool } from '../kit/request-pool.ts';
 import type { Batch } from '../kit/signed-batch.ts';
@@ -212,8 +212,7 @@ export function decidedIn(slot: Slot, { state, rules }: Pbft): Decided | null {
 }
 
 export function onFetchBatch(pbft: Pbft, from: ReplicaId, { n, digest }: FetchBatch): void {
-  const { state, effects } = pbft;
-  const batch = state.slots.get(n)?.batches.get(digest);
+  const batch = pbft.state.slots.get(n)?.batches.get(digest);
   if (!batch || !mayAnswer(pbft, from, `batch ${n} ${digest}`)) return;
-  effects.push({ type: 'send', to: [from], message: { type: 'BATCH', n, batch } });
+  sendAnswer<PbftMessage>(pbft, from, { type: 'BATCH', n, batch });
 }

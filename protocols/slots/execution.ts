@@ -1,13 +1,13 @@
 /** Execution of decided batches in order, their history, and the resulting state as text. */
 import * as v from 'valibot';
 import { integerSchema } from '../contract/client.ts';
-import { limits } from '../contract/limits.ts';
 import type { ExecutedSlot } from '../contract/protocol.ts';
 import { isRepeat, type Service, serviceCheckpointSchema } from '../contract/service.ts';
 import type { Outcome } from '../contract/sessions.ts';
+import { cutIntoPieces, withDigests } from '../kit/certified-state.ts';
 import { digestSchema, sha256Hex } from '../kit/digest.ts';
 import type { Batch } from '../kit/signed-batch.ts';
-import { parseSlices, slicesOf } from '../kit/slices.ts';
+import { parseSlices } from '../kit/slices.ts';
 import { answer } from './clients.ts';
 import type { SlotRules } from './rules.ts';
 import type { Core, LedgerSlot, SlotState, Snapshot } from './state.ts';
@@ -110,13 +110,13 @@ export function snapshotOf(
   service: Service,
   rules: SlotRules,
 ): Snapshot {
-  const text = JSON.stringify({ index, history, service: rules.checkpointed(service) });
-  return snapshotFrom(n, slicesOf(text, limits.chunkCharactersMax), rules);
+  const pieces = cutIntoPieces({ index, history, service: rules.checkpointed(service) });
+  return snapshotFrom(n, pieces, rules);
 }
 
 export function snapshotFrom(n: number, pieces: readonly string[], rules: SlotRules): Snapshot {
-  const pieceDigests = pieces.map(sha256Hex);
-  return { n, digest: rules.checkpointDigest(pieceDigests), pieces, pieceDigests };
+  const held = withDigests(pieces);
+  return { n, digest: rules.checkpointDigest(held.pieceDigests), ...held };
 }
 
 /** The state in `pieces`, or `null` if they are malformed. */

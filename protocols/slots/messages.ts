@@ -32,7 +32,7 @@ export type SlotMessage =
   | Fetch
   | StateData;
 
-/** Asks for the decisions after `executed`, up to one window above `stable`; or for a state if they are deleted. */
+/** Asks for the decisions after `executed`, with the proofs of the checkpoints above `stable`; or for a state if they are deleted. */
 export interface FetchDecided {
   readonly type: 'FETCH-DECIDED';
   readonly stable: number;

@@ -9,6 +9,8 @@ import type { Checkpoint } from './messages.ts';
 import { quorumOf, type SlotSetting } from './setting.ts';
 import type { CheckpointProof, SlotState } from './state.ts';
 
+export { isPiece } from '../kit/certified-state.ts';
+
 export type SlotRules = typeof import('./rules.ts');
 
 /** P4, §4.3: slots above the stable checkpoint h, up to H = h + L. */

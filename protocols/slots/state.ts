@@ -5,6 +5,7 @@ import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect } from '../contract/replica.ts';
 import type { Outcome } from '../contract/sessions.ts';
 import type { Answered } from '../kit/answers.ts';
+import type { Download, Pieces } from '../kit/certified-state.ts';
 import { NumberTable } from '../kit/number-table.ts';
 import { RequestPool } from '../kit/request-pool.ts';
 import type { Signed } from '../kit/signed.ts';
@@ -15,12 +16,10 @@ import type { SlotRules } from './rules.ts';
 import type { SlotSetting } from './setting.ts';
 
 /** The whole state after a slot, as text in pieces. */
-export interface Snapshot {
+export interface Snapshot extends Pieces {
   readonly n: number;
   /** The digest of the checkpoint. It covers the digests of all pieces. */
   readonly digest: string;
-  readonly pieces: readonly string[];
-  readonly pieceDigests: readonly string[];
 }
 
 /** A quorum of equal checkpoints. */
@@ -52,26 +51,26 @@ export interface Stretch<D> {
   bytes: number;
 }
 
-/** A transfer from one other replica to this one. */
+/** A transfer from other replicas to this one. It asks one of them at a time. */
 export interface Transfer {
-  readonly replier: ReplicaId;
+  replier: ReplicaId;
   /** It sent something useful since it was last asked after a silence. */
   helped: boolean;
+  /** Timeouts since then. */
+  silences: number;
+  /** How many repliers this replica has given up. */
+  inVain: number;
   /** The value of h when decisions were last asked for. Received decisions increase h. */
   askedAt: number;
-  /** The state that it sends instead if the decisions are deleted. */
+  /** The state that is sent instead if the decisions are deleted. */
   incoming: Incoming | null;
 }
 
 /** The state of a proven checkpoint that is being fetched. */
-export interface Incoming {
+export interface Incoming extends Download {
   readonly proof: CheckpointProof;
-  readonly pieceDigests: readonly string[];
-  readonly pieces: (string | undefined)[];
-  /** The number of pieces that are still missing. */
-  missing: number;
-  /** Every piece below this index was asked for, or was already here. */
-  asked: number;
+  /** Whether the current replier offered it. */
+  isOfReplier: boolean;
 }
 
 /** @typeParam D the protocol's message that tells another replica the decision of a slot */

@@ -1,12 +1,21 @@
 /**
- * P12: a replica that is behind a proven checkpoint asks one other replica for the missing decisions, window by window.
- * If these are deleted, it gets a state instead. It fetches all pieces of this state, even if later checkpoints become
- * stable meanwhile, and checks each one against the proof. Then it asks for the decisions after that state.
+ * P12: a replica that is behind a proven checkpoint asks one other replica for the missing decisions. If these are
+ * deleted, it is offered a state instead, and fetches that in pieces (`kit/certified-state.ts`). Then it asks for the
+ * decisions after that state.
  */
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
-import { mayAnswer } from '../kit/answers.ts';
-import { sha256Hex } from '../kit/digest.ts';
+import { mayAnswer, sendAnswer } from '../kit/answers.ts';
+import {
+  beginDownload,
+  downloaded,
+  firstWanted,
+  givePieces,
+  nextWanted,
+  patienceAfter,
+  type Pieces,
+  takePiece,
+} from '../kit/certified-state.ts';
 import type { Signed } from '../kit/signed.ts';
 import { keep, learnProof, makeStable } from './checkpoints.ts';
 import { restoreState } from './execution.ts';
@@ -14,8 +23,8 @@ import type { Checkpoint, Fetch, FetchDecided, SlotMessage, StateData } from './
 import {
   type CheckpointProof,
   type Core,
-  type Incoming,
   othersThan,
+  type SlotState,
   stretchFrom,
   type Transfer,
 } from './state.ts';
@@ -48,7 +57,7 @@ export function updateTransfer(core: Core): void {
   if (transfer.incoming && transfer.incoming.proof.n <= executed) transfer.incoming = null;
   if (!transfer.incoming && stable.n > transfer.askedAt) {
     transfer.helped = true;
-    askOn(core, transfer);
+    ask(core, transfer);
   } else if (!proven) state.transfer = null;
 }
 
@@ -57,117 +66,101 @@ export function updateTransfer(core: Core): void {
  * message was probably lost, and it is asked again. Otherwise the next replica is asked.
  */
 export function catchUp(core: Core): void {
-  const { proven, transfer, self } = core.state;
+  const { state } = core;
+  const { proven, transfer, self, setting } = state;
   if (!proven) return;
-  if (!transfer?.helped) return askNext(core, transfer?.replier ?? self);
-  transfer.helped = false;
-  if (transfer.incoming) transfer.incoming.asked = 0;
-  askOn(core, transfer);
+  if (!transfer) {
+    const replier = replicaAfter(self, state);
+    state.transfer = { replier, helped: false, silences: 0, inVain: 0, askedAt: 0, incoming: null };
+    return ask(core, state.transfer);
+  }
+  if (transfer.helped) return ask(core, turnTo(transfer.replier, transfer));
+  transfer.silences++;
+  if (transfer.silences >= patienceAfter(transfer.inVain, setting.voters)) askNext(core, transfer);
 }
 
-/** Asks the replica after `last` on the roster. */
-function askNext(core: Core, last: ReplicaId): void {
-  const { state } = core;
+function askNext(core: Core, transfer: Transfer): void {
+  transfer.inVain++;
+  if (transfer.incoming) transfer.incoming.isOfReplier = false;
+  ask(core, turnTo(replicaAfter(transfer.replier, core.state), transfer));
+}
+
+function turnTo(replier: ReplicaId, transfer: Transfer): Transfer {
+  transfer.replier = replier;
+  transfer.helped = false;
+  transfer.silences = 0;
+  return transfer;
+}
+
+/** The next other replica on the roster. */
+function replicaAfter(last: ReplicaId, state: SlotState): ReplicaId {
   const { voters } = state.setting;
   const others = othersThan(state);
-  const here = voters.indexOf(last);
-  const replier = others.find((id) => voters.indexOf(id) > here) ?? others[0];
-  if (replier === undefined) return;
-  const incoming = state.transfer?.incoming ?? null;
-  if (incoming) incoming.asked = 0;
-  state.transfer = { replier, helped: false, askedAt: 0, incoming };
-  askOn(core, state.transfer);
+  return others.find((id) => voters.indexOf(id) > voters.indexOf(last)) ?? others[0] ?? last;
 }
 
-/** Asks for the next pieces of the incoming state, or for decisions. */
-function askOn(
-  { state, effects }: Core,
-  transfer: Transfer,
-  count: number = limits.chunksInFlightMax,
-): void {
+/** Asks for the first missing pieces of the incoming state, or for decisions. */
+function ask({ state: { stable, executed }, effects }: Core, transfer: Transfer): void {
   const { replier, incoming } = transfer;
-  const send = (message: SlotMessage): void => {
-    effects.push({ type: 'send', to: [replier], message });
-  };
-  if (!incoming) {
-    const { stable, executed } = state;
-    transfer.askedAt = stable.n;
-    return send({ type: 'FETCH-DECIDED', stable: stable.n, executed });
-  }
-  const { proof, pieceDigests, pieces } = incoming;
-  const wanted: number[] = [];
-  while (wanted.length < count && incoming.asked < pieceDigests.length) {
-    const piece = incoming.asked++;
-    if (pieces[piece] === undefined) wanted.push(piece);
-  }
-  if (wanted.length > 0) send({ type: 'FETCH', n: proof.n, pieces: wanted });
+  transfer.askedAt = stable.n;
+  const message: SlotMessage = incoming
+    ? { type: 'FETCH', n: incoming.proof.n, pieces: firstWanted(incoming) }
+    : { type: 'FETCH-DECIDED', stable: stable.n, executed };
+  effects.push({ type: 'send', to: [replier], message });
 }
 
-/** Accepts an offered state if a quorum signed its checkpoint and the list of pieces has that digest. */
+/** Accepts the state that the replier offers if a quorum signed its checkpoint and the list of pieces has that digest. */
 export function onState(
   core: Core,
   from: ReplicaId,
   { checkpoints, pieces: pieceDigests }: Extract<SlotMessage, { type: 'STATE' }>,
 ): void {
   const { state, rules, effects } = core;
-  const { transfer, setting, executed } = state;
+  const { transfer, setting, executed, stableSnapshot } = state;
   if (transfer?.replier !== from) return;
   const proof = rules.stableProof(checkpoints, setting);
-  if (!proof || proof.n <= executed || rules.checkpointDigest(pieceDigests) !== proof.digest) {
-    return refuseState(core, from, proof?.n ?? 0);
+  if (!proof || rules.checkpointDigest(pieceDigests) !== proof.digest) {
+    return refuseState(core, transfer, proof?.n ?? 0);
   }
-  if (transfer.incoming?.proof.n === proof.n) return;
-  const known = knownPieces(core);
-  const pieces = pieceDigests.map((digest) => known.get(digest));
-  const missing = pieces.filter((piece) => piece === undefined).length;
-  transfer.incoming = { proof, pieceDigests, pieces, missing, asked: 0 };
+  const { incoming } = transfer;
+  if (proof.n <= executed || proof.n === incoming?.proof.n) return;
+  // A liar that offers one state after another would keep this replica from ever finishing one.
+  if (incoming?.isOfReplier) return askNext(core, transfer);
+  const download = beginDownload(pieceDigests, [stableSnapshot, incoming]);
+  transfer.incoming = { ...download, proof, isOfReplier: true };
   effects.push({ type: 'note', note: { note: 'stateFetched', n: proof.n, from } });
-  if (missing === 0) install(core, transfer.incoming, from);
-  else askOn(core, transfer);
-}
-
-/** By digest: the pieces of its own checkpoint and of an unfinished transfer. They need not be fetched again. */
-function knownPieces({ state }: Core): ReadonlyMap<string, string> {
-  const known = new Map<string, string>();
-  for (const held of [state.stableSnapshot, state.transfer?.incoming]) {
-    for (const [i, digest] of held?.pieceDigests.entries() ?? []) {
-      const piece = held?.pieces[i];
-      if (piece !== undefined) known.set(digest, piece);
-    }
-  }
-  return known;
+  ask(core, transfer);
 }
 
 /** Any replica may send a piece: the digest shows whether it is right. */
-export function onStateData(core: Core, from: ReplicaId, { n, piece, data }: StateData): void {
-  const { transfer } = core.state;
-  const incoming = transfer?.incoming;
-  if (!transfer || incoming?.proof.n !== n) return;
-  const { pieceDigests, pieces } = incoming;
-  if (piece >= pieceDigests.length || pieces[piece] !== undefined) return;
-  if (sha256Hex(data) !== pieceDigests[piece]) {
-    if (from === transfer.replier) refuseState(core, from, n);
-    return;
-  }
-  pieces[piece] = data;
-  incoming.missing--;
+export function onStateData(core: Core, from: ReplicaId, message: StateData): void {
+  const { state, rules, effects } = core;
+  const { transfer } = state;
+  const { n } = message;
+  if (transfer?.incoming?.proof.n !== n) return;
+  const { incoming, replier } = transfer;
+  const result = takePiece(incoming, message, rules);
+  if (result === 'false' && from === replier) refuseState(core, transfer, n);
+  if (result !== 'taken') return;
   transfer.helped = true;
-  if (incoming.missing === 0) install(core, incoming, from);
-  else askOn(core, transfer, 1);
+  const whole = downloaded(incoming);
+  if (whole) return install(core, incoming.proof, whole, from);
+  const pieces = nextWanted(incoming);
+  if (pieces.length === 0) return;
+  effects.push({ type: 'send', to: [replier], message: { type: 'FETCH', n, pieces } });
 }
 
-function refuseState(core: Core, from: ReplicaId, n: number): void {
-  core.effects.push({ type: 'note', note: { note: 'stateRefused', n, from } });
-  askNext(core, from);
+function refuseState(core: Core, transfer: Transfer, n: number): void {
+  core.effects.push({ type: 'note', note: { note: 'stateRefused', n, from: transfer.replier } });
+  askNext(core, transfer);
 }
 
-/** Installs the state, the client table and h in one step (P12). */
-function install(core: Core, { proof, pieceDigests, pieces }: Incoming, from: ReplicaId): void {
+/** Installs the state, the client table and h in one step (P12). `updateTransfer` then asks for the later decisions. */
+function install(core: Core, proof: CheckpointProof, whole: Pieces, from: ReplicaId): void {
   const { state, effects } = core;
-  if (state.transfer) state.transfer.incoming = null;
   const { n, digest } = proof;
-  const snapshot = { n, digest, pieceDigests, pieces: pieces.map((piece) => piece ?? '') };
-  if (n <= state.executed || !restoreState(core, snapshot)) return;
+  const snapshot = { n, digest, ...whole };
+  if (!restoreState(core, snapshot)) return;
   makeStable(core, proof, snapshot);
   state.past = [stretchFrom(proof, snapshot)];
   effects.push({ type: 'note', note: { note: 'stateInstalled', n, from } });
@@ -176,48 +169,51 @@ function install(core: Core, { proof, pieceDigests, pieces }: Incoming, from: Re
 
 // The side of the replica that helps.
 
-/** Sends the decisions after `executed` within the window of `from`, or offers a state if they are deleted. */
+/**
+ * Sends the decisions after `executed`, or offers a state if they are deleted. The proof of each checkpoint among them
+ * moves the window of `from`, so that one answer can fill several windows.
+ */
 export function onFetchDecided(
   core: Core,
   from: ReplicaId,
   { stable, executed }: FetchDecided,
 ): void {
-  const { state, ordering, effects } = core;
-  const { past, setting } = state;
-  const [first] = past;
-  if (!first || executed < first.start.n) return offerState(core, from);
-  const send = (what: string, message: unknown): void => {
-    if (!mayAnswer(core, from, what)) return;
-    // A decision is the protocol's own message, which the layer does not know.
-    effects.push({ type: 'send', to: [from], message: message as SlotMessage });
-  };
-  let proof: CheckpointProof | null = null;
-  for (let n = stable + 1; n <= stable + setting.window; n++) {
+  const { state, ordering } = core;
+  const { past } = state;
+  const keptFrom = past[0]?.start.n ?? 0;
+  if (executed < keptFrom) return offerState(core, from);
+  const last = Math.min(stable + limits.slotsPerAnswerMax, state.executed);
+  for (let n = stable + 1; n <= last; n++) {
     const decided =
       ordering.decided(n) ?? past.find((stretch) => stretch.decided.has(n))?.decided.get(n);
-    if (n > executed && decided) send(`decided ${n}`, decided);
-    proof = past.find((stretch) => stretch.stable.has(n))?.stable.get(n) ?? proof;
+    if (n > executed && decided && mayAnswer(core, from, `decided ${n}`)) {
+      // A decision is the protocol's own message, which the layer does not know.
+      sendAnswer(core, from, decided as SlotMessage);
+    }
+    const proof = past.find((stretch) => stretch.stable.has(n))?.stable.get(n);
+    if (proof && mayAnswer(core, from, `stable ${n}`)) {
+      sendAnswer<SlotMessage>(core, from, { type: 'STABLE', checkpoints: proof.checkpoints });
+    }
   }
-  if (proof) send(`stable ${proof.n}`, { type: 'STABLE', checkpoints: proof.checkpoints });
 }
 
 function offerState(core: Core, to: ReplicaId): void {
-  const { state, effects } = core;
-  const last = state.past.at(-1);
+  const last = core.state.past.at(-1);
   if (!last?.snapshot || !mayAnswer(core, to, `state ${last.start.n}`)) return;
   const { checkpoints } = last.start;
-  const message = { type: 'STATE', checkpoints, pieces: last.snapshot.pieceDigests } as const;
-  effects.push({ type: 'send', to: [to], message });
+  const pieces = last.snapshot.pieceDigests;
+  sendAnswer<SlotMessage>(core, to, { type: 'STATE', checkpoints, pieces });
 }
 
 /** Sends pieces of a state, or offers another state if that one is deleted. */
 export function onFetch(core: Core, from: ReplicaId, { n, pieces }: Fetch): void {
-  const { state, effects } = core;
-  const snapshot = state.past.find(({ start }) => start.n === n)?.snapshot;
+  const snapshot = core.state.past.find(({ start }) => start.n === n)?.snapshot;
   if (!snapshot) return offerState(core, from);
-  for (const piece of pieces) {
-    const data = snapshot.pieces[piece];
-    if (data === undefined || !mayAnswer(core, from, `piece ${n} ${piece}`)) continue;
-    effects.push({ type: 'send', to: [from], message: { type: 'DATA', n, piece, data } });
-  }
+  const asked = { by: from, checkpoint: n, wanted: pieces };
+  givePieces<SlotMessage>(core, asked, snapshot, (piece, data) => ({
+    type: 'DATA',
+    n,
+    piece,
+    data,
+  }));
 }

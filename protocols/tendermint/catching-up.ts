@@ -4,7 +4,7 @@
  */
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
-import { mayAnswer } from '../kit/answers.ts';
+import { mayAnswer, sendAnswer } from '../kit/answers.ts';
 import { listBytesMax } from '../kit/batches.ts';
 import { bytesOfBatch, firstBatch } from '../kit/signed-batch.ts';
 import { awaitsCheckpoint, checkpointsAbove } from '../slots/checkpoints.ts';
@@ -120,7 +120,7 @@ export function onStatus(tm: Tendermint, from: ReplicaId, status: Status): void 
   for (let n = Math.max(status.height, stable.n + 1); n < current.n && bytes < listBytesMax; n++) {
     const decision = decisions.get(n);
     if (!decision || !mayAnswer(tm, from, `decided ${n}`)) continue;
-    send(tm, [from], decision);
+    sendAnswer(tm, from, decision);
     bytes += bytesOfBatch(decision.batch);
   }
   if (status.height === current.n) relay(tm, from, status);
@@ -175,7 +175,7 @@ export function onFetchBatch(
   const { current, decisions } = tm.state;
   const decision = decisions.get(height);
   if (decision) {
-    if (mayAnswer(tm, from, `decided ${height}`)) send(tm, [from], decision);
+    if (mayAnswer(tm, from, `decided ${height}`)) sendAnswer(tm, from, decision);
     return;
   }
   const batch = height === current.n ? current.batches.get(digest) : undefined;

@@ -107,7 +107,7 @@ export const tendermint: Protocol<TendermintMessage, TendermintState, Tendermint
   title: 'Tendermint',
   promise: 'Some may lie too. Proposers take turns, and locks protect what may be decided.',
   terms,
-  version: 1,
+  version: 2,
   message: messageSchema,
   counts,
   clientMessage: signedRequestSchema,

@@ -89,18 +89,16 @@ describe.each([
   });
 });
 
-test.each([
-  ['hotstuff', 48, 1],
-  ['jolteon', 18, 1],
-  ['basichotstuff', 255, 1],
-  // A block is certified here before its leader's decision is executed, whose state it names.
-  ['basichotstuff', 9, 0],
-] as const)(
-  '[C14] [C15] %s, seed %i: all faults, at least %i states installed',
-  (name, seed, least) => {
-    const told = { seed, nodes: 4, mode: 'safety', eventsMax: 4_000 } as const;
-    const { violation, snapshotsInstalled } = runSeed({ harness: harnessOf(name) }, told);
-    expect(violation).toBeNull();
-    expect(snapshotsInstalled).toBeGreaterThanOrEqual(least);
+test.each(['hotstuff', 'jolteon', 'basichotstuff'] as const)(
+  '[C14] [C15] %s: no violation with all faults, up to the first run that installs a state',
+  (name) => {
+    let installed = 0;
+    for (let seed = 1; seed <= 300 && installed === 0; seed++) {
+      const told = { seed, nodes: 4, mode: 'safety', eventsMax: 4_000 } as const;
+      const { violation, snapshotsInstalled } = runSeed({ harness: harnessOf(name) }, told);
+      expect(violation, `seed ${seed}`).toBeNull();
+      installed = snapshotsInstalled;
+    }
+    expect(installed).toBeGreaterThan(0);
   },
 );

@@ -258,7 +258,7 @@ class LocalInvariants {
       [requests.size, limits.requestsWaitingMax, 'requests'],
       [height - (lent?.height ?? height), limits.blocksPerCheckpoint, 'blocks for others'],
       [state.snapshots.size, 2, 'snapshots'],
-      [state.incoming?.pieces.size ?? 0, limits.statePiecesMax, 'pieces'],
+      [state.incoming?.download?.pieces.length ?? 0, limits.statePiecesMax, 'pieces'],
     ];
     for (const [count, max, what] of kept) {
       if (count > max) found.push({ id: 'K11', text: `${self} keeps ${count} ${what}` });

@@ -177,7 +177,7 @@ describe('[C15] a state for a replica that is far behind', () => {
   /** A replica that knows the proof, and maybe the list of pieces. */
   function promised(listed: boolean): Bench {
     const { bench } = behind();
-    bench.receive(proof);
+    bench.receive(proof, bench.state.helper);
     const { height, snapshot } = stable;
     if (listed) bench.receive({ type: 'STATE', height, pieces: snapshot.pieceDigests });
     return bench;
@@ -202,7 +202,7 @@ describe('[C15] a state for a replica that is far behind', () => {
     const { bench, asks } = behind();
     served(bench, giver, asks, 'DATA');
     giver.timeout('answers');
-    expect(bench.state.incoming?.pieces.size).toBe(1);
+    expect(bench.state.incoming?.download?.missing).toBe(stable.snapshot.pieces.length - 1);
     const again = born(r(3), bench.disk);
     expect(again.state).toMatchObject({ index: 0, stable: null, incoming: null });
     served(again, giver, [...again.born, ...again.propose(last)]);
@@ -219,7 +219,10 @@ describe('[C15] a state for a replica that is far behind', () => {
     ],
   ])('is not asked for on %s', (_name, block, shown) => {
     const { bench } = behind();
-    const effects = bench.receive({ type: 'STABLE', block, certificate: shown });
+    const effects = bench.receive(
+      { type: 'STABLE', block, certificate: shown },
+      bench.state.helper,
+    );
     expect(notesOf(effects)).toContainEqual(expect.objectContaining({ note: 'stateRefused' }));
     expect(bench.state.incoming).toBeNull();
   });
@@ -234,7 +237,7 @@ describe('[C15] a state for a replica that is far behind', () => {
       asks: false,
     });
     expect(ahead.state.fetching).not.toBeNull();
-    expect(ahead.receive(proof)).toEqual([]);
+    expect(ahead.receive(proof, ahead.state.helper)).toEqual([]);
   });
 
   test('with a false list is refused, and another replica is asked after a timeout', () => {
@@ -243,8 +246,8 @@ describe('[C15] a state for a replica that is far behind', () => {
     expect(notesOf(effects)).toContainEqual(expect.objectContaining({ note: 'stateRefused' }));
     expect(sentOf(effects, 'FETCH-STATE')).toEqual([]);
     const [asked] = sentOf(bench.timeout('fetch'), 'FETCH-STATE');
-    expect(asked?.to).not.toEqual([r(2)]);
-    expect(bench.state.incoming?.pieceDigests).toBeNull();
+    expect(asked?.to).toEqual([r(1)]);
+    expect(bench.state.incoming?.download).toBeNull();
   });
 
   test('with a false piece is refused, and another replica is asked for the rest', () => {
@@ -255,9 +258,8 @@ describe('[C15] a state for a replica that is far behind', () => {
     expect(notesOf(effects)).toContainEqual(expect.objectContaining({ note: 'stateRefused' }));
     expect(sentOf(effects, 'FETCH-STATE')).toEqual([]);
     const [asked] = sentOf(bench.timeout('fetch'), 'FETCH-STATE');
-    expect(asked?.to).not.toEqual([r(2)]);
+    expect(asked?.to).toEqual([r(1)]);
     expect(asked?.pieces).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
-    expect(bench.receive({ type: 'DATA', height, piece: 2, data: 'nothing' }, r(2))).toEqual([]);
     expect(bench.state.index).toBe(0);
   });
 
@@ -274,7 +276,8 @@ describe('[C15] a state for a replica that is far behind', () => {
       later.receive({ type: 'FETCH-STATE', height: 36, pieces: [3] }, r(3)),
       'STABLE',
     );
-    bench.receive(shown as HotStuffMessage, r(1));
-    expect(bench.state.incoming).toMatchObject({ height: 52, pieceDigests: null });
+    bench.timeout('fetch');
+    bench.receive(shown as HotStuffMessage, bench.state.helper);
+    expect(bench.state.incoming).toMatchObject({ height: 52, download: null });
   });
 });

@@ -1,6 +1,7 @@
 /** P12: a replica that was away catches up during 25 writes a second, with a state of 480,000 characters. */
 import { expect, test } from 'vitest';
-import { r } from '../fixtures/ids.ts';
+import { injectInto } from '../fixtures/driving.ts';
+import { put, r } from '../fixtures/ids.ts';
 import { altered, mislisting, poisoning } from './liars.ts';
 import { PbftWorld, type PbftWorldOptions } from './world.ts';
 
@@ -65,6 +66,31 @@ test('it catches up if the first f replicas that it asks do not answer', () => {
 test('it catches up if one message in a hundred is lost', () => {
   const { later } = comeBack(4, { network: { ...network, delayMean: 5, lossPerMille: 10 } });
   expect(later).toBeLessThanOrEqual(5);
+});
+
+test.each([
+  ['decisions', 200, 40, 400],
+  ['a state, although an answer takes longer than a timeout', 100, 4_000, 300],
+])('it catches up over a slow link with %s', (_, delay, characters, missed) => {
+  const world = new PbftWorld(4, { checkers: 'off', pace: delay > 100 ? 'wifi' : 'fast' });
+  const { simulation } = world;
+  const writeOn = (count: number): void => {
+    for (let i = 0; i < count; i++) {
+      simulation.clients.ask(0, put(`k${i % 10}`, 'v'.repeat(characters)));
+      world.run(25);
+    }
+  };
+  world.cutOff(3);
+  writeOn(missed);
+  world.mend();
+  const faults = { delay, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
+  for (const machine of [0, 1, 2, 3]) {
+    const peers = machine === 3 ? [0, 1, 2] : [3];
+    injectInto(simulation, { type: 'link', machine, peers, cut: null, faults });
+  }
+  writeOn(200);
+  // The decisions that are on their way to it.
+  expect(world.state(2).executed - world.state(3).executed).toBeLessThanOrEqual(delay / 25 + 1);
 });
 
 test('[K11] old states are kept only while a replica is away, and no more than two stretches', () => {

@@ -65,6 +65,8 @@ export const limits = {
   slotsBehindSnapshot: 256,
   /** Characters of a fetched piece of a snapshot: at 6 bytes each, below the limit of a message. */
   pieceCharactersMax: 131_072,
+  /** Bytes of entries and pieces that a replica gets once more per half election timeout: two full messages. */
+  repeatedBytesAnsweredMax: 2_097_152,
   /** Slots between PBFT's stable checkpoint and its high water mark (L): the most that one view change may list. */
   slotsInWindowMax: 32,
   /** Rounds of a binary agreement that a replica keeps beyond its own. It asks again for the messages of later ones. */

@@ -6,7 +6,8 @@
 import type { MemberId, ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
-import type { Effect } from '../contract/replica.ts';
+import type { Effect, Ticks } from '../contract/replica.ts';
+import type { Timing } from '../contract/timing.ts';
 
 /** How often each asker was given each thing in this period, which begins with the first answer. */
 export type Answered = Map<MemberId, Map<string, number>>;
@@ -25,6 +26,11 @@ export function mayGive(answered: Answered, asker: MemberId, what: string, times
 
 /** The timer that ends the period. */
 export const answersTimer = 'answers';
+
+/** The length of a period: the least time that an honest replica waits before it asks again. */
+export function periodOf({ electionTicksMin }: Timing): Ticks {
+  return Math.ceil(electionTicksMin / 2);
+}
 
 /** The parts of a replica that are needed to limit its answers. */
 export interface Answering<M = never> {
@@ -47,8 +53,7 @@ export function mayAnswer(
   const { self, setting, answered } = state;
   if (asker === self || !setting.voters.includes(asker)) return false;
   if (answered.size === 0) {
-    // The least time that an honest replica waits before it asks again.
-    const ticks = Math.ceil(context.timing.electionTicksMin / 2);
+    const ticks = periodOf(context.timing);
     effects.push({ type: 'setTimer', timer: answersTimer, ticksMin: ticks, ticksMax: ticks });
   }
   return mayGive(answered, asker, what, timesMax);

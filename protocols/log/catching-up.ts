@@ -4,43 +4,39 @@
  * newer than the log. The protocol puts `Wanted` and `Part` into its own messages, and decides who may answer.
  */
 import * as v from 'valibot';
-import { integerSchema, wellFormed } from '../contract/client.ts';
+import { integerSchema } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import type { Write } from '../contract/replica.ts';
-import { sliceOf } from '../kit/slices.ts';
 import { replaceFrom } from './durable.ts';
-import { entriesFrom, entryAt, lastIndexOf, latestConfiguration, type LogEntry } from './log.ts';
+import { baseWhileLending, lendEntries, type Lender, lendPiece, type Wanted } from './lending.ts';
+import {
+  entriesFrom,
+  entryAt,
+  entryBytes,
+  lastIndexOf,
+  latestConfiguration,
+  type LogEntry,
+} from './log.ts';
 import { entriesSchema } from './messages.ts';
-import { replaceAll } from './snapshots.ts';
+import { collect, type Collected, type Piece, pieceFields } from './pieces.ts';
+import { compact, replaceAll } from './snapshots.ts';
 import type { Core, LogState } from './state.ts';
-
-/** The part that a replica needs next. */
-export interface Wanted {
-  /** It has the entries up to here. */
-  readonly after: number;
-  /** The last index of the snapshot that has arrived in part, or 0; and how many of its characters have. */
-  readonly snapshot: number;
-  readonly offset: number;
-}
 
 /** Entries of a log, or a piece of the snapshot that has replaced them. */
 export interface Part {
   /** The index before `entries`, or the last index of the snapshot. */
   readonly after: number;
   readonly entries: readonly LogEntry[];
-  readonly piece: Piece | null;
+  readonly piece: SnapshotPiece | null;
   /** The end of the sender's log, and its commit index. */
   readonly last: number;
   readonly commit: number;
 }
 
-interface Piece {
+interface SnapshotPiece extends Piece {
   /** The term of the snapshot's last entry. */
   readonly term: number;
-  readonly offset: number;
-  readonly data: string;
-  readonly done: boolean;
 }
 
 export interface Copy {
@@ -48,14 +44,11 @@ export interface Copy {
   /** `entries` follow this index. Up to it, the replica's own log or `snapshot` equals the log of `from`. */
   after: number;
   entries: LogEntry[];
-  snapshot: { readonly term: number; data: string; done: boolean } | null;
+  snapshot: (Collected & { readonly term: number }) | null;
   /** The copy is complete at this index: the end of the log when its first part was sent. */
   last: number | null;
   commit: number;
 }
-
-/** At 6 bytes for each character, a piece fits into a message. */
-const pieceCharactersMax = limits.messageBytesMax / 8;
 
 export const wantedSchema = v.strictObject({
   after: integerSchema,
@@ -66,14 +59,7 @@ export const wantedSchema = v.strictObject({
 export const partSchema: v.GenericSchema<unknown, Part> = v.strictObject({
   after: integerSchema,
   entries: entriesSchema,
-  piece: v.nullable(
-    v.strictObject({
-      term: integerSchema,
-      offset: integerSchema,
-      data: v.pipe(v.string(), v.maxLength(pieceCharactersMax), wellFormed),
-      done: v.boolean(),
-    }),
-  ),
+  piece: v.nullable(v.strictObject({ term: integerSchema, ...pieceFields })),
   last: integerSchema,
   commit: integerSchema,
 });
@@ -95,16 +81,28 @@ export function partAfter({ log, commitIndex }: LogState, after: number): Part {
   return { after, entries, piece: null, last: lastIndexOf(log), commit: commitIndex };
 }
 
-/** The answer to `wanted`. */
-export function partFor(state: LogState, wanted: Wanted): Part {
-  const { log, snapshot, commitIndex: commit } = state;
-  if (!snapshot || wanted.after >= log.baseIndex) return partAfter(state, wanted.after);
-  const { lastIncludedIndex: after, lastIncludedTerm: term } = snapshot;
-  const offset = wanted.snapshot === after ? Math.min(wanted.offset, snapshot.data.length) : 0;
-  const data = sliceOf(snapshot.data, offset, pieceCharactersMax);
-  const done = offset + data.length === snapshot.data.length;
-  const entries: LogEntry[] = [];
-  return { after, entries, piece: { term, offset, data, done }, last: lastIndexOf(log), commit };
+/** The answer to `wanted`; `null` if `asker` has used up its quota, and must ask again later. */
+export function partFor(lender: Lender, asker: ReplicaId, wanted: Wanted): Part | null {
+  const { log, snapshot, commitIndex: commit } = lender.state;
+  if (!snapshot || wanted.after >= log.baseIndex) {
+    const part = partAfter(lender.state, wanted.after);
+    const { after, entries } = part;
+    const bytes = entries.reduce((sum, entry) => sum + entryBytes(entry), 0);
+    return lendEntries(lender, asker, { after, last: after + entries.length, bytes }) ? part : null;
+  }
+  const lent = lendPiece(lender, asker, wanted, { position: snapshot.lastIncludedIndex, snapshot });
+  if (!lent) return null;
+  const piece = { term: lent.snapshot.lastIncludedTerm, ...lent.piece };
+  return { after: lent.position, entries: [], piece, last: lastIndexOf(log), commit };
+}
+
+/** Takes a snapshot if one is due. The log keeps the entries that other replicas are about to copy. */
+export function compactIfDue(lender: Lender): void {
+  const { state, rules } = lender;
+  if (!rules.isSnapshotDue(state)) return;
+  const { log, lastApplied, loans } = state;
+  const base = baseWhileLending(loans, rules.baseAfterSnapshot(log, lastApplied), lastApplied);
+  compact(lender, Math.max(log.baseIndex, base));
 }
 
 /** Adds what is new in `part`. Returns whether the copy grew or is complete: if not, the part was repeated or early. */
@@ -121,21 +119,15 @@ export function addPart(copy: Copy, part: Part): boolean {
   return held < part.entries.length || isComplete(copy);
 }
 
-function addPiece(copy: Copy, index: number, { term, offset, data, done }: Piece): boolean {
+function addPiece(copy: Copy, index: number, piece: SnapshotPiece): boolean {
   // K7: the log must be able to grow after it.
   if (index > limits.integerMax / 2) return false;
-  if (offset === 0 && index > copy.after + copy.entries.length) {
+  if (piece.offset === 0 && index > copy.after + copy.entries.length) {
     copy.after = index;
     copy.entries = [];
-    copy.snapshot = { term, data: '', done: false };
+    copy.snapshot = { term: piece.term, data: '', done: false };
   }
-  const { snapshot } = copy;
-  if (snapshot?.done !== false || index !== copy.after || offset !== snapshot.data.length)
-    return false;
-  if (offset + data.length > limits.snapshotCharactersMax) return false;
-  snapshot.data += data;
-  snapshot.done = done;
-  return true;
+  return copy.snapshot !== null && index === copy.after && collect(copy.snapshot, piece);
 }
 
 export function isComplete({ after, entries, snapshot, last }: Copy): boolean {

@@ -173,7 +173,7 @@ export function entriesFrom(log: Log, index: number): readonly LogEntry[] {
 }
 
 /** An upper bound for the bytes of `entry` as JSON text: an id takes 35 in a list. */
-function entryBytes(entry: LogEntry): number {
+export function entryBytes(entry: LogEntry): number {
   switch (entry.kind) {
     case 'command':
       return requestBytes(entry.request);

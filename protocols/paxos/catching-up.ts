@@ -2,8 +2,9 @@
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import { listBytesMax } from '../kit/batches.ts';
-import { sliceOf } from '../kit/slices.ts';
+import { baseWhileLending, lendEntries, lendPiece } from '../log/lending.ts';
 import { latestConfiguration } from '../log/log.ts';
+import { collect } from '../log/pieces.ts';
 import { restore as restoreService } from '../log/snapshots.ts';
 import { persistSnapshot } from './durable.ts';
 import { endProposals, forget, learn } from './execution.ts';
@@ -21,32 +22,38 @@ export function fetchUpTo(paxos: Paxos, from: ReplicaId, upTo: number): void {
 
 export function fetchFrom(paxos: Paxos, from: ReplicaId): void {
   const { decidedUpTo, incoming } = paxos.state;
-  const [of, offset] = [incoming?.of ?? 0, incoming?.data.length ?? 0];
+  const of = incoming?.of ?? 0;
+  const offset = incoming?.data.length ?? 0;
   send(paxos, [from], { type: 'Fetch', slot: decidedUpTo + 1, of, offset });
 }
 
-/** Sends one message of what is decided from `slot` on, if anything is. */
-export function tellDecided(paxos: Paxos, to: ReplicaId, slot: number, has?: Message<'Fetch'>) {
-  const { state } = paxos;
-  const { decided, decidedUpTo } = state;
-  if (slot > decidedUpTo || to === state.self) return;
+/** Answers with one message of what is decided from `slot` on, if anything is. */
+export function onFetch(paxos: Paxos, from: ReplicaId, message: Message<'Fetch'>): void {
+  const { snapshot, decided, decidedUpTo } = paxos.state;
+  const { slot, of, offset } = message;
+  if (slot > decidedUpTo) return;
+  if (decided.has(slot)) return sendVotes(paxos, from, slot);
+  if (!snapshot) return;
+  const wanted = { after: slot - 1, snapshot: of, offset };
+  const lent = lendPiece(paxos, from, wanted, { position: snapshot.slot, snapshot });
+  if (!lent) return;
+  const index = lent.snapshot.lastIncludedIndex;
+  send(paxos, [from], { type: 'Snapshot', of: lent.position, index, ...lent.piece });
+}
+
+function sendVotes(paxos: Paxos, to: ReplicaId, slot: number): void {
+  const { decided, decidedUpTo } = paxos.state;
   const votes: Vote[] = [];
   let bytes = 0;
   for (let at = slot; at <= decidedUpTo && votes.length < limits.slotsUndecidedMax; at++) {
     const vote = decided.get(at);
-    if (!vote || ((bytes += valueBytes(vote.value)) > listBytesMax && at > slot)) break;
+    if (!vote || (bytes + valueBytes(vote.value) > listBytesMax && at > slot)) break;
+    bytes += valueBytes(vote.value);
     votes.push(vote);
   }
-  if (votes.length > 0) return send(paxos, [to], { type: 'Decided', votes, decidedUpTo });
-  // A transfer goes on with its snapshot, even if there is a newer one.
-  const goesOn = has !== undefined && has.of >= slot && has.of === state.lent?.slot;
-  const snapshot = goesOn ? state.lent : state.snapshot;
-  if (!snapshot) return;
-  state.lent = snapshot;
-  const { slot: of, lastIncludedIndex: index, data: whole } = snapshot;
-  const offset = has?.of === of ? Math.min(has.offset, whole.length) : 0;
-  const data = sliceOf(whole, offset, limits.pieceCharactersMax).toWellFormed();
-  send(paxos, [to], { type: 'Snapshot', of, index, offset, length: whole.length, data });
+  const after = slot - 1;
+  if (!lendEntries(paxos, to, { after, last: after + votes.length, bytes })) return;
+  send(paxos, [to], { type: 'Decided', votes, decidedUpTo });
 }
 
 export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decided'>): void {
@@ -60,13 +67,12 @@ export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decid
 /** Snapshots of one slot are equal on all replicas, so the pieces may come from several. */
 export function onSnapshot(paxos: Paxos, from: ReplicaId, piece: Message<'Snapshot'>): void {
   const { state } = paxos;
-  const { of, index, offset, length, data } = piece;
+  const { of, index, offset } = piece;
   if (of <= state.decidedUpTo) return;
-  if (offset === 0 && state.incoming?.of !== of) state.incoming = { of, data: '' };
+  if (offset === 0 && state.incoming?.of !== of) state.incoming = { of, data: '', done: false };
   const { incoming } = state;
-  if (incoming?.of !== of || incoming.data.length !== offset || data === '') return;
-  incoming.data += data;
-  if (incoming.data.length >= length) {
+  if (incoming?.of !== of || !collect(incoming, piece)) return;
+  if (incoming.done) {
     state.incoming = null;
     if (!restore(paxos, of, index, incoming.data)) return;
     persistSnapshot(paxos);
@@ -97,12 +103,13 @@ export function restore(paxos: Paxos, slot: number, index: number, data: string)
   return true;
 }
 
-/** Replaces the executed slots by a snapshot. */
+/** Replaces the executed slots by a snapshot. It keeps those that other replicas are about to fetch. */
 export function compact(paxos: Paxos): void {
   const { state, context, rules } = paxos;
   const { decidedUpTo: slot, lastApplied: index, decided } = state;
   state.snapshot = snapshotOf(paxos, slot, index, JSON.stringify(context.service.checkpoint()));
-  for (const old of decided.keys()) if (old <= slot - rules.slotsKept) decided.delete(old);
+  const base = baseWhileLending(state.loans, slot - rules.slotsKept, slot);
+  for (const old of decided.keys()) if (old <= base) decided.delete(old);
   persistSnapshot(paxos);
   tell(paxos, { note: 'compacted', lastIncludedIndex: slot, baseIndex: slot });
 }

@@ -1,12 +1,13 @@
 /** The messages of all three forms. Each type follows from the schema that checks it. */
 import * as v from 'valibot';
-import { clientRequestSchema, integerSchema as int, wellFormed } from '../contract/client.ts';
+import { clientRequestSchema, integerSchema as int } from '../contract/client.ts';
 import { limits } from '../contract/limits.ts';
 import type { Frozen } from '../contract/summary.ts';
 import { requestBytes } from '../kit/batches.ts';
 import type { Codec } from '../kit/binary.ts';
 import { constant, integer, list, record, variant } from '../kit/binary-blocks.ts';
 import { forClientsSchemas, requestCodec } from '../log/messages.ts';
+import { pieceFields } from '../log/pieces.ts';
 
 /** The count is checked before the items: a list of a million must not cost a million checks. */
 const listOf = <T>(item: v.GenericSchema<unknown, T>, countMax: number) =>
@@ -62,16 +63,8 @@ export const messageSchema = v.variant('type', [
   message('Decided', { votes, decidedUpTo: int }),
   /** Asks for the decided slots from `slot` on. The sender has `offset` characters of the snapshot of slot `of`. */
   message('Fetch', { slot: int, of: int, offset: int }),
-  /** A piece of the snapshot of slot `of` and command `index`, which has `length` characters. */
-  message('Snapshot', {
-    ...{
-      of: countSchema,
-      index: countSchema,
-      offset: int,
-      length: v.pipe(int, v.maxValue(limits.snapshotCharactersMax)),
-    },
-    data: v.pipe(v.string(), v.maxLength(limits.pieceCharactersMax), wellFormed),
-  }),
+  /** A piece of the snapshot of slot `of` and command `index`. */
+  message('Snapshot', { of: countSchema, index: countSchema, ...pieceFields }),
   /** SP10: `value` has lost `slot`. Asks the receiver to propose it before its own next value. */
   message('Help', { slot: int, value }),
   /** MP10: asks whether the receiver would promise, and its yes. */

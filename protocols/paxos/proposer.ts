@@ -218,7 +218,7 @@ export function onPollTimeout(paxos: Paxos): void {
   const others = othersOf(state);
   const next = others[state.polls++ % others.length];
   armTimeout(paxos, timers.poll);
-  if (next) fetchFrom(paxos, next);
+  if (next && !state.running.has(timers.fetch)) fetchFrom(paxos, next);
   if (!state.accepted.has(state.decidedUpTo + 1)) state.idleSince = state.polls;
   const isDue = state.polls - state.idleSince >= pollsBeforeAsking;
   if (isDue && !state.running.has(timers.retry)) prepare(paxos);

@@ -6,6 +6,7 @@ import type { Protocol, ReplicaContext } from '../contract/protocol.ts';
 import { majority } from '../contract/quorum.ts';
 import { crashTerms, type LetterMeaning, type Terms } from '../contract/terms.ts';
 import { seconds } from '../contract/words.ts';
+import { loansTimer } from '../log/lending.ts';
 import { logReads } from '../log/messages.ts';
 import { paxosEvents, type PaxosNote } from './events.ts';
 import { codec, messageSchema, type PaxosMessage } from './messages.ts';
@@ -82,6 +83,7 @@ const ledTerms: Terms = {
     [timers.forward]: { does: 'Forward more commands' },
     [timers.answers]: { does: 'Reset the answer quota' },
     [timers.fetch]: { does: 'Stop waiting for decisions' },
+    [loansTimer]: { does: 'Check the transfers of state' },
   },
 };
 

@@ -4,8 +4,9 @@ import type { ReplicaId } from '../contract/ids.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { DurableState, Event, Replica, Ticks } from '../contract/replica.ts';
 import { onForClients, onRequest, updateReads } from '../log/clients.ts';
+import { endPeriod, loansTimer } from '../log/lending.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
-import { compact, onDecided, onSnapshot, tellDecided } from './catching-up.ts';
+import { compact, onDecided, onFetch, onSnapshot } from './catching-up.ts';
 import { handToNewLeader, proposeWaiting, take } from './clients.ts';
 import { recover } from './durable.ts';
 import type { PaxosNote } from './events.ts';
@@ -64,7 +65,8 @@ function handle(paxos: Paxos, event: Event<PaxosMessage>): void {
       if (state.voters.includes(event.from)) onReceive(paxos, event.from, event.message);
       return;
     case 'timeout':
-      if (state.running.delete(event.timer)) onTimeout(paxos, event.timer);
+      if (event.timer === loansTimer) endPeriod(paxos);
+      else if (state.running.delete(event.timer)) onTimeout(paxos, event.timer);
       return;
     case 'wake':
       return onWake(paxos, event.elapsedTicks);
@@ -106,7 +108,7 @@ function onReceive(paxos: Paxos, from: ReplicaId, message: PaxosMessage): void {
     case 'Decided':
       return onDecided(paxos, from, message);
     case 'Fetch':
-      return tellDecided(paxos, from, message.slot, message);
+      return onFetch(paxos, from, message);
     case 'Snapshot':
       return onSnapshot(paxos, from, message);
     case 'Help':
@@ -166,6 +168,7 @@ function onWake(paxos: Paxos, elapsedTicks: Ticks): void {
   if (officeOf(state) && elapsedTicks >= context.timing.electionTicksMin) {
     leader.stepDown(paxos, 'slept');
   }
+  endPeriod(paxos);
   const running = new Set(state.running);
   state.running.clear();
   state.answered.clear();

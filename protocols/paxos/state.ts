@@ -5,6 +5,8 @@ import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect, Ticks } from '../contract/replica.ts';
 import { answersTimer, type Answered } from '../kit/answers.ts';
 import { NumberTable } from '../kit/number-table.ts';
+import type { Loans } from '../log/lending.ts';
+import type { Collected } from '../log/pieces.ts';
 import { arm as setTimer, initialLogState } from '../log/state.ts';
 import type { Core, Leading, LogState, Snapshot as LogSnapshot } from '../log/state.ts';
 import type { PaxosNote } from './events.ts';
@@ -91,9 +93,9 @@ export interface PaxosState extends LogState {
   storedUpTo: number;
   readonly unstored: Vote[];
   snapshot: Snapshot | null;
-  /** The snapshot that it last sent a piece of, and the part of another's that it has. */
-  lent: Snapshot | null;
-  incoming: { readonly of: number; data: string } | null;
+  readonly loans: Loans;
+  /** The part that it has of another replica's snapshot of slot `of`. */
+  incoming: (Collected & { readonly of: number }) | null;
 
   proposer: Proposer | null;
   /** The highest ballot that others have told it of; without a leader, in the next slot. */
@@ -147,7 +149,7 @@ export function initialState(context: ReplicaContext, setting: Setting): PaxosSt
     decidedUpTo: 0,
     storedUpTo: 0,
     unstored: [],
-    lent: null,
+    loans: new Map(),
     incoming: null,
     proposer: null,
     seen: 0,

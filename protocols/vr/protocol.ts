@@ -6,6 +6,7 @@ import type { Protocol } from '../contract/protocol.ts';
 import { majority } from '../contract/quorum.ts';
 import { crashTerms, type Terms, viewTerms } from '../contract/terms.ts';
 import { seconds } from '../contract/words.ts';
+import { loansTimer } from '../log/lending.ts';
 import { turnOf, vrEvents, type VrNote } from './events.ts';
 import { codec, messageSchema, type VrMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
@@ -76,6 +77,7 @@ const terms: Terms = {
     [timers.heartbeat]: { does: 'Send a heartbeat' },
     [timers.commitNews]: { does: 'Announce the commit' },
     [timers.checkQuorum]: { does: 'Check the majority' },
+    [loansTimer]: { does: 'Check the transfers of state' },
   },
 };
 
@@ -85,7 +87,7 @@ export const vr: Protocol<VrMessage, VrState, VrNote> = {
   promise:
     'For machines that crash. Nobody is elected: they lead in turn, and can even do without disks.',
   terms,
-  version: 1,
+  version: 2,
   message: messageSchema,
   codec,
   counts,

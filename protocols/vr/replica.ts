@@ -7,10 +7,11 @@ import type { ReplicaId } from '../contract/ids.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { DurableState, Event, Operation, Replica } from '../contract/replica.ts';
 import { damage } from '../kit/damage.ts';
+import { compactIfDue } from '../log/catching-up.ts';
 import { onForClients, onRequest, updateReads } from '../log/clients.ts';
 import { loadLog, stoppedIn } from '../log/durable.ts';
+import { endPeriod, loansTimer } from '../log/lending.ts';
 import { lastIndexOf } from '../log/log.ts';
-import { compact } from '../log/snapshots.ts';
 import { arm } from '../log/state.ts';
 import type { VrNote } from './events.ts';
 import type { VrMessage } from './messages.ts';
@@ -59,8 +60,7 @@ export function createReplica(
       vr.effects = effects;
       handle(vr, event);
       if (state.role.name === 'leader' || state.queries.size > 0) updateReads(vr);
-      if (vr.rules.isSnapshotDue(state))
-        compact(vr, vr.rules.baseAfterSnapshot(state.log, state.lastApplied));
+      compactIfDue(vr);
       // Without a disk, it writes only that it has started in this epoch.
       const writes = !state.isMemoryOnly || event.type === 'start';
       return writes ? effects : effects.filter(({ type }) => type !== 'persist');
@@ -81,6 +81,7 @@ function handle(vr: Vr, event: Event<VrMessage>): void {
   become(vr, role);
   vr.state.copy = copy;
   if (copy) armRepeat(vr);
+  endPeriod(vr);
 }
 
 const labelSchema = v.pipe(
@@ -149,6 +150,7 @@ function onTimeout(vr: Vr, timer: string): void {
   const { role: primary } = state;
   if (timer === timers.patience) return onPatienceTimeout(vr);
   if (timer === timers.repeat) return onRepeatTimeout(vr);
+  if (timer === loansTimer) return endPeriod(vr);
   if (primary.name !== 'leader') return;
   if (timer === timers.heartbeat) {
     office.beginRound(vr, primary);

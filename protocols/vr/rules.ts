@@ -4,6 +4,8 @@
  */
 import type { ReplicaId } from '../contract/ids.ts';
 import { isMajority, majority, majorityReached } from '../contract/quorum.ts';
+import type { Ticks } from '../contract/replica.ts';
+import type { Timing } from '../contract/timing.ts';
 import { lastIndexOf } from '../log/log.ts';
 import type { Message } from './messages.ts';
 import type { Changing, Offer, Primary, Recovering, VrState } from './state.ts';
@@ -50,9 +52,19 @@ export function hearsQuorum({ heard }: Primary, voters: readonly ReplicaId[]): b
   return isMajority(heard, voters);
 }
 
-/** VR11: each view that does not start doubles the patience, at most twice. */
-export function patienceFactor({ currentTerm, lastNormal }: VrState): number {
-  return 2 ** Math.min(2, Math.max(0, currentTerm - lastNormal - 1));
+/**
+ * VR11: a primary that is silent in its view change gets the shortest timeout: more time would not help it. Each view
+ * whose primary was heard, and that still did not start, doubles the patience, at most twice.
+ */
+export function patienceOf(
+  { role, slowViews }: VrState,
+  { electionTicksMin, electionTicksMax }: Timing,
+): { readonly ticksMin: Ticks; readonly ticksMax: Ticks } {
+  if (role.name === 'changing' && !role.isPrimaryHeard) {
+    return { ticksMin: electionTicksMin, ticksMax: electionTicksMin };
+  }
+  const factor = 2 ** Math.min(2, slowViews);
+  return { ticksMin: factor * electionTicksMin, ticksMax: factor * electionTicksMax };
 }
 
 /** VR8: a log is offered with the last view in which its replica was normal, whatever the views of its operations. */

@@ -5,6 +5,7 @@ import type { Effect, Write } from '../contract/replica.ts';
 import type { Switch } from '../contract/switches.ts';
 import type { Copy } from '../log/catching-up.ts';
 import { stoppedWrite } from '../log/durable.ts';
+import type { Loans } from '../log/lending.ts';
 import { arm, type Core, initialLogState, type Leading, type LogState } from '../log/state.ts';
 import type { VrNote } from './events.ts';
 import type { Message, VrMessage } from './messages.ts';
@@ -36,6 +37,12 @@ export interface Changing {
   readonly name: 'changing';
   /** Only the new primary gets offers. */
   readonly offers: Map<ReplicaId, Offer>;
+  /** The logs among which the new primary chose, the chosen one first; none before its choice. */
+  compared: readonly Offer[];
+  /** The replicas whose log it chose, and that did not answer when it asked for the rest (VR9). */
+  readonly unreachable: Set<ReplicaId>;
+  /** Whether the primary of this view has been heard to take part in it (VR11). */
+  isPrimaryHeard: boolean;
 }
 
 /** Status recovering: it has lost its memory, and takes part in nothing (VR16). */
@@ -58,10 +65,13 @@ export interface VrState extends LogState {
   lastNormal: number;
   /** Who wants the next view, since this replica last heard its primary (VR12). */
   readonly wants: Set<ReplicaId>;
+  /** The views since it was last normal that did not start, although it heard their primaries (VR11). */
+  slowViews: number;
   /** The log of `currentTerm` that it is fetching. */
   copy: Copy | null;
   /** The highest incarnation that it knows of each replica (VR19). Replaced, never changed. */
   lives: readonly number[];
+  readonly loans: Loans;
 }
 
 export type VrEffect = Effect<VrMessage, VrNote>;
@@ -88,8 +98,10 @@ export function initialState(context: ReplicaContext): VrState {
     role: { name: 'backup' },
     lastNormal: 0,
     wants: new Set(),
+    slowViews: 0,
     copy: null,
     lives: voters.map(() => 0),
+    loans: new Map(),
     ...initialLogState(context),
   };
 }
@@ -119,9 +131,8 @@ export const timers = {
 } as const;
 
 export function armPatience(vr: Vr): void {
-  const { electionTicksMin, electionTicksMax } = vr.context.timing;
-  const factor = vr.rules.patienceFactor(vr.state);
-  arm(vr, timers.patience, factor * electionTicksMin, factor * electionTicksMax);
+  const { ticksMin, ticksMax } = vr.rules.patienceOf(vr.state, vr.context.timing);
+  arm(vr, timers.patience, ticksMin, ticksMax);
 }
 
 export function armRepeat(vr: Vr): void {
@@ -136,6 +147,7 @@ export function become(vr: Vr, role: VrState['role']): void {
   state.leaderId = isNormal ? rules.primaryOf(state.currentTerm, state.voters) : null;
   state.copy = null;
   state.wants.clear();
+  if (isNormal) state.slowViews = 0;
   for (const timer of Object.values(timers)) effects.push({ type: 'cancelTimer', timer });
   if (role.name === 'leader') {
     arm(vr, timers.heartbeat, context.timing.heartbeatTicks);

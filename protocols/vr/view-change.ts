@@ -5,6 +5,7 @@
 import type { ReasonOf } from '../contract/events.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
+import { isMajority } from '../contract/quorum.ts';
 import {
   addPart,
   adoptCopy,
@@ -43,6 +44,8 @@ export function onPatienceTimeout(vr: Vr): void {
   if (state.role.name === 'leader' || view > limits.integerMax) return;
   if (!state.wants.has(state.self)) note(vr, { note: 'viewWanted', view });
   state.leaderId = null;
+  // Its questions would tell a primary that it no longer hears that a majority still follows it.
+  if (state.copy?.from === vr.rules.primaryOf(state.currentTerm, state.voters)) state.copy = null;
   armPatience(vr);
   send(vr, vr.others, { type: 'StartViewChange', view, entered: false });
   addWish(vr, state.self);
@@ -56,7 +59,17 @@ export function onStartViewChange(
   // A replica never returns to an earlier view, so the others must follow it.
   const theirs = entered ? view : view - 1;
   if (theirs > vr.state.currentTerm) changeView(vr, theirs, 'others-left');
-  if (!entered && theirs === vr.state.currentTerm) addWish(vr, from);
+  if (view === vr.state.currentTerm) hear(vr, from);
+  else if (theirs === vr.state.currentTerm) addWish(vr, from);
+}
+
+/** VR11: `from` takes part in the change to the present view. If it is the new primary, it gets the full patience. */
+function hear(vr: Vr, from: ReplicaId): void {
+  const { role, currentTerm: view, voters } = vr.state;
+  if (role.name !== 'changing' || role.isPrimaryHeard) return;
+  if (from !== vr.rules.primaryOf(view, voters)) return;
+  role.isPrimaryHeard = true;
+  armPatience(vr);
 }
 
 function addWish(vr: Vr, from: ReplicaId): void {
@@ -67,8 +80,18 @@ function addWish(vr: Vr, from: ReplicaId): void {
 
 /** VR7: from now on it acknowledges nothing of earlier views. Its log and its label stay as they are. */
 function enterView(vr: Vr, view: number): void {
-  vr.state.currentTerm = view;
-  become(vr, { name: 'changing', offers: new Map() });
+  const { state, rules } = vr;
+  const primary = rules.primaryOf(view, state.voters);
+  const hasPrimaryAsked = view === state.currentTerm + 1 && state.wants.has(primary);
+  if (state.role.name === 'changing' && state.role.isPrimaryHeard) state.slowViews++;
+  state.currentTerm = view;
+  become(vr, {
+    name: 'changing',
+    offers: new Map(),
+    compared: [],
+    unreachable: new Set(),
+    isPrimaryHeard: hasPrimaryAsked || primary === state.self,
+  });
   persistLabel(vr);
 }
 
@@ -113,18 +136,33 @@ export function onDoViewChange(
   const { state, rules } = vr;
   if (rules.primaryOf(view, state.voters) !== state.self) return;
   if (view > state.currentTerm) changeView(vr, view, 'others-left');
-  if (view < state.currentTerm || state.role.name !== 'changing' || state.copy) return;
-  state.role.offers.set(from, { from, lastNormal, log });
-  const [best] = ranked(vr, state.role);
+  const { role } = state;
+  if (view < state.currentTerm || role.name !== 'changing' || role.unreachable.has(from)) return;
+  role.offers.set(from, { from, lastNormal, log });
+  if (!state.copy) chooseLog(vr, role);
+}
+
+/** VR9: once a majority has offered its logs, the new primary begins to fetch the best. */
+function chooseLog(vr: Vr, role: Changing): void {
+  const { state, rules } = vr;
+  const offers = rules.logsToCompare(role, state.voters);
+  role.compared = offers.sort(
+    (a, b) => Number(rules.isBetter(b, a)) - Number(rules.isBetter(a, b)),
+  );
+  const [best] = role.compared;
   if (!best) return;
   state.copy = beginCopy(best.from, rules.sharedWith(best.lastNormal, state));
   takePart(vr, best.log, true);
 }
 
-/** The best first. */
-function ranked({ state, rules }: Vr, role: Changing): Offer[] {
-  const offers = rules.logsToCompare(role, state.voters);
-  return offers.sort((a, b) => Number(rules.isBetter(b, a)) - Number(rules.isBetter(a, b)));
+/** VR9: the sender of the chosen log does not answer. Any majority will do, so the others' logs may be enough. */
+function chooseWithout(vr: Vr, role: Changing, source: ReplicaId): boolean {
+  const rest = new Set([...role.offers.keys()].filter((id) => id !== source));
+  if (!isMajority(rest, vr.state.voters)) return false;
+  role.offers.delete(source);
+  role.unreachable.add(source);
+  chooseLog(vr, role);
+  return true;
 }
 
 /** VR9: the new primary has the chosen log. */
@@ -152,6 +190,7 @@ export function onPrimaryMessage(
   if (view < state.currentTerm || from !== rules.primaryOf(view, state.voters)) return;
   if (view > state.currentTerm) enterView(vr, view);
   if (state.wants.size > 0) state.wants.clear();
+  if (state.role.name === 'changing') state.role.isPrimaryHeard = true;
   armPatience(vr);
   const isNormal = state.role.name === 'backup';
   if (isNormal) state.leaderId = from;
@@ -174,7 +213,8 @@ export function onGetState(vr: Vr, from: ReplicaId, { view, wanted }: Message<'G
   const { state, rules } = vr;
   if (!rules.mayGiveState(from, view, state)) return;
   if (state.role.name === 'leader') state.role.heard.add(from);
-  send(vr, [from], { type: 'NewState', view, log: partFor(state, wanted) });
+  const log = partFor(vr, from, wanted);
+  if (log) send(vr, [from], { type: 'NewState', view, log });
 }
 
 export function onNewState(vr: Vr, from: ReplicaId, { view, log }: Message<'NewState'>): void {
@@ -194,7 +234,7 @@ function takePart(vr: Vr, part: Part, isFirst: boolean): void {
 function adopt(vr: Vr, copy: Copy): void {
   const { state } = vr;
   const { role, currentTerm: view } = state;
-  const compared = role.name === 'changing' ? ranked(vr, role) : [];
+  const compared = role.name === 'changing' ? role.compared : [];
   const isBackup = role.name === 'backup';
   if (!isBackup && (copy.last ?? 0) < state.commitIndex) {
     return stop(vr, `the log of view ${view} lacks a committed operation`);
@@ -218,6 +258,7 @@ function adopt(vr: Vr, copy: Copy): void {
 /** Sends again what may have been lost. */
 export function onRepeatTimeout(vr: Vr): void {
   const { role, copy, currentTerm: view, incarnation: nonce, lives } = vr.state;
+  if (copy && role.name === 'changing' && chooseWithout(vr, role, copy.from)) return;
   if (copy) return askForMore(vr, copy);
   if (role.name !== 'changing' && role.name !== 'recovering') return;
   armRepeat(vr);
@@ -239,7 +280,7 @@ export function onRecovery(vr: Vr, from: ReplicaId, { nonce }: Message<'Recovery
   const { role, currentTerm: view, lives } = vr.state;
   if (role.name !== 'leader' && role.name !== 'backup') return;
   const all = { after: 0, snapshot: 0, offset: 0 };
-  const log = role.name === 'leader' ? partFor(vr.state, all) : null;
+  const log = role.name === 'leader' ? partFor(vr, from, all) : null;
   send(vr, [from], { type: 'RecoveryResponse', view, nonce, log, lives });
 }
 
@@ -264,19 +305,18 @@ export function onRecoveryResponse(
 /** VR19: learns who has restarted, and drops what these said before. Returns whether the message itself counts. */
 export function learnLives(vr: Vr, from: ReplicaId, theirs: readonly number[]): boolean {
   const { state, rules } = vr;
-  const { role, voters, self, lives: before, copy } = state;
+  const { role, voters, self, lives: before } = state;
   const lives = before.map((life, i) =>
     voters[i] === self ? life : Math.max(life, theirs[i] ?? 0),
   );
   const isFormer = (known: readonly number[], i: number): boolean =>
     rules.isOfFormerLife(known[i] ?? 0, lives[i] ?? 0);
   state.lives = lives;
-  // Once a log is chosen, the majority that led to the choice stands.
+  // A log that is chosen already stays chosen: the majority that led to the choice stands.
   const said =
     role.name === 'changing' ? role.offers : role.name === 'recovering' ? role.answers : null;
   for (const [i, id] of voters.entries()) {
-    if (!copy && isFormer(before, i) && said?.delete(id))
-      note(vr, { note: 'formerLifeIgnored', of: id });
+    if (isFormer(before, i) && said?.delete(id)) note(vr, { note: 'formerLifeIgnored', of: id });
   }
   if (!isFormer(theirs, voters.indexOf(from))) return true;
   note(vr, { note: 'formerLifeIgnored', of: from });

@@ -1,33 +1,50 @@
-/** Phase 0, ZooKeeper's fast leader election (ZB0). It only proposes a leader: safety rests on the later phases. */
+/**
+ * Phase 0, ZooKeeper's fast leader election (ZB0). It only proposes a leader: safety rests on the later phases.
+ *
+ * The best history wins it, even if its replica cannot reach a majority. So after a round that gave no leader, a replica
+ * is *wary*: it votes only for a candidate that has shown that a majority would follow it (ZB10).
+ */
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import type { ReasonOf } from '../contract/events.ts';
-import { majority } from '../contract/quorum.ts';
+import { isMajority, majority } from '../contract/quorum.ts';
 import type { ZabNote } from './events.ts';
 import type { Of } from './messages.ts';
 import { arm, become, historyOf, note, send } from './state.ts';
 import type { Looking, Zab, ZabState } from './state.ts';
 
+type Vote = ZabState['vote'];
+
 /** ZB8: begins a new round with a vote for itself. */
 export function look(zab: Zab, reason: ReasonOf<ZabNote, 'looking'>): void {
   const { state } = zab;
-  const isWary = state.phase !== 'broadcast' && reason !== 'started';
-  const looking: Looking = { name: 'looking', votes: new Map(), isWary };
+  const looking: Looking = {
+    name: 'looking',
+    votes: new Map(),
+    isWary: state.phase !== 'broadcast' && reason !== 'started',
+    willing: new Set(),
+    isAssured: false,
+  };
   become(zab, looking);
   note(zab, { note: 'looking', reason });
   vote(zab, looking, ownVote(state, Math.min(limits.integerMax, state.vote.round + 1)));
 }
 
-const ownVote = (state: ZabState, round: number) => ({
-  round,
-  candidate: state.self,
-  history: historyOf(state),
-});
+function ownVote(state: ZabState, round: number): Vote {
+  return { round, candidate: state.self, history: historyOf(state) };
+}
 
-function vote(zab: Zab, looking: Looking, { round, candidate, history }: ZabState['vote']): void {
+/** Positive if the candidate of `a` is better: by its history, and then by its seat. */
+function compare({ rules, context: { voters } }: Zab, a: Vote, b: Vote): number {
+  const bySeat = voters.indexOf(a.candidate) - voters.indexOf(b.candidate);
+  return rules.compareHistories(a.history, b.history) || bySeat;
+}
+
+function vote(zab: Zab, looking: Looking, { round, candidate, history }: Vote): void {
   const { state } = zab;
   state.vote = { round, candidate, history };
   looking.votes.set(state.self, candidate);
+  looking.isAssured = false;
   repeatVote(zab);
   if (candidate !== state.self) arm(zab, 'election');
   if (hasMajority(zab, looking)) arm(zab, 'quiet');
@@ -38,8 +55,9 @@ export function repeatVote(zab: Zab): void {
   arm(zab, 'retry');
 }
 
+/** ZB0. */
 export function onVote(zab: Zab, from: ReplicaId, theirs: Of<'Vote'>): void {
-  const { state, context, rules } = zab;
+  const { state, context } = zab;
   const { round, candidate, isAnswer } = theirs;
   const answer = () =>
     send(zab, isAnswer ? [] : [from], { type: 'Vote', ...state.vote, isAnswer: true });
@@ -53,18 +71,50 @@ export function onVote(zab: Zab, from: ReplicaId, theirs: Of<'Vote'>): void {
   const isNewRound = round > state.vote.round;
   if (isNewRound) {
     looking.votes.clear();
+    looking.willing.clear();
     looking.isWary ||= state.vote.candidate !== state.self;
   }
-  const mine = isNewRound ? ownVote(state, round) : state.vote;
-  const bySeat = context.voters.indexOf(candidate) - context.voters.indexOf(mine.candidate);
-  const lead = rules.compareHistories(theirs.history, mine.history) || bySeat;
+  const own = ownVote(state, round);
+  const mine = isNewRound ? own : state.vote;
+  const lead = compare(zab, theirs, mine);
   const hadMajority = hasMajority(zab, looking);
   looking.votes.set(from, candidate);
-  const isTrusted = !looking.isWary || (isAnswer && candidate === from);
-  if (lead > 0 && isTrusted) return vote(zab, looking, theirs);
-  if (isNewRound) vote(zab, looking, mine);
+  if (lead > 0 && !looking.isWary) return vote(zab, looking, theirs);
+  if (isNewRound) vote(zab, looking, own);
   else if (!hadMajority && hasMajority(zab, looking)) arm(zab, 'quiet');
   if (lead < 0 && mine.candidate === state.self) answer();
+  if (looking.isWary && candidate === from && compare(zab, theirs, own) > 0) {
+    send(zab, [from], { type: 'WouldFollow', round });
+  }
+}
+
+/** ZB10: the sender and this candidate hear each other, and the sender's history is no better. */
+export function onWouldFollow(zab: Zab, from: ReplicaId, { round }: Of<'WouldFollow'>): void {
+  const { role: looking, vote, self } = zab.state;
+  if (looking.name !== 'looking' || round !== vote.round || vote.candidate !== self) return;
+  looking.willing.add(from);
+  const backers = new Set([...looking.willing, ...supporters(zab.state, looking)]);
+  if (!isMajority(backers, zab.context.voters)) return;
+  const invited = looking.isAssured ? [from] : zab.others.filter((id) => backers.has(id));
+  send(zab, invited, { type: 'Invitation', round, history: vote.history });
+  assure(zab, looking);
+}
+
+/** ZB10: a majority would follow the sender. The best such candidate gets the votes of all who would follow it. */
+export function onInvitation(zab: Zab, from: ReplicaId, message: Of<'Invitation'>): void {
+  const { state } = zab;
+  const { round, history } = message;
+  const looking = state.role;
+  if (looking.name !== 'looking' || round !== state.vote.round) return;
+  const theirs = { round, candidate: from, history };
+  if (compare(zab, theirs, state.vote) > 0) vote(zab, looking, theirs);
+  if (state.vote.candidate === from) assure(zab, looking);
+}
+
+/** The followers of a candidate need not hear each other, so its word stands for their votes. */
+function assure(zab: Zab, looking: Looking): void {
+  if (!hasMajority(zab, looking)) arm(zab, 'quiet');
+  looking.isAssured = true;
 }
 
 /** The replicas that vote as this one does. */
@@ -73,5 +123,5 @@ export function supporters({ vote }: ZabState, { votes }: Looking): ReplicaId[] 
 }
 
 export function hasMajority({ state, context }: Zab, looking: Looking): boolean {
-  return supporters(state, looking).length >= majority(context.voters.length);
+  return looking.isAssured || supporters(state, looking).length >= majority(context.voters.length);
 }

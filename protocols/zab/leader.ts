@@ -1,7 +1,8 @@
 /** Phases 1 to 3 at the leader. It only answers: a follower asks again if a message is lost. */
 import type { ReplicaId } from '../contract/ids.ts';
 import { isMajority, majorityReached } from '../contract/quorum.ts';
-import { partAfter, partFor, type Part } from '../log/catching-up.ts';
+import { partFor } from '../log/catching-up.ts';
+import type { Wanted } from '../log/lending.ts';
 import { entriesFrom, lastIndexOf, lastPositionWithin, termAt } from '../log/log.ts';
 import type { LogPosition } from '../log/log.ts';
 import { initialLeading, type Office } from '../log/state.ts';
@@ -15,8 +16,12 @@ type Lead = Prospect | Leader;
 export function becomeProspect(zab: Zab): Prospect {
   const { self, currentTerm: acceptedEpoch } = zab.state;
   const prospect: Prospect = {
-    ...{ name: 'prospect', accepted: new Map(), answered: new Map() },
-    ...{ promised: new Set(), acks: new Map(), heard: new Set() },
+    name: 'prospect',
+    accepted: new Map(),
+    answered: new Map(),
+    promised: new Set(),
+    acks: new Map(),
+    heard: new Set(),
   };
   become(zab, prospect);
   arm(zab, 'quorum');
@@ -70,11 +75,14 @@ export function onAckEpoch(zab: Zab, lead: Lead, from: ReplicaId, ack: Of<'AckEp
 function synchronise(zab: Zab, to: ReplicaId, { index, term }: LogPosition): void {
   const { state } = zab;
   if (to === state.self) return;
-  sendPart(zab, to, partAfter(state, lastPositionWithin(state.log, index, term).index));
+  const after = lastPositionWithin(state.log, index, term).index;
+  sendPart(zab, to, { after, snapshot: 0, offset: 0 });
 }
 
-function sendPart(zab: Zab, to: ReplicaId, part: Part): void {
+function sendPart(zab: Zab, to: ReplicaId, wanted: Wanted): void {
   const { currentTerm: epoch, log } = zab.state;
+  const part = partFor(zab, to, wanted);
+  if (!part) return;
   send(zab, [to], { type: 'NewLeader', epoch, afterEpoch: termAt(log, part.after) ?? 0, part });
 }
 
@@ -82,13 +90,16 @@ export function onGetHistory(zab: Zab, lead: Lead, from: ReplicaId, asked: Of<'G
   const { state } = zab;
   if (asked.epoch !== state.currentTerm || state.phase === 'discovery') return;
   lead.heard.add(from);
-  sendPart(zab, from, partFor(state, asked.wanted));
+  sendPart(zab, from, asked.wanted);
 }
 
 /** ZB5 and ZB7. Both acknowledgements say that the sender's disk holds the leader's history up to `index`. */
 export function onAck(zab: Zab, lead: Lead, from: ReplicaId, ack: Of<'Ack' | 'AckNewLeader'>) {
   const { state, rules, context, others } = zab;
   if (!rules.countsAck(ack.epoch, state) || state.phase === 'discovery') return;
+  // The leader has not sent this yet, so only a liar acknowledges it.
+  const roundMax = lead.name === 'leader' ? lead.round : 0;
+  if (ack.index > lastIndexOf(state.log) || (ack.type === 'Ack' && ack.round > roundMax)) return;
   const known = lead.acks.get(from) ?? { index: 0, round: 0 };
   known.index = Math.max(known.index, ack.index);
   if (ack.type === 'Ack') known.round = Math.max(known.round, ack.round);
@@ -109,7 +120,8 @@ export function onAck(zab: Zab, lead: Lead, from: ReplicaId, ack: Of<'Ack' | 'Ac
 
 function establish(zab: Zab, prospect: Prospect): void {
   const { state } = zab;
-  const [epoch, commit] = [state.currentTerm, lastIndexOf(state.log)];
+  const epoch = state.currentTerm;
+  const commit = lastIndexOf(state.log);
   state.role = { ...prospect, ...initialLeading() };
   state.phase = 'broadcast';
   state.leaderId = state.self;
@@ -131,7 +143,8 @@ export function checkQuorum(zab: Zab, { heard }: Lead): void {
 
 export function ping(zab: Zab, leader: Leader): void {
   const { currentTerm: epoch, commitIndex: commit, log } = zab.state;
-  const [last, round] = [lastIndexOf(log), ++leader.round];
+  const last = lastIndexOf(log);
+  const round = ++leader.round;
   send(zab, zab.others, { type: 'Ping', epoch, commit, last, round });
   arm(zab, 'heartbeat');
 }

@@ -18,6 +18,9 @@ const message = <const T extends string, F extends v.ObjectEntries>(type: T, fie
 export const messageSchema = v.variant('type', [
   // The best candidate that the sender knows in this round: told to all, or as the answer to a vote.
   message('Vote', { round: count, candidate: replicaIdSchema, history, isAnswer: v.boolean() }),
+  // ZB10: the answer to a better candidate's vote for itself, and the candidate's answer once a majority has said so.
+  message('WouldFollow', { round: count }),
+  message('Invitation', { round: count, history }),
 
   message('FollowerInfo', { acceptedEpoch: count }),
   message('NewEpoch', { epoch: count }),

@@ -6,6 +6,7 @@ import type { Protocol } from '../contract/protocol.ts';
 import { majority } from '../contract/quorum.ts';
 import { crashTerms, type Terms } from '../contract/terms.ts';
 import { seconds } from '../contract/words.ts';
+import { loansTimer } from '../log/lending.ts';
 import { zabEvents, type ZabNote } from './events.ts';
 import { codec, messageSchema, type ZabMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
@@ -36,6 +37,7 @@ const terms: Terms = {
     retry: { does: 'Ask again' },
     heartbeat: { does: 'Send a ping' },
     quorum: { does: 'Check the majority' },
+    [loansTimer]: { does: 'Check the transfers of state' },
   },
 };
 
@@ -45,7 +47,7 @@ export const zab: Protocol<ZabMessage, ZabState, ZabNote> = {
   promise:
     'ZooKeeper’s protocol. A new leader first makes the logs of a majority equal to its own, and only then serves.',
   terms,
-  version: 1,
+  version: 2,
   message: messageSchema,
   codec,
   counts,

@@ -5,11 +5,12 @@ import type { ReplicaId } from '../contract/ids.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { DurableState, Event, Replica } from '../contract/replica.ts';
 import { damage } from '../kit/damage.ts';
+import { compactIfDue } from '../log/catching-up.ts';
 import { onForClients, onRequest, updateReads } from '../log/clients.ts';
 import { loadLog } from '../log/durable.ts';
-import { compact } from '../log/snapshots.ts';
+import { endPeriod, loansTimer } from '../log/lending.ts';
 import { initialLogState } from '../log/state.ts';
-import { hasMajority, look, onVote, repeatVote } from './election.ts';
+import { hasMajority, look, onInvitation, onVote, onWouldFollow, repeatVote } from './election.ts';
 import type { ZabNote } from './events.ts';
 import { ask, follow, onBroadcast, onNewEpoch, onNewLeader } from './follower.ts';
 import * as leading from './leader.ts';
@@ -26,11 +27,18 @@ export function createReplica(
   const history = { currentEpoch: 0, lastZxid: { index: 0, term: 0 } };
   const state: ZabState = {
     ...initialLogState(context),
-    role: { name: 'looking', votes: new Map(), isWary: false },
+    role: {
+      name: 'looking',
+      votes: new Map(),
+      isWary: false,
+      willing: new Set(),
+      isAssured: false,
+    },
     phase: 'election',
     promisedTo: null,
     currentEpoch: 0,
     vote: { round: 0, candidate: self, history },
+    loans: new Map(),
   };
   const others = voters.filter((id) => id !== self);
   const { office } = leading;
@@ -41,9 +49,7 @@ export function createReplica(
       zab.effects = [];
       if (state.role.name !== 'stopped' || event.type === 'request') handle(zab, event);
       updateReads(zab);
-      if (zab.rules.isSnapshotDue(state)) {
-        compact(zab, zab.rules.baseAfterSnapshot(state.log, state.lastApplied));
-      }
+      compactIfDue(zab);
       return zab.effects;
     },
   };
@@ -53,8 +59,10 @@ function handle(zab: Zab, event: Event<ZabMessage>): void {
   if (event.type === 'receive') onReceive(zab, event.from, event.message);
   else if (event.type === 'request') onRequest(zab, event.requests);
   else if (event.type === 'timeout') onTimeout(zab, event.timer);
-  else if (event.type === 'wake') look(zab, 'slept');
-  else if (event.type === 'start') {
+  else if (event.type === 'wake') {
+    endPeriod(zab);
+    look(zab, 'slept');
+  } else if (event.type === 'start') {
     zab.state.incarnation = event.incarnation;
     const reason = recover(zab, event.durable);
     if (reason === null) return look(zab, 'started');
@@ -77,7 +85,8 @@ function recover(zab: Zab, durable: DurableState): string | null {
 
 function onTimeout(zab: Zab, timer: string): void {
   const { role, vote, self } = zab.state;
-  if (role.name === 'looking') {
+  if (timer === loansTimer) endPeriod(zab);
+  else if (role.name === 'looking') {
     if (timer === 'retry') repeatVote(zab);
     if (timer === 'election' && vote.candidate !== self) look(zab, 'no-result');
     if (timer !== 'quiet' || !hasMajority(zab, role)) return;
@@ -100,6 +109,10 @@ function onReceive(zab: Zab, from: ReplicaId, message: ZabMessage): void {
   switch (message.type) {
     case 'Vote':
       return onVote(zab, from, message);
+    case 'WouldFollow':
+      return onWouldFollow(zab, from, message);
+    case 'Invitation':
+      return onInvitation(zab, from, message);
     case 'FollowerInfo': {
       // The sender's quiet moment ended first.
       const isElected =

@@ -3,6 +3,7 @@ import type { ReplicaId } from '../contract/ids.ts';
 import type { Effect, Write } from '../contract/replica.ts';
 import type { Copy } from '../log/catching-up.ts';
 import { applyCommitted } from '../log/execution.ts';
+import type { Loans } from '../log/lending.ts';
 import { lastIndexOf, lastPositionOf, type LogPosition } from '../log/log.ts';
 import type { Core, Leading, LogState } from '../log/state.ts';
 import type { ZabNote } from './events.ts';
@@ -15,8 +16,12 @@ export interface Looking {
   readonly name: 'looking';
   /** The candidate of each replica in this round. */
   readonly votes: Map<ReplicaId, ReplicaId>;
-  /** ZB10: its last attempt failed, so it votes only for a candidate that answers it. */
+  /** ZB10: its last attempt failed, so it votes only for a candidate that invites it. */
   isWary: boolean;
+  /** The wary replicas that would follow it in this round. */
+  readonly willing: Set<ReplicaId>;
+  /** Whether its candidate, which may be itself, knows that a majority would follow it. */
+  isAssured: boolean;
 }
 
 export interface Follower {
@@ -56,6 +61,7 @@ export interface ZabState extends LogState {
   currentEpoch: number;
   /** Its vote in the latest election. */
   vote: Omit<Of<'Vote'>, 'type' | 'isAnswer'>;
+  readonly loans: Loans;
 }
 
 export type ZabEffect = Effect<ZabMessage, ZabNote>;
@@ -101,7 +107,8 @@ export const historyOf = ({ currentEpoch, log }: ZabState): History => ({
 
 /** ZB2: from now on, the replica takes nothing from the leader of an older epoch. */
 export function accept({ state, effects }: Zab, epoch: number, to: ReplicaId | null): void {
-  [state.currentTerm, state.promisedTo] = [epoch, to];
+  state.currentTerm = epoch;
+  state.promisedTo = to;
   const writes: Write[] = [
     { type: 'put', key: 'acceptedEpoch', value: epoch },
     { type: 'put', key: 'promisedTo', value: to },
@@ -112,7 +119,8 @@ export function accept({ state, effects }: Zab, epoch: number, to: ReplicaId | n
 /** ZB4: the log, with the writes `history`, now is the history of `leader`. */
 export function adopt(zab: Zab, leader: ReplicaId, history: Write[]): void {
   const { state, rules, effects } = zab;
-  const epoch = (state.currentEpoch = state.currentTerm);
+  const epoch = state.currentTerm;
+  state.currentEpoch = epoch;
   const message = { type: 'AckNewLeader', epoch, index: lastIndexOf(state.log) } as const;
   const label = { type: 'put', key: 'currentEpoch', value: epoch } as const;
   effects.push(...rules.adoption(history, label, { type: 'send', to: [leader], message }));

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { integerSchema } from '../contract/client.ts';
 import type { Counts } from '../contract/counts.ts';
 import type { MessageSummary, ReplicaSummary } from '../contract/summary.ts';
+import type { ForClients } from '../log/messages.ts';
 import { summarizeForClients, summarizeLog } from '../log/summary.ts';
 import { supporters } from './election.ts';
 import type { ZabMessage } from './messages.ts';
@@ -31,12 +32,14 @@ export function summarize(state: Readonly<ZabState>): ReplicaSummary {
   };
 }
 
+const ofElection: readonly ZabMessage['type'][] = ['Vote', 'WouldFollow', 'Invitation'];
+
 export function summarizeMessage(message: ZabMessage): MessageSummary {
   const { type: name } = message;
-  if (message.type === 'Vote' || message.type === 'FollowerInfo') {
+  if (ofElection.includes(name) || name === 'FollowerInfo') {
     return { name, term: null, shape: 'request', heavy: true };
   }
-  if (!('epoch' in message)) return summarizeForClients(message);
+  if (!('epoch' in message)) return summarizeForClients(message as ForClients);
   const shape = name.startsWith('Ack') ? 'granted' : 'request';
   const heavy = ['NewEpoch', 'NewLeader', 'Propose'].includes(name);
   return { name, term: message.epoch, shape, heavy };
@@ -46,7 +49,7 @@ function kindOf(message: ZabMessage): string {
   const { type } = message;
   if (type === 'Ping' || (type === 'Ack' && message.round > 0)) return 'heartbeat';
   if (type === 'Propose' || type === 'Ack' || type === 'Commit') return type;
-  if (type === 'Vote') return 'election';
+  if (ofElection.includes(type)) return 'election';
   return 'epoch' in message || type === 'FollowerInfo' ? 'recovery' : 'client';
 }
 

@@ -145,18 +145,37 @@ test('[VRS3] the newest label beats a longer log', () => {
   expect(answered).toEqual([1, null, null, null, 2]);
 });
 
-test('[VRS4] the next primaries are dead too: each view waits twice as long', () => {
-  const world = new World(7);
-  world.act(crash(0), crash(1), crash(2), ...suspect(3, 4, 5, 6));
-  expect(world.logs).toEqual(all(4, '1/0'));
-  world.act(...suspect(3, 4, 5, 6));
-  world.run(2 * electionTicksMin - 20);
-  expect(world.noted('viewWanted').map(({ note }) => note)).not.toContainEqual({
-    note: 'viewWanted',
-    view: 3,
-  });
-  world.run(2 * electionTicksMax);
-  expect(world.logs).toEqual(all(4, '3/3'));
+test('[VRS4] the next primaries are dead too: each costs one shortest timeout', () => {
+  const world = new World(9);
+  world.act(crash(0), crash(1), crash(2), crash(3), ...suspect(4, 5, 6, 7, 8));
+  for (const view of [1, 2, 3]) {
+    expect(world.logs).toEqual(all(5, `${view}/0`));
+    world.run(electionTicksMin + 1);
+  }
+  expect(world.logs).toEqual(all(5, '4/4'));
+});
+
+test('[VR9] the new primary hears the best log, but cannot ask for it: it chooses among the others', () => {
+  const world = new World(5);
+  world.act(lose('Prepare', 0, 1), lose('GetState', 1), write(0, 'pizza'));
+  world.act(lose('Prepare', 0, 2), lose('Prepare', 0, 3), lose('GetState'), write(0, 'soup'));
+  world.stop = (from, to, { type }) => from === r(1) && to === r(4) && type === 'GetState';
+  world.act(crash(0), { type: 'vanish', client: 0 }, { type: 'unfilter' }, ...suspect(4, 1, 2));
+  expect(world.state(1).copy?.from).toBe(r(4));
+  world.act(...suspect(3));
+  world.run(electionTicksMin / 2);
+  expect(world.logs).toEqual(all(4, '1/1 pizza!'));
+});
+
+test('[VR12] a backup that no longer hears its primary does not keep it in office by its questions', () => {
+  const world = new World(5);
+  world.stop = (_, to, { type }) => to === r(2) && (type === 'Prepare' || type === 'NewState');
+  world.act(write(0, 'pizza'));
+  expect(world.state(2).copy?.from).toBe(r(0));
+  world.stop = (from, to) => from === r(0) && to !== r(1);
+  world.act(crash(4));
+  world.run(4 * electionTicksMax);
+  expect(world.logs).toEqual(all(4, '1/1 pizza!'));
 });
 
 test('[VRS5] a replica that missed the start of a view keeps its log and its label', () => {

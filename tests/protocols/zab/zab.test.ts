@@ -1,13 +1,17 @@
 /** Zab in the simulator: its scenarios, its message counts, its planted bugs and its lies. */
 import { describe, expect, test } from 'vitest';
 import { stepsAt, type Script } from '#protocols/checking/schedule.ts';
+import { profiles } from '#protocols/contract/timing.ts';
+import { zabHarness } from '#protocols/zab/testing/index.ts';
 import * as schedules from '#protocols/zab/testing/schedules.ts';
 import { hunt } from '#lib/simulator/bug-lab.ts';
 import { modes, runScript, runSeed } from '#lib/simulator/run.ts';
 import { measure } from '#lib/view/world/comparison.ts';
 import { faults } from '#lib/view/world/faults.ts';
 import { logsOf, played } from '../../view/world/played.ts';
+import { ClusterWorld } from '../fixtures/cluster-world.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
+import { r } from '../fixtures/ids.ts';
 
 const harness = harnessOf('zab');
 const { byHand, crash, deliver, deliverAll, dropAll, restart, ring, write } = schedules;
@@ -102,6 +106,43 @@ describe('scenarios', () => {
     );
     const script = { ...byHand('a test', 5, []), steps };
     expect(runScript({ harness }, script)).toMatchObject({ violation: null, leaders: 1 });
+  });
+
+  // The first three seats all reach each other. The histories are equal, so the last seat is the best candidate.
+  test.each([
+    [
+      'the best candidate reaches only one replica',
+      [
+        [4, 0],
+        [4, 1],
+        [4, 3],
+        [3, 0],
+        [3, 1],
+        [3, 2],
+      ],
+      2,
+    ],
+    [
+      'the best candidate reaches two that do not reach each other',
+      [
+        [4, 0],
+        [4, 1],
+        [3, 0],
+        [3, 1],
+        [3, 2],
+      ],
+      4,
+    ],
+  ])('[ZB10] %s', (_, cuts, leader) => {
+    const world = new ClusterWorld(5, zabHarness);
+    world.stop = (from, to) =>
+      cuts.some((ends) => ends.map(r).includes(from) && ends.map(r).includes(to));
+    for (let i = 0; i < 5; i++) {
+      world.crash(i);
+      world.restart(i);
+    }
+    world.run(4 * profiles.fast.electionTicksMax);
+    expect(world.simulation.leader()).toBe(leader);
   });
 });
 

@@ -4,9 +4,9 @@ import { mayAnswer } from '../kit/answers.ts';
 import { notYetSigned, say } from '../kit/signed.ts';
 import { othersThan } from '../slots/state.ts';
 import { echoedWrite, readiedWrite } from './durable.ts';
-import { digestOfPayload } from './messages.ts';
+import { digestOfPayload, instanceOf } from './messages.ts';
 import type { BroadcastMessage, BroadcastStatement, FetchBatch, Payload } from './messages.ts';
-import { note, placeOf, proposalAt, proposerOf, send, slotAt } from './state.ts';
+import { note, proposalAt, proposerOf, send, slotAt } from './state.ts';
 import type { Badger, Held, Proposal } from './state.ts';
 
 /** Begins the broadcast of this replica's own batch. Its ECHO is on the disk first, so it proposes only once. */
@@ -81,9 +81,12 @@ function askForBatches(badger: Badger, proposal: Proposal, wanted: string | null
 
 export function onFetchBatch(badger: Badger, from: ReplicaId, asked: FetchBatch): void {
   const proposal = proposalAt(badger.state, asked);
-  if (proposal?.echoed?.digest !== asked.digest) return;
-  const what = `batch ${asked.n} ${asked.proposer}`;
-  if (mayAnswer(badger, from, what, 2)) sendVal(badger, proposal, [from]);
+  if (proposal?.echoed?.digest === asked.digest) giveBatch(badger, proposal, from);
+}
+
+/** K11: in one period, an honest replica may ask for a batch once to compare it, and once to deliver it. */
+export function giveBatch(badger: Badger, proposal: Proposal, to: ReplicaId): void {
+  if (mayAnswer(badger, to, `batch ${instanceOf(proposal)}`, 2)) sendVal(badger, proposal, [to]);
 }
 
 function deliver(badger: Badger, proposal: Proposal, held: Held): void {
@@ -91,13 +94,8 @@ function deliver(badger: Badger, proposal: Proposal, held: Held): void {
   slotAt(badger.state, proposal.n).delivered.push(proposal);
 }
 
-/** Sends all own statements again, unchanged. */
-export function repeatBroadcast(
-  badger: Badger,
-  proposal: Proposal,
-  to: readonly ReplicaId[],
-): void {
-  if (proposal.proposer === placeOf(badger.state)) sendVal(badger, proposal, to);
+/** Sends its ECHO and its READY again, unchanged. */
+export function repeatVotes(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]): void {
   sayEcho(badger, proposal, to);
   sayReady(badger, proposal, to);
 }

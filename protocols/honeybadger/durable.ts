@@ -1,20 +1,23 @@
 /**
  * What a replica keeps on its disk, beside the records of the slot layer and of its agreements: by slot and proposer,
- * the batch that it has `echoed` and the digest that it has `readied`. So it says the same after a restart (HB-13). What
- * it has heard is lost; the others repeat that.
+ * the batch that it has `echoed` and the digest that it has `readied`. So it says the same after a restart (HB-13). And
+ * by slot, the requests that it has `executed`, so that it can still tell them to others (HB-14). What it has heard is
+ * lost; the others repeat that.
  */
 import * as v from 'valibot';
+import { signedRequestSchema } from '../contract/client.ts';
 import { limits } from '../contract/limits.ts';
 import type { DurableState, Write } from '../contract/replica.ts';
 import { agreementKey, recoverAgreements } from '../kit/agreement/agreement.ts';
 import { damage, readAs, readBack } from '../kit/damage.ts';
 import { digestSchema } from '../kit/digest.ts';
+import type { Batch } from '../kit/signed-batch.ts';
 import { digits, put, readStored, type Stored } from '../slots/durable.ts';
 import { loadStable } from '../slots/replica.ts';
 import { instanceOf, payloadSchema, type Position, positionOf } from './messages.ts';
 import { type Badger, type Held, slotAt } from './state.ts';
 
-export const slotPrefixes = ['echoed/', 'readied/'];
+export const slotPrefixes = ['echoed/', 'readied/', 'executed/'];
 
 export const keyOf = (what: 'echoed' | 'readied', { n, proposer }: Position): string =>
   `${what}/${digits(n)}/${proposer}`;
@@ -29,6 +32,10 @@ const heldSchema = v.strictObject({
 
 export const readiedWrite = (at: Position, digest: string): Write =>
   put(keyOf('readied', at), digest);
+
+const executedKey = (n: number): string => `executed/${digits(n)}`;
+
+export const executedWrite = (n: number, batch: Batch): Write => put(executedKey(n), batch);
 
 /** Deletes the agreements of all slots up to `n`. */
 export function noAgreementsWrite(n: number): Write {
@@ -56,6 +63,10 @@ export function recover(
       if (!proposal) return damaged(key);
       if (what === 'readied') proposal.readied = readAs(digestSchema, key, value);
       else proposal.echoed = readAs(heldSchema, key, value);
+    }
+    for (let n = badger.state.stable.n + 1; durable.has(executedKey(n)); n++) {
+      const key = executedKey(n);
+      badger.state.learned.set(n, readAs(v.array(signedRequestSchema), key, durable.get(key)));
     }
     const agreements = recoverAgreements(durable);
     if (!agreements) return damaged('agreement');

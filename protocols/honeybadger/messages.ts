@@ -54,15 +54,27 @@ export type BroadcastMessage =
 /** HB-3. The answer is the VAL with this digest, as its proposer signed it. */
 export type FetchBatch = Position & { readonly type: 'FETCH-BATCH'; readonly digest: string };
 
+/** HB-14: a part of what the sender has executed in slot `n`. It counts for the sender, so it is not signed. */
+export interface Executed {
+  readonly type: 'EXECUTED';
+  readonly n: number;
+  /** From 0. A slot has at most as many parts as batches. */
+  readonly part: number;
+  readonly isLast: boolean;
+  readonly requests: Batch;
+}
+
 /** HB-12: says what the sender waits for, so that the others repeat it. It is not signed, and counts for nothing. */
 export interface Status {
   readonly type: 'STATUS';
   readonly stable: number;
   readonly executed: number;
-  /** The proposers whose batch it has not delivered in the slot after `executed`. */
+  /** The batches that it may need and has not delivered, up to the slot after `executed`; numbered like agreements. */
   readonly undelivered: readonly number[];
   /** The agreements up to that slot in which it has not halted. */
   readonly running: readonly number[];
+  /** Whether requests wait at the sender. It may have proposed an empty batch before they came (HB-10). */
+  readonly hasRequests: boolean;
   /** Whether the receiver should answer with its own STATUS. */
   readonly asksBack: boolean;
 }
@@ -73,6 +85,7 @@ export type BadgerMessage =
   /** HB-7: a share for each encrypted batch of the common subset. */
   | { readonly type: 'SHARES'; readonly shares: readonly Signed<Label>[] }
   | FetchBatch
+  | Executed
   | Status
   | SlotMessage;
 
@@ -81,6 +94,10 @@ export const payloadSchema: v.GenericSchema<unknown, Payload> = v.union([
   batchSchema,
 ]);
 const position = { n: sequenceSchema, proposer: integerSchema };
+const instances = v.pipe(
+  v.array(integerSchema),
+  v.maxLength(limits.slotsInWindowMax * limits.votersMax),
+);
 
 export const broadcastSchema = (...kinds: readonly BroadcastStatement['kind'][]) =>
   signedSchema<BroadcastStatement>(
@@ -99,14 +116,19 @@ export const messageSchema: v.GenericSchema<unknown, BadgerMessage> = v.variant(
   v.strictObject({ type: v.literal('SHARES'), shares: voters(decryptionShareSchema) }),
   v.strictObject({ type: v.literal('FETCH-BATCH'), ...position, digest: digestSchema }),
   v.strictObject({
+    type: v.literal('EXECUTED'),
+    n: sequenceSchema,
+    part: v.pipe(integerSchema, v.ltValue(limits.votersMax)),
+    isLast: v.boolean(),
+    requests: batchSchema,
+  }),
+  v.strictObject({
     type: v.literal('STATUS'),
     stable: integerSchema,
     executed: integerSchema,
-    undelivered: voters(integerSchema),
-    running: v.pipe(
-      v.array(integerSchema),
-      v.maxLength(limits.slotsInWindowMax * limits.votersMax),
-    ),
+    undelivered: instances,
+    running: instances,
+    hasRequests: v.boolean(),
     asksBack: v.boolean(),
   }),
   ...slotSchemas,

@@ -7,11 +7,25 @@ import { type Batch, describeBatch, requestKey } from '../kit/signed-batch.ts';
 import type { Signed } from '../kit/signed.ts';
 import { type Label, sharesNeeded } from '../kit/threshold.ts';
 import { checkpointIfDue } from '../slots/checkpoints.ts';
+import { forwardTo } from '../slots/clients.ts';
 import { executeSlot } from '../slots/execution.ts';
 import { digestOf } from '../slots/messages.ts';
+import { othersThan } from '../slots/state.ts';
 import { broadcast } from './broadcast.ts';
+import { forgetExecuted, sendToFollowers } from './catching-up.ts';
+import { executedWrite } from './durable.ts';
 import { isSealed, type Payload, type Position } from './messages.ts';
-import { note, placeOf, proposalAt, proposerOf, send, slotAt } from './state.ts';
+import { updatePauses } from './pauses.ts';
+import {
+  hasMissed,
+  isBatch,
+  note,
+  placeOf,
+  proposalAt,
+  proposerOf,
+  send,
+  slotAt,
+} from './state.ts';
 import type { Badger, Proposal, Slot } from './state.ts';
 
 const labelOf = ({ n, proposer }: Position): Label => ({ kind: 'DECRYPT', instance: n, proposer });
@@ -22,11 +36,13 @@ export function beginSlot(badger: Badger): void {
   const { state, rules, effects } = badger;
   const n = state.executed + 1;
   if (!rules.hasWork(state) || !rules.isInWindow(n, state)) return;
+  // An honest replica that speaks in slot n + 2 has executed slot n (HB-10), so a batch would come too late.
+  if (hasMissed(state, n + 2)) return;
   const slot = slotAt(state, n);
-  if (slot.preparing !== null || slot.proposals[placeOf(state)]?.echoed !== null) return;
+  if (slot.own !== null || slot.proposals[placeOf(state)]?.echoed !== null) return;
   const waiting = [...state.requests.inTurn()];
   if (rules.fitsOneBatch(waiting, state.setting)) return seal(badger, slot, waiting);
-  slot.preparing = 'drawing';
+  slot.own = 'drawing';
   effects.push({ type: 'ask', job: { type: 'flip', below: 2 ** 32 } });
 }
 
@@ -34,16 +50,16 @@ export function beginSlot(badger: Badger): void {
 export function onDrawn(badger: Badger, seed: number): void {
   const { state, rules } = badger;
   const slot = state.slots.get(state.executed + 1);
-  if (slot?.preparing !== 'drawing') return;
+  if (slot?.own !== 'drawing') return;
   seal(badger, slot, rules.drawBatch([...state.requests.inTurn()], seed, state.setting));
 }
 
 function seal(badger: Badger, slot: Slot, batch: Batch): void {
   const { state, effects } = badger;
   const own = { n: slot.n, proposer: placeOf(state) };
+  slot.own = batch;
   note(badger, { note: 'proposed', n: slot.n, text: describeBatch(batch) || null });
   if (batch.length === 0 || !state.setting.encrypts) return propose(badger, own, batch);
-  slot.preparing = 'encrypting';
   effects.push({ type: 'ask', job: { type: 'encrypt', body: labelOf(own), batch } });
 }
 
@@ -126,20 +142,45 @@ export function onFalseShares(badger: Badger, proposal: Proposal, of: readonly R
   note(badger, { note: 'sharesRefused', n: proposal.n, of, secret: 'batch' });
 }
 
-/** HB-8: executes the slots that follow `executed` and whose batches are all open. */
+/** Executes the slots that follow `executed`, as far as their requests are known. */
 export function executeReady(badger: Badger): void {
-  const { state, rules } = badger;
-  while (state.stopped === null) {
-    const slot = state.slots.get(state.executed + 1);
-    if (!slot?.subset || !rules.isInWindow(slot.n, state)) return;
-    const batches = rules.inOrder(slot).map(({ opened }) => opened);
-    if (!batches.every((batch) => typeof batch === 'object' && batch !== null)) return;
-    slot.executed = newAmong(badger, batches.flat());
-    executeSlot(badger, digestOf(slot.executed), slot.executed);
+  const { state, rules, context, effects } = badger;
+  while (state.stopped === null && rules.isInWindow(state.executed + 1, state)) {
+    const n = state.executed + 1;
+    const batch = state.learned.get(n) ?? requestsOf(badger, n);
+    if (!batch) return;
+    const slot = slotAt(state, n);
+    slot.executed = batch;
+    executeSlot(badger, digestOf(batch), batch);
     // A request that its client has given up gets an outcome without executing. It must not begin slot after slot.
-    state.requests.deleteAnswered(badger.context.service);
+    state.requests.deleteAnswered(context.service);
+    // HB-13: its checkpoint promises that it can tell others this slot, also after a restart.
+    effects.push({ type: 'persist', writes: [executedWrite(n, batch)] });
+    forgetExecuted(state);
+    updatePauses(badger, slot);
+    forwardLeftOut(badger, slot);
     checkpointIfDue(badger);
+    sendToFollowers(badger);
   }
+}
+
+/** HB-8: what slot `n` executes, once all its batches are open. */
+function requestsOf(badger: Badger, n: number): Batch | null {
+  const slot = badger.state.slots.get(n);
+  if (!slot?.subset) return null;
+  const batches = badger.rules.inOrder(slot).map(({ opened }) => opened);
+  return batches.every(isBatch) ? newAmong(badger, batches.flat()) : null;
+}
+
+/** HB-16: while the others have work, the batch of a slower replica is always late. So they propose its requests. */
+function forwardLeftOut(badger: Badger, { own }: Slot): void {
+  const { state } = badger;
+  if (!isBatch(own)) return;
+  const waiting = own.filter((request) => state.requests.has(request));
+  const times = (request: SignedRequest): number => state.leftOut.get(requestKey(request)) ?? 0;
+  state.leftOut = new Map(waiting.map((request) => [requestKey(request), times(request) + 1]));
+  const due = waiting.filter((request) => times(request) === 2);
+  forwardTo(badger, othersThan(state), due);
 }
 
 /** HB-8: each request once, and none that an earlier slot had. The client table is the same on all replicas. */

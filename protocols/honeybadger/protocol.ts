@@ -10,6 +10,7 @@ import { executedAbove } from '../slots/execution.ts';
 import { badgerEvents, type BadgerNote } from './events.ts';
 import { accountability } from './evidence.ts';
 import { type BadgerMessage, messageSchema } from './messages.ts';
+import { pauseTimer } from './pauses.ts';
 import { repeatTimer } from './repeating.ts';
 import { createReplica } from './replica.ts';
 import { inClear, realCoins } from './setting.ts';
@@ -28,6 +29,11 @@ const meanings: Readonly<Record<string, readonly [string, string]>> = {
   DECIDED: ['D', 'knows whether a batch is taken'],
   SHARES: ['S', 'helps to decrypt the batches'],
   CHECKPOINT: ['CP', 'signs its state after a slot'],
+};
+
+const repairs: Readonly<Record<string, string>> = {
+  STATUS: 'asks you to repeat',
+  EXECUTED: 'tells you what it has executed',
 };
 
 const terms: Terms = {
@@ -55,9 +61,10 @@ const terms: Terms = {
     candidate: null,
     follower: 'Replica, with its slot. It waits for no leader, so it has no arc',
   },
-  says: ({ name }) => (name === 'STATUS' ? 'asks you to repeat' : meanings[name]?.[1]),
+  says: ({ name }) => meanings[name]?.[1] ?? repairs[name],
   timers: {
     [repeatTimer]: { does: 'Ask for lost messages' },
+    [pauseTimer]: { does: 'Shorten the pauses after empty slots' },
     [answersTimer]: { does: 'Reset the answer quota' },
   },
 };
@@ -67,7 +74,7 @@ export const honeyBadger: Protocol<BadgerMessage, BadgerState, BadgerNote> = {
   title: 'HoneyBadger',
   promise: 'Up to f replicas may lie, and the network may be as slow as it likes. Nobody leads.',
   terms,
-  version: 1,
+  version: 2,
   message: messageSchema,
   counts,
   clientMessage: signedRequestSchema,

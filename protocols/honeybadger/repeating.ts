@@ -8,62 +8,83 @@ import { limits } from '../contract/limits.ts';
 import { repeat } from '../kit/agreement/agreement.ts';
 import { mayAnswer } from '../kit/answers.ts';
 import { awaitsCheckpoint, checkpointsAbove } from '../slots/checkpoints.ts';
-import { weakQuorumOf } from '../slots/setting.ts';
 import { othersThan } from '../slots/state.ts';
 import { catchUp } from '../slots/transfer.ts';
-import { advanceBroadcast, repeatBroadcast } from './broadcast.ts';
-import { instanceOf, positionOf, type Status } from './messages.ts';
+import { advanceBroadcast, giveBatch, repeatVotes } from './broadcast.ts';
+import { sendExecuted } from './catching-up.ts';
+import { instanceOf, type Position, positionOf, type Status } from './messages.ts';
 import { sayShares } from './ordering.ts';
-import { type Badger, type BadgerState, note, proposalAt, send } from './state.ts';
+import { hasMissed, note, placeOf, proposalAt, send, slotAt } from './state.ts';
+import type { Badger, BadgerState } from './state.ts';
 
 export const repeatTimer = 'repeat';
 
 /** How often the timer doubles at most while there is no progress. */
 const doublingsMax = 3;
-/** In one period of `mayAnswer`, an honest replica asks once when it reaches a slot, and once by its timer. */
+/** In one period of `mayAnswer`, an honest replica asks once when it falls behind, and once by its timer. */
 const repeatsMax = 2;
 
 /** Called after every step: starts the timer if this replica or another one may lack a message. */
 export function updateTimer(badger: Badger): void {
   const { state, context, effects } = badger;
-  if (state.watched !== null || (!needsHelp(badger) && laggards(state).length === 0)) return;
+  const isLong = state.idleRounds > 0 && state.watched !== null;
+  if (isLong && state.watched !== progressOf(state)) shortenTimer(state);
+  if (state.watched !== null || (!needsHelp(state) && laggards(state).length === 0)) return;
   state.watched = progressOf(state);
   const ticks = Math.ceil(context.timing.electionTicksMin / 2) * 2 ** state.idleRounds;
   effects.push({ type: 'setTimer', timer: repeatTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
+/** {@link updateTimer} then starts it again, with its shortest time. */
+function shortenTimer(state: BadgerState): void {
+  state.idleRounds = 0;
+  state.watched = null;
+}
+
 export function onRepeatTimeout(badger: Badger): void {
   const { state } = badger;
-  const isStill = state.watched === progressOf(state);
+  if (state.watched !== progressOf(state)) {
+    state.askedAt = null;
+    return shortenTimer(state);
+  }
   state.watched = null;
-  state.idleRounds = isStill ? Math.min(state.idleRounds + 1, doublingsMax) : 0;
-  if (!isStill) return;
-  if (!needsHelp(badger)) return sayStatus(badger, laggards(state), 'ask');
-  const slot = state.slots.get(state.executed + 1);
-  if (slot) note(badger, { note: 'repeatAsked', n: slot.n });
+  state.idleRounds = Math.min(state.idleRounds + 1, doublingsMax);
+  if (!needsHelp(state)) return sayStatus(badger, laggards(state), 'ask');
+  const n = state.executed + 1;
+  if (state.slots.has(n)) note(badger, { note: 'repeatAsked', n });
   sayStatus(badger, othersThan(state), 'ask');
-  for (const proposal of slot?.proposals ?? []) {
+  for (const position of undeliveredUpTo(n, state)) {
+    const proposal = proposalAt(state, position);
+    if (!proposal) continue;
     proposal.asked.clear();
     advanceBroadcast(badger, proposal);
   }
   catchUp(badger);
 }
 
-/** Called when `executed` has grown. A replica that is behind catches up with one round trip for each slot. */
-export function askOn(badger: Badger): void {
+/** Called after every step. HB-14: a replica that is behind asks at once, and again halfway through a long answer. */
+export function askIfBehind(badger: Badger): void {
   const { state } = badger;
-  if (state.idleRounds > 0) [state.idleRounds, state.watched] = [0, null];
-  if (hasMissed(state)) sayStatus(badger, othersThan(state), 'tell');
+  const { askedAt, executed } = state;
+  if (!hasMissed(state, executed + 1)) return;
+  if (askedAt !== null && executed < askedAt + limits.slotsToldMax / 2) return;
+  state.askedAt = executed;
+  shortenTimer(state);
+  sayStatus(badger, othersThan(state), 'tell');
 }
 
 export function sayStatus(badger: Badger, to: readonly ReplicaId[], purpose: 'ask' | 'tell'): void {
   const { state } = badger;
-  const { stable, executed, setting } = state;
-  const places = [...setting.voters.keys()];
-  const n = executed + 1;
-  const undelivered = places.filter((proposer) => !proposalAt(state, { n, proposer })?.delivered);
-  const numbers = { stable: stable.n, executed, undelivered, running: runningUpTo(n, state) };
-  if (to.length > 0) send(badger, to, { type: 'STATUS', ...numbers, asksBack: purpose === 'ask' });
+  const { stable, executed, requests } = state;
+  send(badger, to, {
+    type: 'STATUS',
+    stable: stable.n,
+    executed,
+    undelivered: undeliveredUpTo(executed + 1, state).map(instanceOf),
+    running: runningUpTo(executed + 1, state).map(instanceOf),
+    hasRequests: requests.size > 0,
+    asksBack: purpose === 'ask',
+  });
 }
 
 /** K11: each thing is repeated at most twice in a period, however often and however a replica asks for it. */
@@ -72,48 +93,62 @@ export function onStatus(badger: Badger, from: ReplicaId, status: Status): void 
   const { executed, undelivered, running } = status;
   raise(state.heard, from, executed);
   raise(state.missed, from, executed);
-  const may = (what: string): boolean => mayAnswer(badger, from, what, repeatsMax);
+  if (status.hasRequests && executed === state.executed) {
+    const proposal = slotAt(state, executed + 1).proposals[state.setting.voters.indexOf(from)];
+    if (proposal) proposal.hasRequests = true;
+  }
+  sendExecuted(badger, from, status);
   if (mayAnswer(badger, from, 'status', limits.statusesAnsweredMax)) {
     if (status.asksBack) sayStatus(badger, [from], 'tell');
     for (const message of checkpointsAbove(state, status.stable)) send(badger, [from], message);
   }
-  const slot = state.slots.get(executed + 1);
-  for (const proposal of slot?.proposals ?? []) {
-    if (!undelivered.includes(proposal.proposer)) continue;
-    if (may(`broadcast ${instanceOf(proposal)}`)) repeatBroadcast(badger, proposal, [from]);
+  const may = (what: string): boolean => mayAnswer(badger, from, what, repeatsMax);
+  for (const instance of undelivered) {
+    const proposal = proposalAt(state, positionOf(instance));
+    if (!proposal || !may(`broadcast ${instance}`)) continue;
+    if (proposal.proposer === placeOf(state)) giveBatch(badger, proposal, from);
+    repeatVotes(badger, proposal, [from]);
   }
   for (const instance of running) {
     const agreement = proposalAt(state, positionOf(instance))?.agreement;
     if (agreement && may(`agreement ${instance}`)) repeat(party, agreement, [from]);
   }
+  const slot = state.slots.get(executed + 1);
   if (slot && may(`shares ${slot.n}`)) sayShares(badger, slot.proposals, [from]);
 }
 
 export function raise(slots: Map<ReplicaId, number>, id: ReplicaId, n: number): void {
-  if (n > (slots.get(id) ?? 0)) slots.set(id, n);
+  slots.set(id, Math.max(n, slots.get(id) ?? 0));
+}
+
+/** Up to the stable checkpoint, f + 1 honest replicas can tell what was executed. After it, the others need this one. */
+function positionsUpTo(last: number, { stable, setting }: BadgerState): Position[] {
+  const positions: Position[] = [];
+  for (let n = stable.n + 1; n <= last; n++) {
+    for (const proposer of setting.voters.keys()) positions.push({ n, proposer });
+  }
+  return positions;
+}
+
+/** A replica that was only told what a slot executed still owes the others its READY for each batch that is taken. */
+function undeliveredUpTo(last: number, state: BadgerState): Position[] {
+  return positionsUpTo(last, state).filter((position) => {
+    const proposal = proposalAt(state, position);
+    return !proposal?.delivered && proposal?.agreement.decided?.value !== 0;
+  });
 }
 
 /** An agreement that has decided may still have to pass a value on for slower replicas, until it halts (CC2, CC9). */
-function runningUpTo(last: number, state: BadgerState): number[] {
-  const running: number[] = [];
-  for (let n = state.stable.n + 1; n <= last; n++) {
-    for (const proposer of state.setting.voters.keys()) {
-      const at = { n, proposer };
-      if (!proposalAt(state, at)?.agreement.isHalted) running.push(instanceOf(at));
-    }
-  }
-  return running;
+function runningUpTo(last: number, state: BadgerState): Position[] {
+  return positionsUpTo(last, state).filter((at) => !proposalAt(state, at)?.agreement.isHalted);
 }
 
 /** Whether this replica waits for something from the others. */
-function needsHelp({ state, rules }: Badger): boolean {
-  if (rules.hasWork(state) || hasMissed(state) || awaitsCheckpoint(state)) return true;
-  return runningUpTo(state.executed, state).length > 0;
-}
-
-/** Whether f + 1 others, so an honest one, have sent messages for the next slot that this replica has not got. */
-function hasMissed({ missed, executed, setting }: BadgerState): boolean {
-  return [...missed.values()].filter((n) => n > executed).length >= weakQuorumOf(setting);
+function needsHelp(state: BadgerState): boolean {
+  const { requests, slots, executed } = state;
+  if (requests.size > 0 || slots.has(executed + 1) || slots.has(executed + 2)) return true;
+  if (hasMissed(state, executed + 1) || awaitsCheckpoint(state)) return true;
+  return runningUpTo(executed, state).length > 0 || undeliveredUpTo(executed, state).length > 0;
 }
 
 /** The replicas that may know nothing of the last slot. Those that know of it ask by themselves. */
@@ -122,10 +157,10 @@ function laggards(state: BadgerState): ReplicaId[] {
 }
 
 /** A text that changes with each step of this replica's own work. A liar's messages alone do not change it for long. */
-function progressOf({ executed, stable, transfer, slots }: BadgerState): string {
+function progressOf({ executed, stable, requests, transfer, slots }: BadgerState): string {
   const steps = slots.get(executed + 1)?.proposals.map((proposal) => {
     const { echoed, readied, delivered, agreement, opened } = proposal;
     return [echoed, readied, delivered, opened].filter(Boolean).length + agreement.said.length;
   });
-  return `${executed} ${stable.n} ${transfer?.incoming?.missing ?? 0} ${steps?.join() ?? ''}`;
+  return [executed, stable.n, requests.size > 0, transfer?.incoming?.missing, steps].join(' ');
 }

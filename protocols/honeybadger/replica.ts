@@ -4,18 +4,21 @@ import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Answer, DurableState, Event, Replica } from '../contract/replica.ts';
 import { coinNameIn, onCoin, type Party, receive, repeat } from '../kit/agreement/agreement.ts';
 import { answersTimer } from '../kit/answers.ts';
+import { type Batch, bytesOfBatch } from '../kit/signed-batch.ts';
 import type { Label } from '../kit/threshold.ts';
 import { takeRequests } from '../slots/clients.ts';
 import { onSlotMessage, resumeSigning } from '../slots/replica.ts';
 import { type Ordering, othersThan, stopSigning } from '../slots/state.ts';
 import { updateTransfer } from '../slots/transfer.ts';
-import { onBroadcast, onFetchBatch, repeatBroadcast } from './broadcast.ts';
+import { onBroadcast, onFetchBatch, repeatVotes } from './broadcast.ts';
+import { forgetExecuted, keepsAfter, onExecuted, onPeriodEnd } from './catching-up.ts';
 import { noAgreementsWrite, recover, slotPrefixes } from './durable.ts';
 import type { BadgerNote } from './events.ts';
 import { type BadgerMessage, type Position, positionOf } from './messages.ts';
 import { advanceSlot, beginSlot, executeReady, positionIn, propose } from './ordering.ts';
 import { onDecrypted, onDrawn, onFalseShares, onShare } from './ordering.ts';
-import { askOn, onRepeatTimeout, onStatus, raise, repeatTimer } from './repeating.ts';
+import { onPauseTimeout, pauseTimer } from './pauses.ts';
+import { askIfBehind, onRepeatTimeout, onStatus, raise, repeatTimer } from './repeating.ts';
 import { sayStatus, updateTimer } from './repeating.ts';
 import * as honestRules from './rules.ts';
 import { type Options, settingOf } from './setting.ts';
@@ -33,10 +36,17 @@ export function createReplica(
   // Copied for speed: in a bundle, each access to a module namespace calls a getter.
   const own = { ...rules };
   const badger: Badger = {
-    ...{ state, context, rules: own, effects: [] },
+    state,
+    context,
+    rules: own,
+    effects: [],
     ordering: orderingOf(() => badger),
     party: {
-      ...{ self, voters, rules: own, confirms: true, fixesCoins: state.setting.fixesCoins },
+      self,
+      voters,
+      rules: own,
+      confirms: true,
+      fixesCoins: state.setting.fixesCoins,
       emit: (effect) => emit(badger, effect),
     },
   };
@@ -47,11 +57,10 @@ export function createReplica(
       badger.effects = [];
       if (started === (event.type === 'start')) throw new Error('start comes first, and once');
       started = true;
-      const { executed } = state;
       handle(badger, event);
       executeReady(badger);
       if (state.stopped !== null) return badger.effects;
-      if (state.executed > executed) askOn(badger);
+      askIfBehind(badger);
       updateTransfer(badger);
       beginSlot(badger);
       updateTimer(badger);
@@ -60,20 +69,27 @@ export function createReplica(
   };
 }
 
-function orderingOf(badger: () => Badger): Ordering<never> {
+/** What an empty slot takes in the memory, and in an answer. */
+const slotBytes = 512;
+
+function orderingOf(badger: () => Badger): Ordering<Batch> {
   return {
     slotPrefixes,
     leader: () => null,
-    // A slot has no certificate. A replica that is behind gets its messages again (HB-12), or a state (HB-11).
-    decided: () => null,
-    bytesOf: () => 0,
+    // A slot has no certificate. So the layer only keeps it, and `sendExecuted` sends it (HB-14).
+    decided: (n) => badger().state.slots.get(n)?.executed ?? null,
+    bytesOf: (batch) => slotBytes + bytesOfBatch(batch),
     forget(n) {
       const { state, effects } = badger();
-      const oldest = state.past[0]?.start.n ?? n;
-      for (const key of state.slots.keys()) if (key <= oldest) state.slots.delete(key);
+      // Screens still show slot `n`.
+      for (const key of state.slots.keys()) if (key < n) state.slots.delete(key);
       effects.push({ type: 'persist', writes: [noAgreementsWrite(n)] });
     },
-    onRestored: () => undefined,
+    onRestored() {
+      const { state } = badger();
+      forgetExecuted(state);
+      state.askedAt = null;
+    },
     executeReady: () => executeReady(badger()),
   };
 }
@@ -99,13 +115,15 @@ function handle(badger: Badger, event: Event<BadgerMessage>): void {
     case 'answer':
       return onAnswer(badger, event.answer);
     case 'timeout':
-      if (event.timer === answersTimer) state.answered.clear();
+      if (event.timer === answersTimer) onPeriodEnd(state);
+      if (event.timer === pauseTimer) onPauseTimeout(badger);
       if (event.timer === repeatTimer) onRepeatTimeout(badger);
       return;
     case 'wake':
       // K13: the timers are gone, and the others may have gone on.
       state.watched = null;
-      state.answered.clear();
+      onPeriodEnd(state);
+      state.pauses.clear();
       return sayStatus(badger, othersThan(state), 'ask');
     case 'operate':
       return note(badger, { note: 'operationRefused', operation: event.operation.type });
@@ -143,6 +161,12 @@ function onReceive(badger: Badger, from: ReplicaId, message: BadgerMessage): voi
       return onFetchBatch(badger, from, message);
     case 'STATUS':
       return onStatus(badger, from, message);
+    case 'EXECUTED':
+      return onExecuted(badger, from, message);
+    case 'FETCH-DECIDED':
+      // The slots of one replica prove nothing. It has sent them in answer to the STATUS that went to all.
+      if (!keepsAfter(state, message.executed)) onSlotMessage(badger, from, message);
+      return;
     default:
       return onSlotMessage(badger, from, message);
   }
@@ -184,7 +208,7 @@ function onAnswer(badger: Badger, answer: Answer): void {
   );
 }
 
-/** HB-13: its own statements count again once they come back. The others repeat theirs, slot by slot (HB-12). */
+/** HB-13: its own statements count again once they come back. The others repeat theirs (HB-12). */
 function onStart(badger: Badger, durable: DurableState): void {
   const { state, party } = badger;
   if (durable.size === 0) return;
@@ -193,8 +217,9 @@ function onStart(badger: Badger, durable: DurableState): void {
   note(badger, { note: 'recovered', stable: state.stable.n, slots: state.slots.size });
   if (!resumeSigning(badger, recovered.stored)) return;
   for (const proposal of [...state.slots.values()].flatMap(({ proposals }) => proposals)) {
-    repeatBroadcast(badger, proposal, [state.self]);
+    repeatVotes(badger, proposal, [state.self]);
     repeat(party, proposal.agreement, [state.self]);
   }
+  executeReady(badger);
   sayStatus(badger, othersThan(state), 'ask');
 }

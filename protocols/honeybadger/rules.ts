@@ -10,7 +10,7 @@ import { byzantineQuorum, faultsTolerated } from '../contract/quorum.ts';
 import { sha256Hex } from '../kit/digest.ts';
 import { type Batch, bytesOfBatch, requestKey } from '../kit/signed-batch.ts';
 import type { Setting } from './setting.ts';
-import type { BadgerState, Proposal, Slot } from './state.ts';
+import type { BadgerState, Proposal, Slot, ToldPart } from './state.ts';
 
 export * from '../kit/agreement/rules.ts';
 export * from '../slots/rules.ts';
@@ -52,12 +52,28 @@ export function drawBatch(waiting: Batch, seed: number, setting: Setting): Batch
   return first.filter((request) => drawn.includes(request));
 }
 
-/** HB-10: a replica begins the next slot only for a request, or because another replica has begun. */
-export function hasWork({ requests, slots, executed }: BadgerState): boolean {
-  return requests.size > 0 || slots.has(executed + 1) || slots.has(executed + 2);
+/** HB-10: whether the proposer claims to have a command for this slot. Votes and empty batches claim nothing. */
+export function wantsSlot({ echoed, hasRequests }: Proposal): boolean {
+  return hasRequests || (echoed !== null && echoed.payload.length > 0);
 }
 
-/** HB-10, K11: the others may be one slot ahead. A replica that is further behind asks for what it missed (HB-12). */
+/** HB-10: a replica begins the next slot only for its own requests, or for a replica that wants it and has no pause. */
+export function hasWork({ requests, slots, executed, pauses, setting }: BadgerState): boolean {
+  if (requests.size > 0) return true;
+  const proposals = slots.get(executed + 1)?.proposals ?? [];
+  return proposals.some(
+    (one) => wantsSlot(one) && !pauses.has(setting.voters[one.proposer] as ReplicaId),
+  );
+}
+
+const pausePeriodsMax = 64;
+
+/** HB-15: the periods of a pause. The first empty slot is free, since an honest batch can be left out. */
+export function pauseAfter(emptySlots: number): number {
+  return emptySlots < 2 ? 0 : Math.min(2 ** (emptySlots - 2), pausePeriodsMax);
+}
+
+/** HB-10, K11: the others may be one slot ahead. A replica that is further behind asks for what it missed (HB-14). */
 export function keepsSlot(n: number, { slots, executed }: BadgerState): boolean {
   return n <= executed + 2 || slots.has(n);
 }
@@ -118,4 +134,9 @@ export function releasable({ subset }: Slot): readonly Proposal[] {
 /** HB-8: the batches of S execute in the order of their proposers' places, which is the same for all replicas. */
 export function inOrder({ subset }: Slot): readonly Proposal[] {
   return subset ?? [];
+}
+
+/** HB-14: the digest of what was executed. One of f + 1 is honest, and all honest replicas execute the same. */
+export function confirmed({ digests }: ToldPart, n: number): string | null {
+  return namedBy(faultsTolerated(n) + 1, digests);
 }

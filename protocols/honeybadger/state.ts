@@ -5,9 +5,11 @@ import { type Agreement, newAgreement, type Party } from '../kit/agreement/agree
 import type { Batch } from '../kit/signed-batch.ts';
 import type { Signed } from '../kit/signed.ts';
 import type { Label } from '../kit/threshold.ts';
+import { weakQuorumOf } from '../slots/setting.ts';
 import { type Core, initialSlotState, type SlotState } from '../slots/state.ts';
 import type { BadgerNote } from './events.ts';
-import { type BadgerMessage, instanceOf, type Payload, type Position } from './messages.ts';
+import type { BadgerMessage, Executed, Payload, Position } from './messages.ts';
+import { instanceOf } from './messages.ts';
 import type { Rules } from './rules.ts';
 import type { Setting } from './setting.ts';
 
@@ -23,6 +25,8 @@ export interface Held {
 export interface Proposal extends Position {
   /** Durable. What this replica has echoed. For its own place: what it has proposed. */
   echoed: Held | null;
+  /** Whether the proposer has said in a STATUS that requests wait for this slot (HB-10). */
+  hasRequests: boolean;
   /** Durable. The digest of its READY. */
   readied: string | null;
   /** The first digest of each signer. Its own count once they are durable (K4). */
@@ -48,17 +52,24 @@ export interface Slot {
   readonly proposals: readonly Proposal[];
   /** Those that are delivered, in the order of their delivery here. */
   readonly delivered: Proposal[];
-  /** What the host does for this replica's own batch. */
-  preparing: 'drawing' | 'encrypting' | null;
+  /** Its own batch; `drawing` while the host draws a random number for it. */
+  own: Batch | 'drawing' | null;
   /** S of HB-6, by place, once all agreements have an output. */
   subset: readonly Proposal[] | null;
-  /** What was executed, in order. */
+  /** Durable. What was executed, in order. */
   executed: Batch | null;
 }
 
-export interface BadgerState extends SlotState<never> {
+/** What others have said about one part of a slot that this replica has not executed (HB-14). */
+export interface ToldPart {
+  /** The first of each sender. */
+  readonly digests: Map<ReplicaId, string>;
+  confirmed: Executed | null;
+}
+
+export interface BadgerState extends SlotState<Batch> {
   readonly setting: Setting;
-  /** From the start of `past` up to two slots after `executed`, and those from the disk. Only those above h change. */
+  /** From h up to two slots after `executed`, and those from the disk. Only those above h change. */
   readonly slots: Map<number, Slot>;
   /** For each other replica the last slot that it knows of, by its own word. A liar only loses help. */
   readonly heard: Map<ReplicaId, number>;
@@ -68,12 +79,28 @@ export interface BadgerState extends SlotState<never> {
   watched: string | null;
   /** How often in a row that timer ended without progress. */
   idleRounds: number;
+
+  /** By slot and part: at most `limits.slotsToldMax` slots after `executed`. */
+  readonly told: Map<number, (ToldPart | undefined)[]>;
+  /** The requests of slots after `executed`, from f + 1 others or from the disk. */
+  readonly learned: Map<number, Batch>;
+  /** `executed` when this replica last asked because it was behind; `null`: it may ask at once. */
+  askedAt: number | null;
+  /** The replicas that are behind and get each new slot, and for how many more periods (HB-14). */
+  readonly followers: Map<ReplicaId, number>;
+
+  /** For each other replica, the empty slots that it has wanted since its last command (HB-15). */
+  readonly emptySlots: Map<ReplicaId, number>;
+  /** The replicas for which this one begins no slot, and for how many more periods. */
+  readonly pauses: Map<ReplicaId, number>;
+  /** For the requests of its last batch that still wait: how often in a row they were left out (HB-16). */
+  leftOut: ReadonlyMap<string, number>;
 }
 
 export type BadgerEffect = Effect<BadgerMessage, BadgerNote>;
 
 /** What the handlers of one replica share. */
-export interface Badger extends Core<never> {
+export interface Badger extends Core<Batch> {
   readonly state: BadgerState;
   readonly rules: Rules;
   /** This replica, as its agreements see it. */
@@ -89,7 +116,14 @@ export function initialState(self: ReplicaId, setting: Setting): BadgerState {
     missed: new Map(),
     watched: null,
     idleRounds: 0,
-    ...initialSlotState<never>(self, setting),
+    told: new Map(),
+    learned: new Map(),
+    askedAt: null,
+    followers: new Map(),
+    emptySlots: new Map(),
+    pauses: new Map(),
+    leftOut: new Map(),
+    ...initialSlotState<Batch>(self, setting),
     setting,
   };
 }
@@ -99,7 +133,7 @@ export function slotAt({ slots, setting }: BadgerState, n: number): Slot {
   const known = slots.get(n);
   if (known) return known;
   const proposals = setting.voters.map((_, proposer) => newProposal({ n, proposer }));
-  const slot = { n, proposals, delivered: [], preparing: null, subset: null, executed: null };
+  const slot = { n, proposals, delivered: [], own: null, subset: null, executed: null };
   slots.set(n, slot);
   return slot;
 }
@@ -109,6 +143,7 @@ function newProposal(position: Position): Proposal {
     n: position.n,
     proposer: position.proposer,
     echoed: null,
+    hasRequests: false,
     readied: null,
     echoes: new Map(),
     readies: new Map(),
@@ -127,7 +162,15 @@ export const proposalAt = ({ slots }: BadgerState, at: Position): Proposal | und
 export const proposerOf = ({ setting }: BadgerState, { proposer }: Position): ReplicaId =>
   setting.voters[proposer] as ReplicaId;
 
+/** Whether the host has done its work on a batch. */
+export const isBatch = (batch: Batch | string | null): batch is Batch => Array.isArray(batch);
+
 export const placeOf = ({ self, setting }: BadgerState): number => setting.voters.indexOf(self);
+
+/** Whether f + 1 others, so an honest one, have sent messages for slot `n` or later that this replica has not got. */
+export function hasMissed({ missed, setting }: BadgerState, n: number): boolean {
+  return [...missed.values()].filter((last) => last >= n).length >= weakQuorumOf(setting);
+}
 
 export function note({ effects }: Badger, told: BadgerNote): void {
   effects.push({ type: 'note', note: told });

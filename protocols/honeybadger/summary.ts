@@ -111,6 +111,8 @@ export function summarizeMessage(message: BadgerMessage): MessageSummary {
         shape: 'granted',
         heavy: true,
       };
+    case 'EXECUTED':
+      return { name, term: message.n, shape: 'request', heavy: true };
     case 'FETCH-BATCH':
     case 'STATUS':
       return { name, term: null, shape: 'request', heavy: false };

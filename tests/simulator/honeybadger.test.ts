@@ -9,10 +9,10 @@ import { harnessOf } from '../protocols/fixtures/harnesses.ts';
 const harness = harnessOf('honeybadger');
 
 test.each([[[]], [['real-coins']], [['no-encryption']]])(
-  'with the switches %j, no invariant is violated, and a healed core converges',
+  'with the switches %j and a liar, no invariant is violated, and a healed core converges',
   (switches) => {
     for (const seed of [1, 2, 3, 4]) {
-      const options = { seed, nodes: 4, eventsMax: 1_000, switches };
+      const options = { seed, nodes: 4, eventsMax: 1_000, switches, liars: 'tolerated' } as const;
       expect(runSeed({ harness }, { ...options, mode: 'liveness' }).violation).toBeNull();
     }
   },
@@ -33,10 +33,10 @@ test.each([
   expect(Object.keys(forensics?.evidence ?? {}).sort()).toEqual(kinds);
 });
 
-test('a liar whose own command is never taken begins slot after slot, and the others stay level', () => {
-  const options = { seed: 18_886, nodes: 4, eventsMax: 200, liars: 'tolerated' } as const;
-  const { violation, ticks } = runSeed({ harness }, { ...options, mode: 'liveness' });
-  expect([violation, ticks < 10_000]).toEqual([null, true]);
+test('[HB-15] a liar that begins empty slots lets the others come to rest', () => {
+  const heal: Step = { type: 'heal', at: 300, core: [1, 2, 3] };
+  const steps = [lie(0, 'AL9'), write(10, 1, 'soup'), heal];
+  expect(runScript({ harness }, scriptOf('empty slots', steps, 300)).violation).toBeNull();
 });
 
 const foundBy: Readonly<Record<string, string>> = {

@@ -55,6 +55,7 @@ const mutator: Mutator<BadgerMessage> = {
   },
   forge,
   corrupt(message) {
+    if (message.type === 'EXECUTED') return { ...message, requests: message.requests.slice(1) };
     if (message.type === 'DATA') return { ...message, data: message.data.replaceAll('1', '2') };
     return message.type === 'STATE' ? { ...message, pieces: message.pieces.toReversed() } : null;
   },
@@ -212,6 +213,27 @@ const twoVotes: Kind = {
   begin: twoVersions(opposite),
 };
 
+const emptySlots: Kind = {
+  id: 'AL9',
+  title: 'Begin slot after slot without a command',
+  forecast: () =>
+    'The others run two empty slots for it. Then they make it wait, longer each time.',
+  convictedBy: [],
+  begin(_, { self, voters, state }) {
+    const others = voters.filter((id) => id !== self);
+    let wanted = 0;
+    return (event, step) => {
+      const effects = step(event);
+      const { stable, executed } = state;
+      if (wanted > executed) return effects;
+      wanted = executed + 1;
+      const lacks = { stable: stable.n, executed, undelivered: [], running: [] };
+      const status = { type: 'STATUS', ...lacks, hasRequests: true, asksBack: false } as const;
+      return [...effects, ...send<BadgerMessage, BadgerNote>(others, status)];
+    };
+  },
+};
+
 /** What the general lies do where nobody leads. */
 const withoutLeader: Readonly<Record<string, Kind['forecast']>> = {
   G1: ({ n, f, liars }) =>
@@ -226,6 +248,13 @@ export const behaviours: readonly Kind[] = [
     ...kind,
     ...(withoutLeader[kind.id] && { forecast: withoutLeader[kind.id] }),
   })),
-  ...[twoBatches, batchToSome, noEcho, falseShares, garbageBatch],
-  ...[forgedRequest, repeatedRequests, twoVotes],
+  twoBatches,
+  batchToSome,
+  noEcho,
+  falseShares,
+  garbageBatch,
+  forgedRequest,
+  repeatedRequests,
+  twoVotes,
+  emptySlots,
 ];

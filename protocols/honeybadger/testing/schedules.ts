@@ -42,11 +42,18 @@ export const twoBatches = healed(
   write(10, 0, 'soup'),
 );
 
-/** HBS4 */
-export const batchForTwo = healed(
-  'a proposer sends its batch and its votes to two of the three others',
-  lie(0, 'G2', [3]),
-  write(10, 0, 'soup'),
+/** HBS4. Only one honest replica gets three READY, so no f + 1 can tell the others what the slot executes (HB-14). */
+export const batchForTwo = scriptOf(
+  'a proposer sends its batch to two of the three others, and its READY to one',
+  [
+    lie(0, 'G2', [3]),
+    write(0, 0, 'soup'),
+    { type: 'pick', at: 350, from: 0, to: 2, fate: 'drop', where: { type: 'READY', proposer: 0 } },
+    { type: 'crash', at: 750, machine: 0, write: 'lost' },
+    { type: 'heal', at: 800, core: [1, 2, 3] },
+  ],
+  800,
+  evenLinks,
 );
 
 export const oneIsDown = healed(
@@ -69,5 +76,5 @@ export const differentDeliveries = scriptOf(
       ),
     ),
   5_000,
-  { ...evenLinks, switches: ['real-coins'], seed: 1 },
+  { ...evenLinks, switches: ['real-coins'], seed: 7 },
 );

@@ -129,10 +129,12 @@ describe('a proposer that lies', () => {
       const world = new World();
       world.inject(lie(0, 'AL1', to));
       world.ask(0, 'a');
+      world.ask(1, 'b');
       world.run(20);
       const delivered = [1, 2, 3].map((i) => world.state(i).slots.get(1)?.proposals[0]?.delivered);
       expect(new Set(delivered.map((one) => one?.digest)).size).toBe(1);
-      for (const i of [1, 2, 3]) expect(world.values(i)).toEqual(to.length === 1 ? ['a'] : []);
+      for (const i of [1, 2, 3])
+        expect(world.values(i)).toEqual(to.length === 1 ? ['a', 'b'] : ['b']);
       expect(world.reporters('batchRefused')).toEqual(expect.arrayContaining([1, 2, 3]));
     },
   );

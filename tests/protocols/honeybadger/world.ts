@@ -33,6 +33,26 @@ export class World extends ClusterWorld<BadgerMessage, BadgerState, BadgerNote> 
     this.simulation.clients.ask(client, ...values.map((value) => put('x', value)));
   }
 
+  /** Adds a delay to all links of replica `i`, both ways. */
+  slowDown(i: number, delay: number): void {
+    const faults = { delay, jitter: 0, loss: 0, duplicate: 0, reorder: 0 };
+    const others = [...this.simulation.machines.keys()].filter((other) => other !== i);
+    this.inject({ type: 'link', at: 0, machine: i, peers: others, cut: null, faults });
+    for (const machine of others) {
+      this.inject({ type: 'link', at: 0, machine, peers: [i], cut: null, faults });
+    }
+  }
+
+  /** Client 0 writes `count` values to 10 keys, one in every `ticks`, without waiting for answers. */
+  writeEvery(ticks: number, count: number, characters = 1): void {
+    const { clients } = this.simulation;
+    for (let i = 0; i < count; i++) {
+      const { length } = clients.history;
+      clients.ask(0, put(`k${length % 10}`, `${length}`.padEnd(characters, 'v')));
+      this.run(ticks);
+    }
+  }
+
   /** The places in the subset of slot `n` at replica `i`. */
   subset(i: number, n = 1): number[] | undefined {
     return this.state(i)

@@ -119,20 +119,12 @@ export class Convergence {
     if (followers.some(({ commitIndex, lastIndex }) => commitIndex !== lastIndex)) {
       return lacks('entries stay uncommitted');
     }
-    if (!this.#isLevel(inside)) return lacks('logs stay different');
+    if (new Set(inside.map(({ commitIndex }) => commitIndex)).size > 1) {
+      return lacks('logs stay different');
+    }
     const unanswered = this.#simulation.clients.unanswered();
     if (unanswered > 0) return lacks(`${unanswered} requests stay without an answer`);
     return { leader, missing: null };
-  }
-
-  /** Without a leader, a liar can begin empty slots for ever. Replicas with equal states may then be one slot apart. */
-  #isLevel(summaries: readonly ReplicaSummary[]): boolean {
-    const { options, liars } = this.#simulation;
-    const { convergence } = options.harness;
-    const indices = summaries.map(({ commitIndex }) => commitIndex);
-    const apart = Math.max(...indices) - Math.min(...indices);
-    if (apart !== 1) return apart <= 0;
-    return convergence === 'none' && liars.size > 0 && this.#sameState() === null;
   }
 
   #isMember(i: number): boolean {

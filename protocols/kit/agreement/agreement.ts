@@ -160,7 +160,7 @@ function advance(party: Party, agreement: Agreement, number: number): void {
     note(party, { note: 'valuesFixed', ...at, values: round.union });
     if (!hasSaid('COIN')) state(party, agreement, { kind: 'COIN', ...at });
   }
-  if (round.coin !== null || isLastRound(agreement)) return;
+  if (round.coin !== null || isLastRound(party, agreement)) return;
   const shares = [...round.shares.values()].filter((share) => share !== null);
   if (shares.length < sharesNeeded(n)) return;
   round.coin = 'asked';
@@ -175,7 +175,7 @@ function conclude(party: Party, agreement: Agreement, union: readonly Bit[], coi
   if (party.rules.decides(union, coin)) {
     decide(party, agreement, { kind: 'DECIDED', instance, round, value });
   }
-  if (!isLastRound(agreement)) begin(party, agreement, round + 1, value);
+  if (!isLastRound(party, agreement)) begin(party, agreement, round + 1, value);
 }
 
 /**
@@ -208,8 +208,17 @@ function decide(party: Party, agreement: Agreement, body: Decided): void {
   state(party, agreement, body);
 }
 
-const isLastRound = ({ decided, round }: Agreement): boolean =>
-  decided !== null && round >= decided.round;
+/**
+ * CC9, K11: a liar among the f + 1 may have named a round that never comes. So a replica also stops when CC8 decides for
+ * the second time. After the first time all honest estimates are equal, so every honest replica decides in that round.
+ */
+function isLastRound({ rules }: Party, { decided, round, rounds }: Agreement): boolean {
+  if (decided === null) return false;
+  const deciding = [...rounds.values()].filter(
+    ({ union, coin }) => union && typeof coin === 'number' && rules.decides(union, coin),
+  );
+  return round >= decided.round || deciding.length >= 2;
+}
 
 function roundOf({ rules }: Party, { rounds, told }: Agreement, number: number): Round {
   const known = rounds.get(number);

@@ -15,12 +15,12 @@ const valuesKept = 4;
 /** How many messages of others it may pass on for each of its own. Without a limit, two liars would never stop. */
 const passedPerOwn = 2;
 
-/** These lies, for the menu of a protocol. */
-export function tamperingWith<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
-  return tampering as readonly unknown[] as readonly BehaviourKind<M, S, N>[];
+/** Every protocol that signs has these lies on its menu. */
+export function tampering<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
+  return lies as readonly unknown[] as readonly BehaviourKind<M, S, N>[];
 }
 
-const tampering: readonly BehaviourKind<unknown, unknown, unknown>[] = [
+const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: 'G19',
     title: 'Change the parts of messages that nobody signed',

@@ -40,9 +40,8 @@ export function proposeWaiting(pbft: Pbft): void {
     const digest = digestOf(batch);
     const body: PrePrepare = { kind: 'PRE-PREPARE', view: state.view, n, digest };
     const statement = say(state.self, body);
-    slotAt(state, n).batches.set(digest, batch);
-    const writes = [prePrepareWrite(statement), batchWrite(n, digest, batch)];
-    effects.push({ type: 'persist', writes });
+    keepBatch(pbft, slotAt(state, n), digest, batch);
+    effects.push({ type: 'persist', writes: [prePrepareWrite(statement)] });
     noteProposed(pbft, body, batch);
     sendToAll(pbft, { type: 'PRE-PREPARE', statement, batch });
   }

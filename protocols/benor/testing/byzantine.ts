@@ -2,6 +2,7 @@
 import { editSends, halfOf, send, split, victimsOf } from '../../byzantine/edits.ts';
 import { genericBehaviours } from '../../byzantine/menu.ts';
 import { forge, type Mutator } from '../../byzantine/mutator.ts';
+import { tampering } from '../../byzantine/tampering.ts';
 import type { BehaviourKind, LiarsRoom } from '../../checking/behaviour.ts';
 import { otherThan, type Bit } from '../../contract/instances.ts';
 import { limits } from '../../contract/limits.ts';
@@ -153,4 +154,5 @@ export const behaviours: readonly Kind[] = [
   ...genericBehaviours<BenOrMessage, BenOrState, BenOrNote>(mutator)
     .filter(({ id }) => id in general)
     .map((kind) => ({ ...kind, forecast: general[kind.id] ?? kind.forecast })),
+  ...tampering<BenOrMessage, BenOrState, BenOrNote>(),
 ];

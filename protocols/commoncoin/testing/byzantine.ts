@@ -5,6 +5,7 @@ import { pace } from '../../byzantine/pace.ts';
 import { silence } from '../../byzantine/silence.ts';
 import { twins } from '../../byzantine/twin.ts';
 import { words } from '../../byzantine/words.ts';
+import { tampering } from '../../byzantine/tampering.ts';
 import type { BehaviourKind, LiarsRoom } from '../../checking/behaviour.ts';
 import type { ReplicaId } from '../../contract/ids.ts';
 import { otherThan, type Bit } from '../../contract/instances.ts';
@@ -197,4 +198,5 @@ export const behaviours: readonly Kind[] = [
   ...[bothValues, twoVotes, falseShare, keepShare, lookFirst, falseDecision],
   // Nobody fetches a state.
   ...(generic.filter(({ id }) => id !== 'G14') as Kind[]),
+  ...tampering<CoinMessage, CoinState, CoinNote>(),
 ];

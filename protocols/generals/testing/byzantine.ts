@@ -3,6 +3,7 @@ import { accomplicesOf, audiences, editSends, halfOf, send } from '../../byzanti
 import { victimsOf } from '../../byzantine/edits.ts';
 import { pace } from '../../byzantine/pace.ts';
 import { silence } from '../../byzantine/silence.ts';
+import { tampering } from '../../byzantine/tampering.ts';
 import type { Behaviour, BehaviourKind, LiarContext, LiarsRoom } from '../../checking/behaviour.ts';
 import type { ReplicaId } from '../../contract/ids.ts';
 import { otherThan } from '../../contract/instances.ts';
@@ -197,4 +198,8 @@ const own: readonly Kind[] = [
 const general = [...silence, ...pace].filter(({ id }) => ['G4', 'G15', 'G18'].includes(id));
 
 export const cards = own.map(({ id }) => id);
-export const behaviours = [...own, ...(general as readonly unknown[] as readonly Kind[])];
+export const behaviours = [
+  ...own,
+  ...(general as readonly unknown[] as readonly Kind[]),
+  ...tampering<OrderMessage, GeneralsState, GeneralsNote>(),
+];

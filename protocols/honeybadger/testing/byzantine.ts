@@ -3,6 +3,7 @@ import { accomplicesOf, audiences, editSends } from '../../byzantine/edits.ts';
 import { halfOf, send, victimsOf } from '../../byzantine/edits.ts';
 import { genericBehaviours } from '../../byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '../../byzantine/mutator.ts';
+import { tampering } from '../../byzantine/tampering.ts';
 import type { BehaviourKind, LiarContext, Lie } from '../../checking/behaviour.ts';
 import type { SignedRequest } from '../../contract/client.ts';
 import type { ReplicaId } from '../../contract/ids.ts';
@@ -257,4 +258,5 @@ export const behaviours: readonly Kind[] = [
   repeatedRequests,
   twoVotes,
   emptySlots,
+  ...tampering<BadgerMessage, BadgerState, BadgerNote>(),
 ];

@@ -12,6 +12,7 @@ import { genericBehaviours } from '../../byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '../../byzantine/mutator.ts';
 import { twin } from '../../byzantine/twin.ts';
 import { otherBatch, waitingForTwo } from '../../byzantine/two-commands.ts';
+import { tampering } from '../../byzantine/tampering.ts';
 import { sayWithShare } from '../../kit/aggregate.ts';
 import type { BehaviourKind, LiarContext, Lie } from '../../checking/behaviour.ts';
 import { limits } from '../../contract/limits.ts';
@@ -575,5 +576,6 @@ export function hotStuffBehaviours(firstVote: FirstVote): readonly Kind[] {
     falseShares,
     voteAsTwin,
     ...generic,
+    ...tampering<HotStuffMessage, HotStuffState, HotStuffNote>(),
   ];
 }

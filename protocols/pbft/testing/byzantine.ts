@@ -13,6 +13,7 @@ import { victimsOf } from '../../byzantine/edits.ts';
 import { genericBehaviours } from '../../byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '../../byzantine/mutator.ts';
 import { otherBatch, waitingForTwo } from '../../byzantine/two-commands.ts';
+import { tampering } from '../../byzantine/tampering.ts';
 import type { Behaviour, BehaviourKind, LiarContext } from '../../checking/behaviour.ts';
 import type { ReplicaId } from '../../contract/ids.ts';
 import { limits } from '../../contract/limits.ts';
@@ -576,4 +577,5 @@ export const pbftBehaviours: readonly Kind[] = [
   ...viewChangeLies,
   ...clientLies,
   ...genericBehaviours<PbftMessage, PbftState, PbftNote>(mutator),
+  ...tampering<PbftMessage, PbftState, PbftNote>(),
 ];

@@ -10,6 +10,7 @@ import {
 import { genericBehaviours } from '../../byzantine/menu.ts';
 import { forge, isOwn, type Mutator, withoutClient } from '../../byzantine/mutator.ts';
 import { otherBatch, waitingForTwo } from '../../byzantine/two-commands.ts';
+import { tampering } from '../../byzantine/tampering.ts';
 import type { BehaviourKind, LiarContext } from '../../checking/behaviour.ts';
 import type { ReplicaId } from '../../contract/ids.ts';
 import { limits } from '../../contract/limits.ts';
@@ -312,4 +313,5 @@ export const behaviours: readonly Kind[] = [
   farRounds,
   falseProof,
   ...genericBehaviours<TendermintMessage, TendermintState, TendermintNote>(mutator),
+  ...tampering<TendermintMessage, TendermintState, TendermintNote>(),
 ];

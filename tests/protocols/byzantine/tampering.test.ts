@@ -107,7 +107,7 @@ describe.each(protocolNames)('%s', (name) => {
   test.each(signs ? lies : [])(
     '[%s] [V1] the lie is told, does no harm and frames nobody',
     (what) => {
-      const nodes = [4, 5, 6].find((n) => harness.liarsTolerated(n) > 0) ?? 0;
+      const nodes = [4, 7, 11].find((n) => harness.liarsTolerated(n) > 0) ?? 0;
       const [kind] = onlyWith(what, harness).behaviours;
       let told = 0;
       for (let seed = 1; seed <= 20 && told < 100; seed++) {

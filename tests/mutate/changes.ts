@@ -1,9 +1,7 @@
 /** The changes that Stryker's mutators can make to a file, and the code that can switch them on. */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { Instrumenter } from '@stryker-mutator/instrumenter';
-import { root } from './subjects.ts';
+import { textOf } from './subjects.ts';
 import { isWording, type SyntaxPath } from './wording.ts';
 
 interface Position {
@@ -27,8 +25,6 @@ export interface Switched {
   /** For each change, the id that switches it on. */
   readonly ids: readonly string[];
 }
-
-const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
 
 /** @param rangesOf the parts of a file to change; `true` for all of it */
 function instrument(

@@ -1,10 +1,9 @@
 /** `npm run mutate`: makes small changes to the honest code, one at a time and only in memory, and counts those that a test notices. */
 import { randomInt } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import { BadArguments, integer, parsed, runCommand } from '#lib/simulator/cli/command-line.ts';
 import { type Change, changesIn, draw } from './changes.ts';
-import { allSubjects, root, type Subject } from './subjects.ts';
+import { recall, remember } from './memory.ts';
+import { allSubjects, type Subject } from './subjects.ts';
 import { FailsUnchanged, isAlive, judge, type Verdict } from './trial.ts';
 import { leftOut } from './wording.ts';
 
@@ -22,7 +21,8 @@ Ends with status 1 if the tests kill less than ${percentMin} % in one of the fol
                       draws only from these files or lines of the folder
   --survivors         tries again the changes that survived the last run of the folder
   --own               runs only the folder's own tests, which is faster and can only lower the score
-  --seconds 5         processor time for each change in the other tests, the fastest first
+  --seconds 3         processor time for each change in the own tests, and again in the other tests; the
+                      fastest tests run first, so more time can only raise the score
   --jobs 1            processes that run tests
 
 ${leftOut}`;
@@ -68,24 +68,10 @@ function isIn(places: readonly Place[], change: Change): boolean {
   );
 }
 
-const survivorsFile = ({ name }: Subject) => join(root, `node_modules/.cache/mutate/${name}.json`);
-
-function lastSurvivors(subject: Subject): string[] {
-  const file = survivorsFile(subject);
-  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as string[]) : [];
-}
-
-function keepSurvivors(subject: Subject, verdicts: readonly Verdict[]): void {
-  const keys = verdicts.filter(isAlive).map(({ change }) => change.key);
-  mkdirSync(dirname(survivorsFile(subject)), { recursive: true });
-  writeFileSync(survivorsFile(subject), JSON.stringify(keys));
-}
-
-function lineOf({ change, outcome, testsLeft }: Verdict): string {
+function lineOf({ change, outcome }: Verdict): string {
   const short = (code: string) => code.replace(/\s+/g, ' ').replace(/^(.{100}).{2,}/, '$1…');
   const place = `${change.file}:${change.location.start.line + 1}`;
-  const left = outcome === 'survived' && testsLeft > 0 ? `  (${testsLeft} slow tests not run)` : '';
-  return `  ${outcome.padEnd(9)} ${place}  ${short(change.before)} → ${short(change.after)}${left}`;
+  return `  ${outcome.padEnd(9)} ${place}  ${short(change.before)} → ${short(change.after)}`;
 }
 
 function scoreOf(verdicts: readonly Verdict[]): {
@@ -109,7 +95,7 @@ async function main(): Promise<number> {
   const seed = integer('--seed', told.seed ?? String(randomInt(1e6)), 0, 2 ** 32);
   const options = {
     jobs: integer('--jobs', told.jobs ?? '1', 1, 64),
-    cpuMsPerChange: 1e3 * integer('--seconds', told.seconds ?? '5', 1, 100_000),
+    cpuMsPerChange: 1e3 * integer('--seconds', told.seconds ?? '3', 1, 100_000),
     progress: (line: string) => console.error(`  … ${line}`),
   };
   const subjects = await subjectsNamed(told.protocol);
@@ -125,7 +111,7 @@ async function main(): Promise<number> {
     const places = placesIn(subject, told.files);
     const { changes, wording } = await changesIn([...new Set(places.map(({ file }) => file))]);
     const possible = changes.filter((change) => isIn(places, change));
-    const survivors = lastSurvivors(subject);
+    const survivors = recall<string[]>(`survivors/${subject.name}`) ?? [];
     const drawn = told.survivors
       ? possible.filter(({ key }) => survivors.includes(key))
       : draw(possible, count, seed);
@@ -135,7 +121,8 @@ async function main(): Promise<number> {
     );
     const tested = told.own ? { ...subject, otherTests: [] } : subject;
     const { verdicts, cpuMs } = await judge(tested, drawn, options);
-    keepSurvivors(subject, verdicts);
+    const keys = verdicts.filter(isAlive).map(({ change }) => change.key);
+    remember(`survivors/${subject.name}`, keys);
     for (const verdict of verdicts) if (verdict.outcome !== 'killed') console.log(lineOf(verdict));
     const { percent, text } = scoreOf(verdicts);
     rows.push(`${subject.name.padEnd(14)} ${text}; ${Math.round(cpuMs / 1e3)} s of processor time`);

@@ -21,7 +21,7 @@ export interface Subject {
 
 const layers = ['log', 'slots', 'instances', 'kit/agreement', 'client'];
 
-const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
+export const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
 
 function filesIn(folder: string): string[] {
   return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })

@@ -1,21 +1,21 @@
 /** Finds out which changes the tests notice. */
+import { createHash } from 'node:crypto';
 import { protocolNames } from '#protocols/registry.ts';
 import { type Change, switched } from './changes.ts';
+import { recall, remember } from './memory.ts';
 import { Runner } from './runner.ts';
-import { root, type Subject } from './subjects.ts';
+import { root, type Subject, textOf } from './subjects.ts';
 import type { Order, Passed, Report } from './worker.ts';
 
 export interface Verdict {
   readonly change: Change;
   /** `unreached`: it survived because no test runs its line. */
   outcome: 'killed' | 'endless' | 'survived' | 'unreached';
-  /** Tests that reach the change, and were not run for lack of time. */
-  testsLeft: number;
 }
 
 export interface Options {
   readonly jobs: number;
-  /** The processor time that the other tests may take for one change. Its own tests always run. */
+  /** The processor time that the own tests may take for one change, and the other tests again. */
   readonly cpuMsPerChange: number;
   progress(line: string): void;
 }
@@ -94,12 +94,22 @@ async function share<T>(
   );
 }
 
-async function baselineOf(runners: readonly Runner[], files: readonly string[]): Promise<Baseline> {
+/** Runs the files on the unchanged code, without the tests that an earlier run found slower than `cpuMsMax`. */
+async function baselineOf(
+  runners: readonly Runner[],
+  files: readonly string[],
+  cpuMsMax: number,
+): Promise<Baseline> {
   const baseline = new Map<string, Report>();
   await share(runners, files, async (runner, file) => {
-    const report = await runner.run({ file, cpuMsMax: 600_000 });
+    const key = `times/${createHash('sha256').update(textOf(file)).digest('hex')}`;
+    const times = recall<Record<string, number>>(key) ?? {};
+    const except = Object.keys(times).filter((name) => (times[name] as number) > cpuMsMax);
+    const report = await runner.run({ file, except, cpuMsMax: 600_000 });
     if (report.endless) throw new FailsUnchanged(`${file} does not end.`);
     if (report.failure) throw new FailsUnchanged(report.failure.text);
+    for (const { name, cpuMs } of report.passed) times[name] = cpuMs;
+    remember(key, times);
     baseline.set(file, report);
   });
   return baseline;
@@ -119,16 +129,15 @@ export async function judge(
   const verdicts = changes.map((change): Verdict => ({
     change,
     outcome: 'unreached',
-    testsLeft: 0,
   }));
   const atLoad = new Set<string>();
 
-  async function stage(title: string, files: readonly string[], cpuMsMax: number): Promise<void> {
+  async function stage(title: string, files: readonly string[]): Promise<void> {
     const alive = verdicts.filter(isAlive);
     if (alive.length === 0 || files.length === 0) return;
     const say = (text: string) => progress(`${title}: ${text} (${Math.round(cpuMs() / 1e3)} s)`);
     say(`${files.length} files run on the unchanged code`);
-    const baseline = await baselineOf(runners, files);
+    const baseline = await baselineOf(runners, files, cpuMsPerChange / 2);
     for (const { hitsAtLoad } of baseline.values()) {
       for (const id of Object.keys(hitsAtLoad)) atLoad.add(id);
     }
@@ -136,13 +145,10 @@ export async function judge(
     await share(runners, alive, async (runner, verdict) => {
       if (tried++ % 25 === 0) say(`change ${tried} of ${alive.length}`);
       const id = ids[verdicts.indexOf(verdict)] as string;
-      let cpuMsLeft = cpuMsMax;
+      let cpuMsLeft = cpuMsPerChange;
       for (const batch of batchesFor(id, atLoad.has(id), baseline)) {
         if (verdict.outcome === 'unreached') verdict.outcome = 'survived';
-        if (batch.cpuMs > cpuMsLeft) {
-          verdict.testsLeft += batch.tests.length;
-          continue;
-        }
+        if (batch.cpuMs > cpuMsLeft) continue;
         cpuMsLeft -= batch.cpuMs;
         verdict.outcome = await attempt(runner, batch, { id, atLoad: atLoad.has(id) });
         if (!isAlive(verdict)) return;
@@ -151,8 +157,8 @@ export async function judge(
   }
 
   try {
-    await stage('own tests', subject.ownTests, Infinity);
-    await stage('other tests', subject.otherTests, cpuMsPerChange);
+    await stage('own tests', subject.ownTests);
+    await stage('other tests', subject.otherTests);
     return { verdicts, cpuMs: cpuMs() };
   } finally {
     for (const runner of runners) runner.stop();

@@ -18,6 +18,8 @@ export interface Order {
   readonly file: string;
   /** The ids of the tests to run; all if left out. */
   readonly tests?: readonly string[];
+  /** The names of tests not to run. */
+  readonly except?: readonly string[];
   /** The change to switch on. If `atLoad`, it gets modules of its own. */
   readonly change?: { readonly id: string; readonly atLoad: boolean; readonly hitsMax: number };
   readonly cpuMsMax: number;
@@ -28,6 +30,7 @@ export type Hits = Readonly<Record<string, number>>;
 
 export interface Passed {
   readonly id: string;
+  readonly name: string;
   readonly cpuMs: number;
   readonly hits: Hits;
 }
@@ -41,7 +44,7 @@ export interface Report {
   /** What the file's imports reached while they were loaded. */
   readonly hitsAtLoad: Hits;
   /** What the file reached outside its tests, and the time that this took. */
-  readonly outside: Omit<Passed, 'id'>;
+  readonly outside: Pick<Passed, 'cpuMs' | 'hits'>;
 }
 
 /** The variables that Stryker's instrumented code reads and writes. */
@@ -143,7 +146,7 @@ const config = {
   tags: [],
 } as unknown as VitestRunner['config'];
 
-async function carryOut({ file, tests, change }: Order): Promise<Report> {
+async function carryOut({ file, tests, except, change }: Order): Promise<Report> {
   const hits: Record<string, Hits> = {};
   stryker.mutantCoverage.perTest = hits;
   stryker.activeMutant = change?.id;
@@ -160,15 +163,17 @@ async function carryOut({ file, tests, change }: Order): Promise<Report> {
     config,
     importFile: (path) => modulesFor(change).run(path),
     onBeforeRunTask(task) {
-      if (hasFailed || tests?.includes(task.id) === false) task.mode = 'skip';
+      const isWanted = (tests?.includes(task.id) ?? true) && !except?.includes(task.fullName);
+      if (hasFailed || !isWanted) task.mode = 'skip';
       if (task.mode !== 'run') return;
       countFor(task.id);
       testStart = clock();
     },
     onAfterRunTask(task) {
       countFor('outside');
+      const { id, fullName: name } = task;
       if (failureIn(task)) hasFailed = true;
-      else passed.push({ id: task.id, cpuMs: clock() - testStart, hits: hits[task.id] ?? {} });
+      else passed.push({ id, name, cpuMs: clock() - testStart, hits: hits[id] ?? {} });
     },
   });
 

@@ -6,6 +6,7 @@
 import type { BehaviourKind, Lie } from '../checking/behaviour.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { isAggregate } from '../kit/aggregate.ts';
+import { isSame } from '../kit/same.ts';
 import { isSigned, isSignedRequest, notYetSigned } from '../kit/signed.ts';
 import { editSends, send, victimsOf } from './edits.ts';
 import { isSend } from './liar.ts';
@@ -105,7 +106,7 @@ interface Part {
   readonly with: (value: unknown) => unknown;
 }
 
-/** Makes changed copies of messages. Each copy differs in one part. */
+/** Makes changed copies of messages. Each copy differs in one part. K1: it compares by content, never by identity. */
 class Forger {
   /** The last values of each part, by its name. */
   readonly #seen = new Map<string, unknown[]>();
@@ -115,7 +116,8 @@ class Forger {
   remember(message: unknown): void {
     for (const { name, value } of partsOf(message)) {
       const seen = this.#seen.get(name) ?? [];
-      if (!seen.includes(value)) this.#seen.set(name, [...seen, value].slice(-valuesKept));
+      if (seen.some((other) => isSame(other, value))) continue;
+      this.#seen.set(name, [...seen, value].slice(-valuesKept));
     }
   }
 
@@ -136,7 +138,7 @@ class Forger {
 
   #othersFor({ name, value }: Part): unknown[] {
     const earlier = this.#seen.get(name) ?? [];
-    return [...nearTo(value), ...earlier].filter((other) => other !== value);
+    return [...nearTo(value), ...earlier].filter((other) => !isSame(other, value));
   }
 }
 

@@ -95,6 +95,15 @@ function onlyWith(what: string, harness: AnyHarness): AnyHarness {
   return { ...harness, plots: [], behaviours: harness.behaviours.filter(({ id }) => id === what) };
 }
 
+/** The smallest cluster that tolerates a liar. Ben-Or needs a switch for that. */
+function roomForOneLiar({ protocol, liarsTolerated }: AnyHarness) {
+  for (const switches of [[], ...protocol.switches.map(({ name }) => [name])]) {
+    const nodes = [4, 5, 6].find((n) => liarsTolerated(n, switches) > 0);
+    if (nodes) return { nodes, switches };
+  }
+  throw new Error(`${protocol.name} tolerates no liar`);
+}
+
 describe.each(protocolNames)('%s', (name) => {
   const harness = harnessOf(name);
   const { signed: signs } = protocolNamed(name);
@@ -107,11 +116,18 @@ describe.each(protocolNames)('%s', (name) => {
   test.each(signs ? lies : [])(
     '[%s] [V1] the lie is told, does no harm and frames nobody',
     (what) => {
-      const nodes = [4, 7, 11].find((n) => harness.liarsTolerated(n) > 0) ?? 0;
+      const { nodes, switches } = roomForOneLiar(harness);
       const [kind] = onlyWith(what, harness).behaviours;
       let told = 0;
       for (let seed = 1; seed <= 20 && told < 100; seed++) {
-        const options: SeedOptions = { seed, nodes, mode: 'liveness', eventsMax: 800, liars: 1 };
+        const options: SeedOptions = {
+          seed,
+          nodes,
+          switches,
+          mode: 'liveness',
+          eventsMax: 800,
+          liars: 1,
+        };
         const {
           violation,
           forensics,

@@ -23,6 +23,8 @@ export interface ClientOptions {
   readonly self: ClientId;
   /** All replicas of the epoch, the preferred one (the tab's own) first. */
   readonly replicas: readonly ReplicaId[];
+  /** The replica of the client's own tab, whose crashes and pauses the host reports; `null`: the tab has no seat. */
+  readonly own: ReplicaId | null;
   /** Matching answers of distinct replicas that make a result certain: 1, or f + 1 if replicas may lie. */
   readonly repliesNeeded: number;
   /**
@@ -31,6 +33,10 @@ export interface ClientOptions {
   readonly quorum: number;
   /** An unanswered request is sent again after 1 to 1.5 times this. */
   readonly retryTicks: Ticks;
+  /** The artificial delay of a message between replicas: an answer takes up to four of them. */
+  readonly flightTicks: Ticks;
+  /** As in `Protocol`. */
+  readonly backupsWatchRequests: boolean;
 }
 
 /**
@@ -48,6 +54,16 @@ export interface Operation {
 
 /** Timer periods per retry time. A refused request is retried after one period, since nobody is working on it. */
 export const timersPerRetry = 8;
+
+/**
+ * After this many periods without any answer, the replica that was asked may be gone. It is well below the shortest
+ * election timeout, so a further replica has the requests when the next leader is elected.
+ */
+function periodsOfSilence({ retryTicks, flightTicks }: ClientOptions): number {
+  return timersPerRetry / 4 + Math.floor((4 * flightTicks * timersPerRetry) / retryTicks);
+}
+
+const bytesOf = ({ request }: Pending): number => requestBytes(request);
 
 export class Client {
   readonly #options: ClientOptions;
@@ -67,10 +83,12 @@ export class Client {
   #highestIndex = 0;
   readonly #directory: Directory;
   #timerRuns = false;
+  /** Timer periods since the last answer, or since it last tried further replicas. */
+  #silentPeriods = 0;
 
   constructor(options: ClientOptions) {
     this.#options = options;
-    this.#directory = new Directory(options.replicas, options.repliesNeeded);
+    this.#directory = new Directory(options);
   }
 
   /** The `seq` of the next submitted command; commands of one call are numbered consecutively. */
@@ -131,30 +149,30 @@ export class Client {
       if (reply.type === 'done') this.#onDone(from, reply, effects);
       else if (reply.type === 'read') this.#onRead(from, reply, effects);
       else this.#onRefused(from, reply, redirected);
+      if ('result' in reply) this.#directory.answers(from);
     }
+    if (effects.length > 0) this.#silentPeriods = 0;
     for (const [to, list] of redirected) effects.push(...this.#send(to, list));
     effects.push(...this.#sendWaiting());
     return this.#withTimer(effects);
   }
 
-  /** Sends again whatever has waited long enough: to the leader if one is known, else to the next replica. */
+  /** One period has passed. */
   onTimer(): readonly ClientEffect[] {
     this.#timerRuns = false;
-    const due: Pending[] = [];
-    for (const pending of this.#open()) {
-      pending.redirected = false;
-      if (++pending.age < timersPerRetry) continue;
-      if (isForAll(pending.request)) {
-        this.#order(pending.request);
-        continue;
-      }
-      due.push(pending);
-      this.#directory.forgetLeader(pending.sentTo);
-    }
-    return this.#withTimer([...this.#retry(due), ...this.#sendWaiting()]);
+    const open = this.#open();
+    this.#silentPeriods = open.length > 0 ? this.#silentPeriods + 1 : 0;
+    for (const pending of open) pending.age++;
+    return this.#withTimer([...this.#retryDue(), ...this.#spreadIfSilent()]);
   }
 
-  /** The host knows that `replica` is unreachable: it crashed, or its link is gone. */
+  /** Sends everything again, as if it had waited long enough. For a frozen room, in which no timer runs. */
+  retry(): readonly ClientEffect[] {
+    for (const pending of this.#open()) pending.age = timersPerRetry;
+    return this.#withTimer(this.#retryDue());
+  }
+
+  /** The host knows that `replica` is unreachable: it crashed, or is paused. */
   onUnavailable(replica: ReplicaId): readonly ClientEffect[] {
     this.#directory.leaves(replica);
     const stranded = this.#open().filter(({ request, sentTo }) => {
@@ -170,6 +188,40 @@ export class Client {
 
   #open(): Pending[] {
     return [...this.#pending.values(), ...this.#queries.values()];
+  }
+
+  /** Sends again whatever was refused, or has waited long enough. */
+  #retryDue(): ClientEffect[] {
+    const due: Pending[] = [];
+    for (const pending of this.#open()) {
+      pending.redirected = false;
+      if (pending.age < timersPerRetry) continue;
+      if (isForAll(pending.request)) {
+        this.#order(pending.request);
+        continue;
+      }
+      due.push(pending);
+      this.#directory.forgetLeader(pending.sentTo);
+    }
+    return [...this.#retry(due), ...this.#sendWaiting()];
+  }
+
+  /** Nothing is answered, so the oldest requests also go to the next replica, or to all if replicas may lie. */
+  #spreadIfSilent(): ClientEffect[] {
+    if (this.#silentPeriods < periodsOfSilence(this.#options)) return [];
+    this.#silentPeriods = 0;
+    const doubtful = this.#open().filter((pending) => this.#isDoubtful(pending));
+    const [oldest = []] = cutIntoBatches(doubtful, bytesOf, limits.requestsSpreadMax);
+    for (const { sentTo } of oldest) this.#directory.suspect(sentTo);
+    return this.#retry(oldest);
+  }
+
+  /** Whether the request may wait in vain where it is. */
+  #isDoubtful({ request, sentTo, age, isWithAll }: Pending): boolean {
+    const { own, backupsWatchRequests } = this.#options;
+    if (age === 0 || isWithAll || isForAll(request)) return false;
+    // The tab's own replica is up, and keeps the request for the next leader. Only as the leader it may be the problem.
+    return sentTo !== own || this.#directory.leader === own || backupsWatchRequests;
   }
 
   #onDone(
@@ -246,16 +298,17 @@ export class Client {
     this.#advanceAckedBelow();
     const windowEnd = this.#ackedBelow + limits.resultsPerClientMax;
     const fresh: Pending<ClientRequest>[] = [];
+    const { target } = this;
     for (const { seq, command } of this.#waiting) {
       if (seq >= windowEnd) break;
       const { self: client } = this.#options;
       const request = { client, seq, ackedBelow: this.#ackedBelow, command };
-      const pending = newPending<ClientRequest>(request, this.target);
+      const pending = newPending<ClientRequest>(request, target);
       this.#pending.set(seq, pending);
       fresh.push(pending);
     }
     this.#waiting.splice(0, fresh.length);
-    return this.#send(this.target, fresh);
+    return this.#send(target, fresh);
   }
 
   #advanceAckedBelow(): void {
@@ -263,10 +316,12 @@ export class Client {
     while (this.#ackedBelow < sentBelow && !this.#pending.has(this.#ackedBelow)) this.#ackedBelow++;
   }
 
-  /** If replicas may lie, a retry goes to all of them. */
+  /** To the leader if one is known, else to the next replica. If replicas may lie, to all of them. */
   #retry(due: readonly Pending[]): ClientEffect[] {
     if (this.#options.repliesNeeded > 1) {
-      return this.#options.replicas.flatMap((replica) => this.#send(replica, due));
+      const effects = this.#options.replicas.flatMap((replica) => this.#send(replica, due));
+      for (const pending of due) pending.isWithAll = true;
+      return effects;
     }
     const byTarget = new Map<ReplicaId, Pending[]>();
     for (const pending of due) {

@@ -1,17 +1,22 @@
 /** Which replica a client contacts: the replicas in order of preference, which of them are away, and who leads. */
+import type { ClientOptions } from './core.ts';
 import { LeaderHints } from './hints.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 
 export class Directory {
   readonly #replicas: readonly ReplicaId[];
+  readonly #own: ReplicaId | null;
   readonly #mayLie: boolean;
   readonly #hints: LeaderHints;
+  /** Known to be crashed or paused. */
   readonly #away = new Set<ReplicaId>();
+  /** Left a request without an answer, and have answered none since. */
+  readonly #suspected = new Set<ReplicaId>();
 
-  /** @param repliesNeeded equal answers needed from distinct replicas; more than one if replicas may lie. */
-  constructor(replicas: readonly ReplicaId[], repliesNeeded: number) {
+  constructor({ replicas, own, repliesNeeded }: ClientOptions) {
     if (replicas.length === 0) throw new Error('a client needs a replica');
     this.#replicas = replicas;
+    this.#own = own;
     this.#mayLie = repliesNeeded > 1;
     this.#hints = new LeaderHints(repliesNeeded);
   }
@@ -20,12 +25,16 @@ export class Directory {
     return this.#hints.leader;
   }
 
-  /** The first replica not known to be away. If all replicas answer clients, the leader, if it is known. */
+  /**
+   * If all replicas answer clients, the leader, if it is known. Otherwise the tab's own replica, or else a follower: if
+   * the leader crashes, nobody tells a client, but a follower notices it and hands the requests to the next one.
+   */
   get target(): ReplicaId {
     const { leader } = this.#hints;
     if (this.#mayLie && leader !== null) return leader;
-    const present = this.#replicas.find((replica) => !this.#away.has(replica));
-    return (present ?? this.#replicas[0]) as ReplicaId;
+    const best = this.#best(this.#replicas);
+    const preferred = best.find((replica) => replica === this.#own || replica !== leader);
+    return (preferred ?? best[0] ?? this.#replicas[0]) as ReplicaId;
   }
 
   has(replica: ReplicaId): boolean {
@@ -43,6 +52,17 @@ export class Directory {
     this.#hints.forgetLeader(replica);
   }
 
+  /** `replica` has left a request without an answer. */
+  suspect(replica: ReplicaId): void {
+    this.#suspected.add(replica);
+    this.#hints.forgetLeader(replica);
+  }
+
+  /** `replica` has sent a result. */
+  answers(replica: ReplicaId): void {
+    this.#suspected.delete(replica);
+  }
+
   leaves(replica: ReplicaId): void {
     this.#away.add(replica);
     this.#hints.forgetLeader(replica);
@@ -50,15 +70,20 @@ export class Directory {
 
   returns(replica: ReplicaId): void {
     this.#away.delete(replica);
+    this.#suspected.delete(replica);
   }
 
-  /** The next replica in the list not known to be away; `replica` itself if all are. */
+  /** The next replica in the list that may answer; `replica` itself if all others are away. */
   after(replica: ReplicaId): ReplicaId {
     const here = this.#replicas.indexOf(replica);
-    for (let step = 1; step < this.#replicas.length; step++) {
-      const next = this.#replicas[(here + step) % this.#replicas.length];
-      if (next !== undefined && !this.#away.has(next)) return next;
-    }
-    return replica;
+    const others = [...this.#replicas.slice(here + 1), ...this.#replicas.slice(0, here)];
+    return this.#best(others)[0] ?? replica;
+  }
+
+  /** Those of `replicas` that are not away, and if possible not suspected. */
+  #best(replicas: readonly ReplicaId[]): ReplicaId[] {
+    const present = replicas.filter((replica) => !this.#away.has(replica));
+    const trusted = present.filter((replica) => !this.#suspected.has(replica));
+    return trusted.length > 0 ? trusted : present;
   }
 }

@@ -11,11 +11,13 @@ export interface Pending<R extends ClientMessage = ClientMessage> {
   age: number;
   /** Already redirected by a hint since the last timeout: two stale hints must not send it back and forth. */
   redirected: boolean;
+  /** It was sent to all replicas. */
+  isWithAll: boolean;
   readonly answers: Answers;
 }
 
 export function newPending<R extends ClientMessage>(request: R, sentTo: ReplicaId): Pending<R> {
-  return { request, sentTo, age: 0, redirected: false, answers: new Answers() };
+  return { request, sentTo, age: 0, redirected: false, isWithAll: false, answers: new Answers() };
 }
 
 /** Whether the request is a query that goes to all replicas at once and is not sent again. */

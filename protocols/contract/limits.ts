@@ -45,6 +45,13 @@ export const limits = {
   removedRequestsMax: 64,
   /** Entries that a leader accepts beyond the committed ones (R21); above this clients are told to wait. */
   uncommittedEntriesMax: 16_384,
+  /**
+   * Requests that a replica has forwarded or ordered, and that are not yet executed, by `requestBytes`: four full
+   * messages. A later request waits behind all of them, so the rest stay in a pool in which members take turns.
+   */
+  requestBytesPassedMax: 4_194_304,
+  /** Requests that a client hands to further replicas when it hears nothing: a slow cluster must not get a flood. */
+  requestsSpreadMax: 128,
   /** Entries executed between two snapshots: keeps the log from filling the disk and makes restarts short. */
   entriesPerSnapshot: 8_192,
   /** Entries kept before a snapshot, so that a follower that is slightly behind needs no snapshot. */

@@ -107,6 +107,8 @@ export interface Protocol<M, S, N> {
   readonly isDealt?: true;
   /** How many matching replies of distinct replicas a client waits for when the switches `on` are on. */
   repliesNeeded(n: number, on: readonly string[]): number;
+  /** Its replicas replace a silent leader only for requests that they have. So a client that hears nothing tells all. */
+  readonly backupsWatchRequests?: true;
   /** The ways to answer a `get` without a command in the log when the switches `on` are on. */
   reads(on: readonly string[]): readonly ReadMode[];
   /** The operations that a person can ask of its replicas. */

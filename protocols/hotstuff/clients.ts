@@ -82,14 +82,17 @@ export function batchUpon(parent: Node, { state, context }: HotStuff): Batch {
   return firstBatch(state.requests.unanswered(context.service, taken));
 }
 
-/** H8: every replica answers, and the client believes f + 1 equal answers. */
+/**
+ * H8: every replica answers, and the client believes f + 1 equal answers. No answer names a leader: a client
+ * would send its next request there, and wait in vain if that one has crashed. Its own replica tells all.
+ */
 export function answer(
-  { state, effects }: HotStuff,
+  { effects }: HotStuff,
   { client, seq }: SignedRequest,
   { index, result }: Outcome,
 ): void {
-  const leader = leaderNow(state);
-  effects.push({ type: 'reply', to: client, reply: { type: 'done', seq, index, result, leader } });
+  const reply = { type: 'done', seq, index, result, leader: null } as const;
+  effects.push({ type: 'reply', to: client, reply });
 }
 
 function refuse(
@@ -97,11 +100,10 @@ function refuse(
   requests: readonly SignedRequest[],
   reason: 'overloaded' | 'stopped-voting',
 ): void {
-  const { state, effects } = hotStuff;
   note(hotStuff, { note: 'requestsRefused', reason, count: requests.length });
-  const leader = leaderNow(state);
   for (const { client, seq } of requests) {
-    effects.push({ type: 'reply', to: client, reply: { type: 'refused', seq, reason, leader } });
+    const reply = { type: 'refused', seq, reason, leader: null } as const;
+    hotStuff.effects.push({ type: 'reply', to: client, reply });
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * The signed requests that a replica knows and has not executed. K11: every member has a share of the pool, and the
+ * The requests that a replica knows and has not executed. K11: every member has a share of the pool, and the
  * members take turns. All client sessions of a member use the same share, so further sessions bring it nothing.
  */
 import type { ClientRequest, SignedRequest } from '../contract/client.ts';
@@ -13,19 +13,23 @@ type Name = Pick<ClientRequest, 'client' | 'seq'>;
 
 type Outcomes = Pick<Service, 'outcomeOf'>;
 
-export class RequestPool {
+export class RequestPool<R extends Name = SignedRequest> {
   /** The requests of each member, oldest first. The member whose turn is next comes first. */
-  readonly #shares = new Map<MemberId, Set<SignedRequest>>();
+  readonly #shares = new Map<MemberId, Set<R>>();
   /** By client and number: a combined string would be built and hashed several times for each request. */
-  readonly #clients = new Map<ClientId, { owner: MemberId; held: NumberTable<SignedRequest> }>();
+  readonly #clients = new Map<ClientId, { owner: MemberId; held: NumberTable<R> }>();
   #size = 0;
 
   get size(): number {
     return this.#size;
   }
 
+  get({ client, seq }: Name): R | undefined {
+    return this.#clients.get(client)?.held.get(seq);
+  }
+
   has(name: Name): boolean {
-    return this.#find(name) !== undefined;
+    return this.get(name) !== undefined;
   }
 
   /** A member may fill a fixed part of the places that the others leave free. So no member takes the last places. */
@@ -36,7 +40,7 @@ export class RequestPool {
   }
 
   /** Does nothing if the request waits already. The caller asks {@link hasRoomFor} first. */
-  add(request: SignedRequest): void {
+  add(request: R): void {
     if (this.has(request)) return;
     const { client, seq } = request;
     const session = this.#clients.get(client) ?? {
@@ -59,7 +63,7 @@ export class RequestPool {
     const { owner, held } = session;
     held.delete(seq);
     if (held.size === 0) this.#clients.delete(client);
-    const share = this.#shares.get(owner) as Set<SignedRequest>;
+    const share = this.#shares.get(owner) as Set<R>;
     share.delete(request);
     this.#shares.delete(owner);
     if (share.size > 0) this.#shares.set(owner, share);
@@ -71,8 +75,8 @@ export class RequestPool {
    *
    * @param without batches whose requests are left out
    */
-  *inTurn(without: readonly (readonly Name[])[] = []): Generator<SignedRequest> {
-    const leftOut = new Set(without.flat().map((name) => this.#find(name)));
+  *inTurn(without: readonly (readonly Name[])[] = []): Generator<R> {
+    const leftOut = new Set(without.flat().map((name) => this.get(name)));
     const turns = new Set([...this.#shares.values()].map((share) => share.values()));
     while (turns.size > 0) {
       for (const rest of turns) {
@@ -85,10 +89,7 @@ export class RequestPool {
   }
 
   /** {@link inTurn}, but deletes the requests that have an outcome: they executed, or their client gave them up. */
-  *unanswered(
-    service: Outcomes,
-    without: readonly (readonly Name[])[] = [],
-  ): Generator<SignedRequest> {
+  *unanswered(service: Outcomes, without: readonly (readonly Name[])[] = []): Generator<R> {
     for (const request of this.inTurn(without)) {
       if (service.outcomeOf(request) === null) yield request;
       else this.delete(request);
@@ -100,9 +101,5 @@ export class RequestPool {
     for (const request of this.inTurn()) {
       if (service.outcomeOf(request) !== null) this.delete(request);
     }
-  }
-
-  #find({ client, seq }: Name): SignedRequest | undefined {
-    return this.#clients.get(client)?.held.get(seq);
   }
 }

@@ -29,11 +29,11 @@ export const logEvents = (leader: string) => ({
     { from: number, to: number, leader: replica },
     `{who} removes its log from entry {from} on: it has not committed this part, and its ${leader} {leader} lacks it`,
   ),
-  /** The entry at `index` is the request that was removed at `before`: its client sent it again. */
+  /** The entry at `index` is the request that was removed at `before`, and was handed to the next leader. */
   askedAgain: event(
     'plain',
     { index: number, before: number },
-    'Entry {index} repeats the write lost as entry {before}: its client got no answer and sent it again',
+    'Entry {index} repeats the write lost as entry {before}: its client still waited for an answer',
     { once: ['index'] },
   ),
   requestsRefused: event(

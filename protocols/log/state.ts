@@ -1,8 +1,9 @@
 /** What the layer keeps of one replica, and what it needs from the protocol. */
-import type { ClientQuery, ClientRequest, ReadMode } from '../contract/client.ts';
+import type { ClientQuery, ClientRequest, ReadMode, Refusal } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect } from '../contract/replica.ts';
+import { RequestPool } from '../kit/request-pool.ts';
 import type { LogNote } from './events.ts';
 import { type Configuration, emptyLog, type Log, type LogEntry } from './log.ts';
 import type { ForClients, LeaderRead, ReadContext } from './messages.ts';
@@ -18,11 +19,27 @@ export interface Snapshot {
   readonly data: string;
 }
 
-/** The replica that received the requests at indices `first` to `last`, and returns their answers. */
-export interface Taken {
-  readonly by: ReplicaId;
-  readonly first: number;
-  readonly last: number;
+/** A request that waits for its answer at this replica. */
+export interface OpenRequest extends Pick<ClientRequest, 'client' | 'seq'> {
+  readonly request: ClientRequest;
+  /** The replicas at which its client waits: this one, and at a leader those that forwarded it. */
+  takers: readonly ReplicaId[];
+}
+
+/** One leadership of one replica. */
+export interface Reign {
+  readonly leader: ReplicaId;
+  readonly term: number;
+}
+
+/** The requests that wait for their answers at this replica. Each is in one of the two pools. */
+export interface OpenRequests {
+  /** Waiting for a leader, or for their turn. */
+  queued: RequestPool<OpenRequest>;
+  /** Forwarded to the leader of `LogState.reign`, or ordered if this replica is that leader. */
+  passed: RequestPool<OpenRequest>;
+  /** Of `passed`; at most `limits.requestBytesPassedMax`. */
+  bytesPassed: number;
 }
 
 /** A read index that a leader gives once it is sure that it led when it was asked (R36). */
@@ -40,8 +57,10 @@ export interface OwedReadIndex {
 export interface WaitingQuery {
   readonly query: ClientQuery;
   served: ReadMode;
-  /** Who was asked for a read index, in which term, by which number; `null` once it is known or not needed. */
-  asked: { readonly of: ReplicaId; readonly term: number; readonly number: number } | null;
+  /** It has no read index yet, and needs one. */
+  needsIndex: boolean;
+  /** The number of its question to the leader of `LogState.reign`; `null` if it has none. */
+  asked: number | null;
   /** The query is answered once this index is applied. */
   index: number;
 }
@@ -49,8 +68,6 @@ export interface WaitingQuery {
 /** The role of a replica that orders requests. A protocol adds its own fields. */
 export interface Leading {
   readonly name: 'leader';
-  /** Requests accepted during this leadership and not yet applied, by ascending index. */
-  readonly taken: Taken[];
   /** How many rounds of heartbeats have begun. */
   round: number;
   /** Read indices owed, oldest first. */
@@ -79,6 +96,9 @@ export interface LogState {
 
   /** How often the replica was started, this time included. */
   incarnation: number;
+  /** `leaderId` and `currentTerm` when the waiting requests and queries were last handed to a leader. */
+  reign: Reign | null;
+  readonly open: OpenRequests;
   /** Waiting queries by client and number, oldest first; at most `limits.queriesWaitingMax`. */
   readonly queries: Map<string, WaitingQuery>;
   /** How many read indices it has asked for since its start. */
@@ -92,13 +112,10 @@ export interface LogState {
 
 /** What the layer asks of a protocol, only while the replica leads. */
 export interface Office<C = Core, L = Leading> {
-  /** The requests to order, of those that the replica `by` passed on. It answers the others itself. Absent: all. */
-  admit?(
-    core: C,
-    leader: L,
-    by: ReplicaId,
-    requests: readonly ClientRequest[],
-  ): readonly ClientRequest[];
+  /** Why the leader orders nothing for the moment. Absent, or `null`: it does. */
+  reasonToWait?(leader: L): Refusal | null;
+  /** Those of `requests` that need an entry. The others are in the log already. Absent: all. */
+  admit?(core: C, leader: L, requests: readonly ClientRequest[]): readonly ClientRequest[];
   /** Adds `entries` at the end of the log, and replicates them. */
   order(core: C, leader: L, entries: readonly LogEntry[]): void;
   /** Whether `commitIndex` covers all that earlier leaders committed. */
@@ -135,6 +152,8 @@ export function initialLogState({ self, voters }: ReplicaContext): Omit<LogState
     lastApplied: 0,
     leaderId: null,
     incarnation: 0,
+    reign: null,
+    open: { queued: new RequestPool(), passed: new RequestPool(), bytesPassed: 0 },
     queries: new Map(),
     readIndicesAsked: 0,
     removed: new Map(),
@@ -142,7 +161,7 @@ export function initialLogState({ self, voters }: ReplicaContext): Omit<LogState
 }
 
 export function initialLeading(): Leading {
-  return { name: 'leader', taken: [], round: 0, owed: [], readRound: 0 };
+  return { name: 'leader', round: 0, owed: [], readRound: 0 };
 }
 
 export function leadingOf({ role }: LogState): Leading | null {

@@ -3,7 +3,7 @@ import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import { listBytesMax } from '../kit/batches.ts';
 import { requestKey } from '../kit/signed-batch.ts';
-import { refuseRequests } from '../log/clients.ts';
+import { refuseRequests } from '../log/requests.ts';
 import { freeSlot, offerNext } from './fast.ts';
 import { requestsBytes, type Value } from './messages.ts';
 import { prepare, propose } from './proposer.ts';

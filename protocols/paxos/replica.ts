@@ -3,7 +3,7 @@ import { isQuery, type ClientRequest } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { DurableState, Event, Replica, Ticks } from '../contract/replica.ts';
-import { onForClients, onRequest, updateReads } from '../log/clients.ts';
+import { onForClients, onRequest, updateClients } from '../log/clients.ts';
 import { endPeriod, loansTimer } from '../log/lending.ts';
 import { onAccept, onPrepare } from './acceptor.ts';
 import { compact, onDecided, onFetch, onSnapshot } from './catching-up.ts';
@@ -49,7 +49,7 @@ export function createReplica(
       state.role = officeOf(state) ?? following;
       state.currentTerm = state.promises.get(0) ?? 0;
       state.commitIndex = state.lastApplied;
-      if (state.role !== following || state.queries.size > 0) updateReads(paxos);
+      updateClients(paxos);
       return paxos.effects;
     },
   };

@@ -118,6 +118,7 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   votersMax: limits.votersMax,
   quorum: byzantineQuorum,
   switches,
+  backupsWatchRequests: true,
   repliesNeeded,
   reads,
   operations: [],

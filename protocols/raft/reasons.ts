@@ -67,19 +67,19 @@ export const reasons: Reasons<RaftNote> = {
   },
   truncated: {
     lesson: 'both-sides',
-    text: 'All logs must become equal to the log of the leader. Raft elects only leaders that have every committed entry, so it may remove the others. Their clients still wait, and send them again.',
+    text: 'All logs must become equal to the log of the leader. Raft elects only leaders that have every committed entry, so it may remove the others. Their clients still wait, so the new leader gets them again.',
   },
   askedAgain: {
     lesson: 'both-sides',
-    text: 'Nobody refused this write, so its client went on asking. It now stands after the writes that were committed meanwhile, and can overwrite them.',
+    text: 'This write had no answer yet, so it was handed to the new leader. It now stands after the writes that were committed meanwhile, and can overwrite them.',
   },
   'requestsRefused no-leader': {
     lesson: 'who-takes-over',
-    text: 'Only a leader adds commands to the log, and this replica knows none yet. Nothing is lost: the client asks again.',
+    text: 'Only a leader adds commands to the log, and this replica knows none yet. Nothing is lost: it keeps the command, and hands it to the next leader.',
   },
   queriesRefused: {
     lesson: 'fresh-reads',
-    text: 'Only a working leader can confirm that a value is the newest. The client asks again, so that it does not get an old value.',
+    text: 'Only a working leader can confirm that a value is the newest. The read waits for one, so that the client does not get an old value.',
   },
   operationRefused: {
     lesson: 'who-counts',

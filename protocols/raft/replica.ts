@@ -1,7 +1,7 @@
 /** One Raft replica: passes each event to its handler and returns the effects. */
 import type { ReplicaContext } from '../contract/protocol.ts';
 import type { DurableState, Event, Replica, Ticks } from '../contract/replica.ts';
-import { onForClients, onRequest, updateReads } from '../log/clients.ts';
+import { onForClients, onRequest, updateClients } from '../log/clients.ts';
 import { stoppedIn } from '../log/durable.ts';
 import { lastIndexOf, latestConfiguration, type PlacedConfiguration } from '../log/log.ts';
 import { compact } from '../log/snapshots.ts';
@@ -63,7 +63,7 @@ export function createReplica(
       if (state.role.name === 'leader') updateMembership(raft, state.role);
       // The leader may just have removed itself.
       if (state.role.name === 'leader') updateTransfer(raft, state.role);
-      if (state.role.name === 'leader' || state.queries.size > 0) updateReads(raft);
+      updateClients(raft);
       if (state.role.name !== 'stopped' && raft.rules.isSnapshotDue(state))
         compact(raft, newBase(raft));
       noteConfiguration(raft, before);

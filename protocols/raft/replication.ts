@@ -1,6 +1,5 @@
 /** Log replication: a leader sends entries, followers store them, and all apply committed entries (§5.3, §5.4.2). */
 import type { ReplicaId } from '../contract/ids.ts';
-import { refuseRequests } from '../log/clients.ts';
 import { replaceFrom } from '../log/durable.ts';
 import { applyCommitted } from '../log/execution.ts';
 import {
@@ -441,12 +440,8 @@ function noteRuledOut(
 // What the log layer asks of a leader: to order requests, and to confirm reads (dissertation §6.4).
 
 export const office: Office<Raft, Leader> = {
-  admit(raft, leader, by, requests) {
-    if (!leader.transfer) return requests;
-    // Dissertation §3.10: the successor could never catch up with a log that keeps growing.
-    refuseRequests(raft, by, requests, 'transferring');
-    return [];
-  },
+  // Dissertation §3.10: the successor could never catch up with a log that keeps growing.
+  reasonToWait: ({ transfer }) => (transfer ? 'transferring' : null),
   order: appendAsLeader,
   mayGiveReadIndex: ({ state, rules }) => rules.mayGiveReadIndex(state),
   beginRound(raft, leader) {

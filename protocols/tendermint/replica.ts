@@ -69,7 +69,8 @@ function orderingOf(state: TendermintState, tm: () => Tendermint): Ordering<Deci
   const { decisions, setting } = state;
   return {
     slotPrefixes,
-    leader: () => honestRules.proposerOf(state.current.n, state.current.round, setting),
+    // A client does best with its own replica, which tells all: the proposer may have crashed.
+    leader: () => null,
     decided: (n) => decisions.get(n) ?? null,
     bytesOf: ({ batch, precommits }) => bytesOfBatch(batch) + precommits.length * statementBytesMax,
     forget(n) {

@@ -3,9 +3,8 @@ import type { ClientRequest } from '../contract/client.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { majorityReached } from '../contract/quorum.ts';
 import { replaceFrom } from '../log/durable.ts';
-import { answer, applyCommitted } from '../log/execution.ts';
+import { applyCommitted } from '../log/execution.ts';
 import { entriesFrom, entryAt, lastIndexOf } from '../log/log.ts';
-import type { AddressedReply } from '../log/messages.ts';
 import { arm, commitNewsTicks, initialLeading, type Office } from '../log/state.ts';
 import type { Message } from './messages.ts';
 import { become, type Offer, type Primary, send, timers, type Vr } from './state.ts';
@@ -25,35 +24,20 @@ export function becomePrimary(vr: Vr, compared: readonly Offer[]): void {
   };
   for (let op = vr.rules.tableRebuiltAfter(vr.state) + 1; op <= primary.firstOp; op++) {
     const entry = entryAt(log, op);
-    if (entry?.kind === 'command') enter(primary, entry.request, op);
+    if (entry?.kind === 'command') enter(primary, entry.request);
   }
   become(vr, primary);
 }
 
-function enter({ ordered }: Primary, { client, seq }: ClientRequest, op: number): void {
-  ordered.set(client, (ordered.get(client) ?? new Map<number, number>()).set(seq, op));
+function enter({ ordered }: Primary, { client, seq }: ClientRequest): void {
+  ordered.set(client, (ordered.get(client) ?? new Set<number>()).add(seq));
 }
 
 export const office: Office<Vr, Primary> = {
   /** VR2: only a new request is ordered. */
-  admit(vr, primary, by, requests) {
-    const { state, context, rules } = vr;
-    const last = lastIndexOf(state.log);
-    const room = rules.roomForRequests(state);
-    const fresh: ClientRequest[] = [];
-    const replies: AddressedReply[] = [];
-    for (const request of requests) {
-      const { client, seq } = request;
-      const outcome = context.service.outcomeOf(request);
-      const op = primary.ordered.get(client)?.get(seq);
-      if (outcome) {
-        const { index, result } = outcome;
-        replies.push({ client, reply: { type: 'done', seq, index, result, leader: state.self } });
-      } else if (op === undefined) {
-        if (fresh.push(request) <= room) enter(primary, request, last + fresh.length);
-      } else if (op <= primary.firstOp) awaitAnswer(primary, by, op);
-    }
-    if (replies.length > 0) answer(vr, by, replies);
+  admit(_vr, primary, requests) {
+    const fresh = requests.filter(({ client, seq }) => !primary.ordered.get(client)?.has(seq));
+    for (const request of fresh) enter(primary, request);
     return fresh;
   },
 
@@ -81,12 +65,6 @@ export const office: Office<Vr, Primary> = {
 
   roundConfirmed: (_, { rounds }) => majorityReached(rounds),
 };
-
-/** An earlier primary took the request at `op`. Its client now waits at the replica `by`. */
-function awaitAnswer({ taken }: Primary, by: ReplicaId, op: number): void {
-  const at = taken.findLastIndex(({ last }) => last < op) + 1;
-  taken.splice(at, taken[at]?.first === op ? 1 : 0, { by, first: op, last: op });
-}
 
 export function sendCommit(vr: Vr, primary: Primary, round: number): void {
   const { log, currentTerm: view, commitIndex: commit } = vr.state;

@@ -8,7 +8,7 @@ import type { ReplicaContext } from '../contract/protocol.ts';
 import type { DurableState, Event, Operation, Replica } from '../contract/replica.ts';
 import { damage } from '../kit/damage.ts';
 import { compactIfDue } from '../log/catching-up.ts';
-import { onForClients, onRequest, updateReads } from '../log/clients.ts';
+import { onForClients, onRequest, updateClients } from '../log/clients.ts';
 import { loadLog, stoppedIn } from '../log/durable.ts';
 import { endPeriod, loansTimer } from '../log/lending.ts';
 import { lastIndexOf } from '../log/log.ts';
@@ -59,7 +59,7 @@ export function createReplica(
       const effects: VrEffect[] = [];
       vr.effects = effects;
       handle(vr, event);
-      if (state.role.name === 'leader' || state.queries.size > 0) updateReads(vr);
+      updateClients(vr);
       compactIfDue(vr);
       // Without a disk, it writes only that it has started in this epoch.
       const writes = !state.isMemoryOnly || event.type === 'start';

@@ -18,8 +18,8 @@ export interface Primary extends Leading {
   readonly rounds: number[];
   /** Who answered since the last check of the quorum. */
   readonly heard: Set<ReplicaId>;
-  /** The client table's part for requests that are in the log and not executed: their numbers, by client and `seq`. */
-  readonly ordered: Map<ClientId, Map<number, number>>;
+  /** The client table's part for requests that are in the log and not executed: the `seq` of each, by client. */
+  readonly ordered: Map<ClientId, Set<number>>;
   /** The end of the log when the view started. */
   readonly firstOp: number;
   commitSent: number;

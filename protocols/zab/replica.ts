@@ -6,7 +6,7 @@ import type { ReplicaContext } from '../contract/protocol.ts';
 import type { DurableState, Event, Replica } from '../contract/replica.ts';
 import { damage } from '../kit/damage.ts';
 import { compactIfDue } from '../log/catching-up.ts';
-import { onForClients, onRequest, updateReads } from '../log/clients.ts';
+import { onForClients, onRequest, updateClients } from '../log/clients.ts';
 import { loadLog } from '../log/durable.ts';
 import { endPeriod, loansTimer } from '../log/lending.ts';
 import { initialLogState } from '../log/state.ts';
@@ -48,7 +48,7 @@ export function createReplica(
     step(event) {
       zab.effects = [];
       if (state.role.name !== 'stopped' || event.type === 'request') handle(zab, event);
-      updateReads(zab);
+      updateClients(zab);
       compactIfDue(zab);
       return zab.effects;
     },

@@ -29,7 +29,9 @@ test('a command that its client sent again is told as a repeat; equal words alon
   const run = async (delayMin: number, ...values: string[]) => {
     const world = { ...script.world, network: { ...script.world.network, delayMin } };
     const steps = stepsAt(10_000, ...values.map((value, i) => put(i + 1, value)));
-    const { run, last } = await played({ ...script, world, steps, until: 16_000 });
+    // A leader of Multi-Paxos does not look for a request in the slots that it has proposed.
+    const protocol = 'multipaxos';
+    const { run, last } = await played({ ...script, protocol, world, steps, until: 16_000 });
     const twice = twiceIn(last.replicas.map(({ summary }, i) => seatOf(i, { summary })));
     return [twice, run.events.find(({ text }) => text.includes('repeats the one'))?.why?.lesson];
   };

@@ -152,7 +152,7 @@ describe('the event list', () => {
     hear(id(1), [step(1, [again])]);
     hear(id(2), [step(1, [again])]);
     expect(texts()).toEqual([
-      'Entry 7 repeats the write lost as entry 5: its client got no answer and sent it again',
+      'Entry 7 repeats the write lost as entry 5: its client still waited for an answer',
     ]);
   });
 

@@ -182,23 +182,22 @@ const tasks: readonly Task[] = [
   },
 ];
 
-const minority = { from: [S1, S5], to: [S2, S3, S4] };
+/** Sets the links between S1 and S5 and the other three. As in a room, a cut also hits the clients. */
+const minority = (cut: 'both' | null): Action[] =>
+  [S1, S5].map((machine) => ({ type: 'link', machine, peers: [S2, S3, S4], cut, faults: null }));
 
 /** S1 commits “tea”. Then S1 and S5 are cut off, and the others elect S2. */
 const deposed = (meanwhile: readonly Step[]): Step[] => [
   ...stepsAt(10, ...stands(S1)),
   ...stepsAt(50, write(S1, 'tea')),
-  ...stepsAt(100, { type: 'cut', ...minority, bothWays: true }),
+  ...stepsAt(100, ...minority('both')),
   ...meanwhile,
   ...stepsAt(380, ...stands(S2)),
   ...stepsAt(410, write(S2, 'soup')),
 ];
 
 const lostWrite = scriptOf('a leader is cut off and takes a write that is lost', five, {
-  steps: [
-    ...deposed(stepsAt(110, write(S1, 'pizza'))),
-    ...stepsAt(500, { type: 'mend', ...minority }),
-  ],
+  steps: [...deposed(stepsAt(110, write(S1, 'pizza'))), ...stepsAt(500, ...minority(null))],
   until: 1_000,
 });
 
@@ -207,7 +206,7 @@ const staleRead = scriptOf('a leader that is cut off answers a local read', five
     ...deposed([]),
     ...stepsAt(450, { type: 'query', client: S1, key: 'x', read: 'local' }),
     ...stepsAt(480, { type: 'query', client: S1, key: 'x', read: 'index' }),
-    ...stepsAt(560, { type: 'mend', ...minority }),
+    ...stepsAt(560, ...minority(null)),
   ],
   until: 1_300,
 });
@@ -405,7 +404,7 @@ export const scenarios: readonly Scenario[] = [
           {
             at: 1_000,
             title: 'Healed',
-            text: 'The links work again. S1 and S5 follow S2, and “pizza” is removed from their logs. Its client asks again, so now “pizza” comes after “soup”.',
+            text: 'The links work again. S1 and S5 follow S2, and “pizza” is removed from their logs. Its client still waits, so S1 hands it to S2. Now “pizza” comes after “soup”.',
           },
         ],
       },

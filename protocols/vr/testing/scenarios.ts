@@ -35,7 +35,7 @@ export const scenarios: readonly Scenario[] = [
           {
             at: 150,
             title: 'The choice',
-            text: 'S2 has crashed, and S1 is back. S3 compares three logs. That of S1 is the longest, but has the oldest label, so it loses. S1 removes three commands that were never answered, and “soup” stays.',
+            text: 'S2 has crashed, and S1 is back. S3 compares three logs. That of S1 is the longest, but has the oldest label, so it loses. “Soup” stays. S1 removes three commands that were never answered, and hands them to S3, which orders them after “soup”.',
           },
         ],
       },

@@ -150,7 +150,7 @@ export const lateAcknowledgement = scriptOf(
   'an acknowledgement arrives when its primary leads again, with another log',
   {
     10: [cut([0], [1, 2, 3]), { type: 'clog', from: 4, to: 0, ticks: 90 }, write(0, 'pizza')],
-    20: [vanish(0), cut([4], [1, 2, 3]), ...suspect(1, 2, 3)],
+    20: [vanish(0), crash(0), restart(0), cut([4], [1, 2, 3]), ...suspect(1, 2, 3)],
     40: [
       mend([0], [1, 2, 3]),
       lose('StartViewChange', 0, 4),

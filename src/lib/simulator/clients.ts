@@ -1,5 +1,5 @@
 /** The clients of a simulated cluster: pure cores that send requests, retry, repeat requests and vanish (F21). */
-import { Client, timersPerRetry, type Operation } from '#protocols/client/core.ts';
+import { Client, type Operation } from '#protocols/client/core.ts';
 import type {
   ClientEffect,
   ClientMessage,
@@ -34,6 +34,8 @@ export interface ClientsContext {
   readonly repliesNeeded: number;
   readonly quorum: number;
   readonly retryTicks: Ticks;
+  readonly flightTicks: Ticks;
+  readonly backupsWatchRequests: boolean;
   readonly repeatPerMille: number;
   readonly queue: EventQueue;
   readonly counts: FaultCounts;
@@ -69,6 +71,8 @@ export class Clients {
   readonly #random: Random;
   readonly #members: readonly MemberId[];
   readonly #seats: Seat[] = [];
+  /** The machines that have crashed or are paused. */
+  readonly #away = new Set<number>();
   #born = 0;
   /** During a freeze: the timers that would have expired. */
   #overdue: (() => boolean)[] | null = null;
@@ -124,12 +128,34 @@ export class Clients {
     if (!this.#seats[i]) return;
     this.#context.counts.F21++;
     this.#seats[i] = this.#newSeat(i);
+    this.#tellAway(i);
   }
 
   /** For client `i`, as much time passes as it waits for an answer. */
   retry(i: number): void {
     const seat = this.#seats[i];
-    for (let k = 0; seat && k < timersPerRetry; k++) this.#perform(i, seat, seat.core.onTimer());
+    if (seat) this.#perform(i, seat, seat.core.retry());
+  }
+
+  /** Client `i` is in the tab of machine `i`, so it learns that the machine has crashed or is paused. */
+  onMachineAway(i: number): void {
+    this.#away.add(i);
+    if (this.#overdue) this.#overdue.push(() => this.#tellAway(i));
+    else this.#tellAway(i);
+  }
+
+  onMachineBack(i: number): void {
+    this.#away.delete(i);
+    const own = this.#context.replicas[i];
+    if (own) this.#seats[i]?.core.onAvailable(own);
+  }
+
+  #tellAway(i: number): boolean {
+    const seat = this.#seats[i];
+    const own = this.#context.replicas[i];
+    if (!seat || !own || !this.#away.has(i)) return false;
+    this.#perform(i, seat, seat.core.onUnavailable(own));
+    return true;
   }
 
   freeze(): void {
@@ -190,11 +216,16 @@ export class Clients {
   }
 
   #newSeat(i: number): Seat {
-    const { replicas, repliesNeeded, quorum, retryTicks, signerOf } = this.#context;
+    const { replicas, signerOf } = this.#context;
     const member = this.memberOf(i);
     const self = clientId(member, (++this.#born).toString(16).padStart(8, '0'));
     const preferred = replicas.map((_, k) => replicas[(i + k) % replicas.length] as ReplicaId);
-    const core = new Client({ self, replicas: preferred, repliesNeeded, quorum, retryTicks });
+    const core = new Client({
+      ...this.#context,
+      self,
+      replicas: preferred,
+      own: replicas[i] ?? null,
+    });
     const signing = signerOf && new RequestSigning(signerOf(member));
     return { id: self, core, signing, asked: new Map(), queried: new Map(), timer: 0 };
   }

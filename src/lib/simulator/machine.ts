@@ -45,6 +45,9 @@ export interface MachineContext {
   readonly relevanceOf: (state: Readonly<unknown>, message: unknown) => Relevance;
   /** Gets every statement that this machine signed or accepted, and once more if its share was found to be false. */
   readonly hears: ((statement: Signed, standing: Standing | 'falseShare') => void) | null;
+  /** It crashes or is paused; it starts or wakes. */
+  readonly onAway: () => void;
+  readonly onBack: () => void;
 }
 
 interface Life {
@@ -88,6 +91,7 @@ export class Machine {
 
   start(): void {
     if (this.#life || this.lost) return;
+    this.#context.onBack();
     const { self, roster, cluster, timing, disk, create, keys, refused, relevanceOf, hears } =
       this.#context;
     const service = new Service();
@@ -127,6 +131,7 @@ export class Machine {
     this.#life?.environment.end();
     this.#life = null;
     this.#context.disk.crash(fate);
+    this.#context.onAway();
   }
 
   /** Takes input from `from`. Returns whether the machine is up. */
@@ -149,12 +154,14 @@ export class Machine {
     if (!this.#life) return;
     this.paused = true;
     this.#life.host.pause();
+    this.#context.onAway();
   }
 
   wake(): void {
     if (!this.#life || !this.paused) return;
     this.paused = false;
     this.#life.host.wake();
+    this.#context.onBack();
   }
 
   slow(ticks: Ticks): void {

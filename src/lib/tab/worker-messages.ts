@@ -156,12 +156,15 @@ export type ToClient =
       readonly epoch: EpochSetting;
       /** What its signatures cover; `null` if it does not sign. The page looks these up, so the worker loads no protocol. */
       readonly domain: SigningDomain | null;
+      readonly backupsWatchRequests: boolean;
       readonly repliesNeeded: number;
       readonly quorum: number;
     }
   /** The direct connection to the tab's own replica; `null` if it does not run. */
   | { readonly type: 'replica'; readonly port: MessagePort | null }
   | { readonly type: 'submit'; readonly id: number; readonly command: Command }
+  /** News of the tab's own replica. */
+  | { readonly type: 'replicaPaused' | 'replicaWoke' }
   /** In a frozen room, the client sends commands again only at `retry`. */
   | { readonly type: 'freeze' | 'unfreeze' | 'retry' }
   /** A `get` without a log entry. */

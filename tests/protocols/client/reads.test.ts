@@ -2,11 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { Client, timersPerRetry } from '#protocols/client/core.ts';
 import { isQuery, type ClientEffect, type ClientReply } from '#protocols/contract/client.ts';
+import { seated } from './options.ts';
 import { c, r, roster } from '../fixtures/ids.ts';
 
 function client(): Client {
   const needed = { repliesNeeded: 2, quorum: 3 };
-  return new Client({ self: c(0), replicas: roster(4), ...needed, retryTicks: 600 });
+  return new Client({ ...seated(4), ...needed });
 }
 
 function requestsOf(effects: readonly ClientEffect[]) {

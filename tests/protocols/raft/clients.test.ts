@@ -82,7 +82,7 @@ test('the leader answers each taker’s requests in one message', () => {
   expect(effects.filter(({ type }) => type === 'reply')).toMatchObject([{ to: c(0) }]);
   const replies = sentTo(effects, eva).filter(({ type }) => type === 'ForwardReplies');
   // Answered requests are forgotten.
-  expect(bench.state.role).toMatchObject({ name: 'leader', taken: [] });
+  expect(bench.state.open).toMatchObject({ passed: { size: 0 }, bytesPassed: 0 });
   expect(replies).toMatchObject([
     {
       replies: [
@@ -98,12 +98,14 @@ test('[RS32] a request sent again executes once and is answered the same', () =>
   const answers = [0, 1].flatMap(() => {
     const effects = bench.step({ type: 'request', requests: [request(1)] });
     const committed = [
+      ...effects,
       ...bench.loopback(effects),
       ...bench.receive(ben, acknowledge(1, bench.terms.length)),
     ];
     return committed.flatMap((effect) => (effect.type === 'reply' ? [effect.reply] : []));
   });
   expect(answers).toHaveLength(2);
+  expect(bench.terms).toHaveLength(2);
   expect(answers[0]).toEqual(answers[1]);
   expect(answers[0]).toMatchObject({ type: 'done', index: 2 });
 });

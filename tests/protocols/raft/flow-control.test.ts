@@ -1,6 +1,7 @@
 /** How much a leader sends before an answer arrives (R21). */
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/contract/limits.ts';
+import { lastIndexOf } from '#protocols/log/log.ts';
 import { acknowledge, appendTo, Bench, progressOf, refuse, sentTo } from '../fixtures/bench.ts';
 import { r } from '../fixtures/ids.ts';
 
@@ -56,16 +57,15 @@ describe('leader', () => {
     expect(progressOf(bench, ben).inFlight).toEqual([21]);
   });
 
-  test('[R21] the uncommitted tail is bounded: clients hear overloaded', () => {
-    const bench = new Bench();
-    bench.lead();
+  test('[R21] the uncommitted tail is bounded: later requests wait for a commit', () => {
     const { uncommittedEntriesMax } = limits;
-    bench.request(uncommittedEntriesMax - 10);
+    const bench = new Bench({ term: 1, terms: new Array(uncommittedEntriesMax - 10).fill(1) });
+    bench.lead();
     const effects = bench.request(20);
-    const refused = effects.filter(({ type }) => type === 'reply');
-    expect(refused).toHaveLength(11);
-    expect(refused[0]).toMatchObject({ reply: { type: 'refused', reason: 'overloaded' } });
     expect(bench.terms).toHaveLength(uncommittedEntriesMax);
+    bench.loopback(effects);
+    bench.receive(ben, acknowledge(2, uncommittedEntriesMax));
+    expect(lastIndexOf(bench.state.log)).toBe(uncommittedEntriesMax + 11);
   });
 
   test('an append is bounded in bytes, however large its values', () => {

@@ -92,7 +92,10 @@ describe('index', () => {
     expect(refusals(bench.timeout('check quorum'))).toEqual([]);
     expect(refusals(bench.timeout('check quorum'))).toEqual(['1 no-leader']);
     expect(refusals(ask(bench, query(2, 'index')))).toEqual(['2 no-leader']);
-    expect(bench.state.queries.size).toBe(0);
+    // Their clients may try elsewhere, but the next leader is asked all the same.
+    expect(sentTo(bench.receive(ben, append(2, [2, 1])), ben)).toContainEqual(
+      expect.objectContaining({ type: 'ReadIndex' }),
+    );
   });
 
   test('[RS37] a leader that slept for minutes steps down before it answers', () => {
@@ -180,16 +183,25 @@ describe('at a follower', () => {
     expect(reads(bench.receive(ben, given(1)))).toEqual(['1 index 1']);
   });
 
-  test('with a new term, or without a leader, the query is refused at once', () => {
-    for (const disturb of [
-      (bench: Bench) => bench.receive(eva, append(2, [1, 1])),
-      (bench: Bench) => bench.timeout('election'),
-    ]) {
+  test('without a leader, the query is refused at once', () => {
+    const bench = following();
+    ask(bench, query(1, 'index'));
+    expect(refusals(bench.timeout('election'))).toEqual(['1 no-leader']);
+  });
+
+  test.each([ben, eva])(
+    '[R41] the leader of a new term is asked, and only its answer counts',
+    (next) => {
       const bench = following();
       ask(bench, query(1, 'index'));
-      expect(refusals(disturb(bench))).toEqual(['1 no-leader']);
-    }
-  });
+      const effects = bench.receive(next, append(2, [1, 1]));
+      expect(refusals(effects)).toEqual([]);
+      const again = { type: 'ReadIndex', context: { ...context, number: 2 }, read: 'index' };
+      expect(sentTo(effects, next)).toContainEqual(again);
+      expect(bench.receive(ben, given(1))).toEqual([]);
+      expect(reads(bench.receive(next, given(1, 2)))).toEqual(['1 index 1']);
+    },
+  );
 
   test('if too many queries wait, the oldest is refused; a repeated query counts once', () => {
     const bench = following();

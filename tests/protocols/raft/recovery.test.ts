@@ -105,12 +105,11 @@ describe('disks', () => {
     const [alone] = world.ids as [typeof ana];
     // The machine is slow: its election timeout and a request are handled in the same turn.
     world.inject({ type: 'slow', machine: 0, ticks: 100 });
-    let seq = 0;
     for (let life = 0; life < 2; life++) {
       world.crash(alone);
       world.restart(alone);
       while (world.state(alone).role.name !== 'leader') {
-        world.deliver(alone, [request(++seq)]);
+        world.deliver(alone, [request(life + 1)]);
         world.run(1);
       }
       expect(world.state(alone).log.entries).toHaveLength(2);

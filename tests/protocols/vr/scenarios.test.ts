@@ -139,7 +139,7 @@ test('[VRS2] the primary dies before anybody hears of the commit: the retry gets
 
 test('[VRS3] the newest label beats a longer log', () => {
   const world = played(longestLoses);
-  expect(world.logs).toEqual(all(4, '2/2 bread! soup!'));
+  expect(world.logs).toEqual(all(4, '2/2 bread! soup! pizza! cake! tea!'));
   expect(world.noted('viewStarted').at(-1)?.note).toMatchObject({ offered: [r(2), r(4), r(0)] });
   const answered = world.simulation.clients.history.map(({ index }) => index);
   expect(answered).toEqual([1, null, null, null, 2]);
@@ -160,7 +160,7 @@ test('[VR9] the new primary hears the best log, but cannot ask for it: it choose
   world.act(lose('Prepare', 0, 1), lose('GetState', 1), write(0, 'pizza'));
   world.act(lose('Prepare', 0, 2), lose('Prepare', 0, 3), lose('GetState'), write(0, 'soup'));
   world.stop = (from, to, { type }) => from === r(1) && to === r(4) && type === 'GetState';
-  world.act(crash(0), { type: 'vanish', client: 0 }, { type: 'unfilter' }, ...suspect(4, 1, 2));
+  world.act({ type: 'vanish', client: 0 }, crash(0), { type: 'unfilter' }, ...suspect(4, 1, 2));
   expect(world.state(1).copy?.from).toBe(r(4));
   world.act(...suspect(3));
   world.run(electionTicksMin / 2);

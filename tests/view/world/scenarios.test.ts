@@ -29,6 +29,7 @@ const beforeTheChoice: Claim[] = [
   ['leads 0: bread! pizza cake tea | bread! | bread! | bread! | bread!'],
   ['leads 0: bread! pizza cake tea | leads 1: bread! soup! | bread! soup | bread! soup | bread!'],
 ];
+const threeAgain = 'bread! soup! pizza! cake! tea!';
 const onlyOneKnows: Claim = ['leads 0: pizza! | pizza | pizza'];
 const pizzaUnknown = 'pizza | down: pizza | - | pizza | -';
 
@@ -105,7 +106,7 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
   'whose-log By label': [
     ...beforeTheChoice,
     [
-      'bread! soup! | down: bread! soup! | leads 2: bread! soup! | bread! soup! | bread! soup!',
+      `${threeAgain} | down: bread! soup! | leads 2: ${threeAgain} | ${threeAgain} | ${threeAgain}`,
       /^S1 removes its log from entry 2/,
     ],
   ],
@@ -147,7 +148,7 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
   fork: [
     ['leads 0: teal | - | teal! | -'],
     [
-      'plum! teal | leads 1: plum! teal | teal! | plum! teal',
+      'plum! teal! | leads 1: plum! teal! | teal! | plum! teal!',
       /^Violation/,
       /^Fork: slot 1 .* names S1 and S2/,
     ],

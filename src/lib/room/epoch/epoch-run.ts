@@ -182,6 +182,9 @@ export class EpochRun {
   #onCondition(state: MachineState): void {
     if (this.#over.signal.aborted) return;
     if (state.condition === 'starting' && this.machine) this.#onStart(this.machine);
+    if (state.condition === 'paused' || state.condition === 'running') {
+      this.#client.setReplicaPaused(state.condition === 'paused');
+    }
     if (state.condition === 'crashed' || state.condition === 'halted') {
       this.#client.connect(null);
       this.waiting = null;

@@ -47,6 +47,7 @@ export class ClientMachine {
       domain: protocol.signed ? domainOf(epoch) : null,
       repliesNeeded: protocol.repliesNeeded(n, epoch.switches),
       quorum: protocol.quorum(n),
+      backupsWatchRequests: protocol.backupsWatchRequests ?? false,
     });
   }
 
@@ -83,6 +84,11 @@ export class ClientMachine {
     const { port1, port2 } = new MessageChannel();
     replica.connectClient(port1);
     this.#worker.postMessage({ type: 'replica', port: port2 } satisfies ToClient, [port2]);
+  }
+
+  /** While the tab's own replica is paused, the client uses the others. */
+  setReplicaPaused(isPaused: boolean): void {
+    this.#post({ type: isPaused ? 'replicaPaused' : 'replicaWoke' });
   }
 
   setFrozen(frozen: boolean): void {

@@ -1,5 +1,5 @@
 /** The program of the client's worker: the pure client, its timer, and its connections to the replicas. */
-import { Client, timersPerRetry } from '#protocols/client/core.ts';
+import { Client } from '#protocols/client/core.ts';
 import type { ClientEffect, Command, Result, Served } from '#protocols/contract/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/contract/ids.ts';
 import { RequestSigning } from '../../host/crypto/request-signing.ts';
@@ -71,8 +71,11 @@ export class ClientProcess {
         this.#frozen = false;
         return this.#onTimer();
       case 'retry':
-        for (let i = 0; i < timersPerRetry; i++) this.#onTimer();
-        return;
+        return this.#perform(this.#client?.retry() ?? []);
+      case 'replicaPaused':
+        return this.#onOwnAway();
+      case 'replicaWoke':
+        return this.#onOwnBack();
       case 'history': {
         const page = this.#history.page(message.first);
         return this.#post({ type: 'history', id: message.id, page });
@@ -117,15 +120,28 @@ export class ClientProcess {
     const others = epoch.voters.filter((voter) => voter !== own);
     const turn = others.length > 0 ? parseInt(self.slice(-8), 16) % others.length : 0;
     const rotated = [...others.slice(turn), ...others.slice(0, turn)];
+    const isSeated = epoch.voters.includes(own);
     this.#client = new Client({
       self,
-      replicas: epoch.voters.includes(own) ? [own, ...rotated] : rotated,
+      replicas: isSeated ? [own, ...rotated] : rotated,
+      own: isSeated ? own : null,
+      backupsWatchRequests: boot.backupsWatchRequests,
+      flightTicks: epoch.timing.flightTicks,
       repliesNeeded,
       quorum,
       retryTicks: epoch.timing.clientRetryTicks,
     });
     // This tab's replica cannot be reached until its direct connection exists.
-    this.#perform(this.#client.onUnavailable(own));
+    this.#onOwnAway();
+  }
+
+  #onOwnAway(): void {
+    if (!this.#boot || !this.#client) return;
+    this.#perform(this.#client.onUnavailable(ownerOf(this.#boot.self)));
+  }
+
+  #onOwnBack(): void {
+    if (this.#boot) this.#client?.onAvailable(ownerOf(this.#boot.self));
   }
 
   #connect(port: MessagePort | null): void {
@@ -133,12 +149,12 @@ export class ClientProcess {
     const own = ownerOf(this.#boot.self);
     this.#line?.close();
     this.#line = port;
-    if (!port) return this.#perform(this.#client.onUnavailable(own));
+    if (!port) return this.#onOwnAway();
     port.onmessage = ({ data }: MessageEvent<LineToClient>) => {
       const replies = data.map(({ reply }) => reply);
       if (this.#client) this.#perform(this.#client.onReply(own, replies));
     };
-    this.#client.onAvailable(own);
+    this.#onOwnBack();
   }
 
   #receive(from: ReplicaId, bytes: Uint8Array): void {

@@ -1,0 +1,179 @@
+/**
+ * Reads outside the log (dissertation §6.4). The replica that receives a query asks the leader for a read index, and
+ * answers from its own state once it has applied that entry. The leader does the same with its own queries.
+ */
+import type { ClientQuery, Refusal } from '../contract/client.ts';
+import type { ReplicaId } from '../contract/ids.ts';
+import { limits } from '../contract/limits.ts';
+import type { ReadIndex, ReadIndexResponse } from './messages.ts';
+import {
+  type Core,
+  type Leading,
+  leadingOf,
+  type OwedReadIndex,
+  type WaitingQuery,
+} from './state.ts';
+
+/** R40: a query is never answered from a state older than its client has seen, whatever index the leader gives. */
+export function onQueries(core: Core, queries: readonly ClientQuery[]): void {
+  const { role, queries: all } = core.state;
+  if (role.name === 'stopped') return refuseQueries(core, queries, 'stopped-voting');
+  const arrived = queries.map((query): WaitingQuery => {
+    const { read, minIndex } = query;
+    return { query, served: read, needsIndex: read !== 'local', asked: null, index: minIndex };
+  });
+  for (const waiting of arrived) {
+    const key = `${waiting.query.client} ${waiting.query.query}`;
+    all.delete(key);
+    all.set(key, waiting);
+  }
+  const displaced: ClientQuery[] = [];
+  for (const [key, { query }] of all) {
+    if (all.size <= limits.queriesWaitingMax) break;
+    all.delete(key);
+    displaced.push(query);
+  }
+  refuseQueries(core, displaced, 'overloaded');
+  askLeader(core, arrived);
+}
+
+/** R41: the leader has changed, so the questions to the former one get no answer. */
+export function askAgain(core: Core): void {
+  askLeader(core, [...core.state.queries.values()]);
+}
+
+/**
+ * Queries with the same read mode share one read index. A query that is refused here waits for the next leader, while
+ * its client may try another replica.
+ */
+function askLeader(core: Core, queries: readonly WaitingQuery[]): void {
+  const { state, effects } = core;
+  const { self, leaderId, incarnation } = state;
+  for (const read of ['index', 'lease'] as const) {
+    const alike = queries.filter(({ query, needsIndex }) => needsIndex && query.read === read);
+    if (alike.length === 0) continue;
+    const context = { incarnation, number: ++state.readIndicesAsked };
+    for (const waiting of alike) waiting.asked = context.number;
+    const refuse = (reason: Refusal) => refuseQueries(core, alike.map(queryOf), reason);
+    const leader = leadingOf(state);
+    if (leaderId === null) refuse('no-leader');
+    else if (!leader) {
+      effects.push({ type: 'send', to: [leaderId], message: { type: 'ReadIndex', context, read } });
+    } else if (!owe(leader, { to: self, context, read })) refuse('overloaded');
+  }
+}
+
+const queryOf = ({ query }: WaitingQuery): ClientQuery => query;
+
+/** R38. Ignores an answer meant for an earlier incarnation, or for an abandoned question. */
+export function onReadIndexResponse(
+  core: Core,
+  from: ReplicaId,
+  response: ReadIndexResponse,
+): void {
+  const { incarnation, leaderId, queries } = core.state;
+  const { context } = response;
+  if (context.incarnation !== incarnation || from !== leaderId) return;
+  const answered = [...queries.values()].filter(({ asked }) => asked === context.number);
+  for (const waiting of answered) {
+    waiting.asked = null;
+    if (!response.success) continue;
+    waiting.needsIndex = false;
+    waiting.served = response.served;
+    waiting.index = Math.max(waiting.index, response.index);
+  }
+  if (!response.success) refuseQueries(core, answered.map(queryOf), 'not-leader');
+}
+
+/** After every step: gives the read indices that are confirmed, and answers the queries whose index is applied. */
+export function updateReads(core: Core): void {
+  const { state } = core;
+  for (const response of updateReadIndices(core)) onReadIndexResponse(core, state.self, response);
+  for (const [key, waiting] of state.queries) {
+    if (waiting.needsIndex || waiting.index > state.lastApplied) continue;
+    answerQuery(core, waiting);
+    state.queries.delete(key);
+  }
+}
+
+function answerQuery({ state, context, effects }: Core, { query, served }: WaitingQuery): void {
+  const { lastApplied: index, leaderId: leader } = state;
+  const result = context.service.query(query.key);
+  const reply = { type: 'read', query: query.query, served, index, result, leader } as const;
+  effects.push({ type: 'reply', to: query.client, reply });
+}
+
+function refuseQueries(
+  { state, effects }: Core,
+  queries: readonly ClientQuery[],
+  reason: Refusal,
+): void {
+  if (queries.length === 0) return;
+  const { leaderId: leader } = state;
+  effects.push({ type: 'note', note: { note: 'queriesRefused', reason, count: queries.length } });
+  for (const { client, query } of queries) {
+    const reply = { type: 'readRefused', query, reason, leader } as const;
+    effects.push({ type: 'reply', to: client, reply });
+  }
+}
+
+// The leader's part in reads without the log (dissertation §6.4). It gives a *read index*: a replica that has applied
+// this index may answer. First a round of heartbeats must confirm that no other replica led when the leader was asked.
+// Many questions share one round. The leader numbers its rounds itself and never uses numbers of those who ask.
+
+/** R38: a follower asks for a read index. */
+export function onReadIndex(core: Core, from: ReplicaId, { context, read }: ReadIndex): void {
+  const { state, effects } = core;
+  const leader = leadingOf(state);
+  if (leader && owe(leader, { to: from, context, read })) return;
+  const message = { type: 'ReadIndexResponse', success: false, context } as const;
+  effects.push({ type: 'send', to: [from], message });
+}
+
+/** Notes that a read index is owed. `false` if too many are owed already. */
+function owe(leader: Leading, asked: Pick<OwedReadIndex, 'to' | 'context' | 'read'>): boolean {
+  if (leader.owed.length >= limits.readIndicesOwedMax) return false;
+  leader.owed.push({ ...asked, index: null, after: leader.round });
+  return true;
+}
+
+/** After every step: sends confirmed read indices and begins a round for the rest. Returns the leader's own. */
+function updateReadIndices(core: Core): ReadIndexResponse[] {
+  const { state, office } = core;
+  const leader = leadingOf(state);
+  if (!leader || leader.owed.length === 0) return [];
+  const { commitIndex } = state;
+  if (!office.mayGiveReadIndex(core, leader)) return [];
+  for (const owed of leader.owed) {
+    if (owed.index !== null) continue;
+    owed.index = commitIndex;
+    owed.after = leader.round;
+  }
+  const own = giveConfirmed(core, leader);
+  // While a round for reads is unconfirmed, new questions wait for the next one, which may be a heartbeat.
+  const unserved = leader.owed.some(({ after }) => after >= leader.round);
+  if (!unserved || leader.readRound > office.roundConfirmed(core, leader)) return own;
+  office.beginRound(core, leader);
+  leader.readRound = leader.round;
+  // A single voter confirms its own round at once.
+  return [...own, ...giveConfirmed(core, leader)];
+}
+
+/** R36 (2) and (3): gives an index if a round begun after it is confirmed; or, for lease reads, under a lease (R39). */
+function giveConfirmed(core: Core, leader: Leading): ReadIndexResponse[] {
+  const { state, office, effects } = core;
+  const confirmed = office.roundConfirmed(core, leader);
+  const mayRelyOnLease = office.holdsLease?.(core, leader, confirmed) ?? false;
+  const own: ReadIndexResponse[] = [];
+  const left = leader.owed.filter(({ to, context, read, index, after }) => {
+    const served = confirmed > after ? 'index' : 'lease';
+    const isSure = served === 'index' || (read === 'lease' && mayRelyOnLease);
+    if (index === null || !isSure) return true;
+    const message = { type: 'ReadIndexResponse', success: true, context, served, index } as const;
+    if (to === state.self) own.push(message);
+    else effects.push({ type: 'send', to: [to], message });
+    return false;
+  });
+  leader.owed.splice(0, Infinity, ...left);
+  return own;
+}

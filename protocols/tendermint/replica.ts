@@ -66,7 +66,7 @@ export function createReplica(
 
 /** What the slot layer needs from Tendermint. A slot is a height. */
 function orderingOf(state: TendermintState, tm: () => Tendermint): Ordering<Decision> {
-  const { decisions, setting } = state;
+  const { decisions } = state;
   return {
     slotPrefixes,
     // A client does best with its own replica, which tells all: the proposer may have crashed.

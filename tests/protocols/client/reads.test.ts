@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { Client, timersPerRetry } from '#protocols/client/core.ts';
 import { isQuery, type ClientEffect, type ClientReply } from '#protocols/contract/client.ts';
 import { seated } from './options.ts';
-import { c, r, roster } from '../fixtures/ids.ts';
+import { r, roster } from '../fixtures/ids.ts';
 
 function client(): Client {
   const needed = { repliesNeeded: 2, quorum: 3 };

@@ -1,0 +1,253 @@
+/** What screens get to see of a Paxos replica and of its messages, and what the wire accepts. */
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { clientId } from '#protocols/contract/ids.ts';
+import { limits } from '#protocols/contract/limits.ts';
+import { logTailMax } from '#protocols/contract/summary.ts';
+import { noop, type PaxosMessage } from '#protocols/paxos/messages.ts';
+import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';
+import { deedsMax, timers } from '#protocols/paxos/state.ts';
+import { detailOf, summarize, summarizeMessage, textOf } from '#protocols/paxos/summary.ts';
+import { c, r, request, roster } from '../fixtures/ids.ts';
+import { accept, accepted, decided, following, leading, OWN, prepare, promise } from './seat.ts';
+import { refused, Seat, valueOf, vote, X, Y } from './seat.ts';
+
+const shown = (seat: Seat) => summarize(seat.state);
+const details = (seat: Seat) => detailOf(shown(seat));
+
+describe('the summary of a replica', () => {
+  test('a value is named by its first command', () => {
+    const three = { taker: 0, requests: [X, Y, OWN].flatMap(({ requests }) => requests) };
+    expect([noop, X, three].map(textOf)).toEqual(['a no-op', 'put k=x', 'put k=x and 2 more']);
+  });
+
+  test('a follower shows its leader, its decisions and its votes, with gaps', () => {
+    const seat = following();
+    seat.hear(2, accept(2, 1, [X, noop]));
+    seat.hear(2, accept(2, 5, [Y], { decidedUpTo: 1 }));
+    seat.hear(2, decided(vote(4, 0, OWN)));
+    expect(shown(seat)).toEqual({
+      role: 'follower',
+      term: 2,
+      leader: r(2),
+      votedFor: r(2),
+      votes: [],
+      commitIndex: 1,
+      lastIndex: 5,
+      log: [
+        { index: 1, term: 2, kind: 'command', text: 'put k=x' },
+        { index: 2, term: 2, kind: 'noop', text: '' },
+        { index: 4, term: 0, kind: 'command', text: 'put k=own' },
+        { index: 5, term: 2, kind: 'command', text: 'put k=y' },
+      ],
+      match: {},
+      snapshotIndex: 0,
+      configuration: { voters: roster(3), votersOld: [], learners: [] },
+      assumptionBroken: null,
+      detail: expect.objectContaining({
+        steps: 1,
+        quorum: 2,
+        fastQuorum: 3,
+        promised: 2,
+        known: [4],
+        backsOff: false,
+      }),
+    });
+  });
+
+  test('a vote of an older ballot shows only until a new leader is known', () => {
+    const seat = following();
+    seat.hear(2, accept(2, 1, [X]));
+    seat.hear(2, prepare(5));
+    expect(shown(seat).lastIndex).toBe(1);
+    seat.hear(2, accept(5, 1, []));
+    expect(shown(seat).lastIndex).toBe(0);
+  });
+
+  test('a candidate shows who has answered in its present phase', () => {
+    const seat = new Seat(multiPaxos, { n: 5 });
+    expect(shown(seat)).toMatchObject({ role: 'follower', term: 0, votedFor: null });
+    seat.ring(timers.election);
+    seat.hear(4, { type: 'PreVoteResponse', ballot: 1, promised: 0 });
+    expect(shown(seat)).toMatchObject({ role: 'candidate', votes: [r(1), r(4)] });
+    seat.stand();
+    seat.hear(3, promise(1));
+    expect(shown(seat).votes).toEqual([r(1), r(3)]);
+    expect(shown(leading())).toMatchObject({ role: 'leader', votes: [] });
+  });
+
+  test('a proposer shows its promise for the next slot, its deeds, its acceptors, and its wait', () => {
+    const seat = new Seat(paxos, { n: 5 });
+    seat.hear(0, decided(vote(1, 5, X)));
+    seat.write();
+    seat.fromMajority(promise(1, [], { slot: 2 }));
+    seat.hear(4, accepted(1, 2));
+    expect(shown(seat)).toMatchObject({ role: 'candidate', term: 1, votes: [r(1), r(4)] });
+    const place = { slot: 2, ballot: 1, step: 0 };
+    const value = { key: expect.stringMatching(/./), text: 'put k=own' };
+    expect(details(seat)).toMatchObject({ steps: 0, promised: 0, backsOff: false });
+    expect(details(seat)?.deeds).toEqual([
+      { did: 'promise', ...place, key: '', text: '' },
+      { did: 'want', ...place, ...value },
+      { did: 'accept', ...place, ...value },
+    ]);
+    seat.hear(2, refused(1, 2, 2));
+    expect(details(seat)?.backsOff).toBe(true);
+    seat.ring(timers.retry);
+    expect(details(seat)?.backsOff).toBe(false);
+  });
+
+  test('different values have different keys', () => {
+    const seat = following();
+    const otherClient = { ...X, requests: [request(1, undefined, clientId(r(0), 'ffffffff'))] };
+    const longer = { ...X, requests: [...X.requests, ...Y.requests] };
+    seat.hear(2, accept(2, 1, [X, { ...X, taker: 2 }, otherClient, valueOf(0, 2), longer, noop]));
+    const keys = details(seat)?.deeds.flatMap(({ key }) => key || []);
+    expect(new Set(keys).size).toBe(6);
+  });
+
+  test('a long history is cut to its newest part, which the schema accepts', () => {
+    const seat = following(fastPaxos, { snapshots: { every: 50, kept: 50 } });
+    seat.hear(2, accept(2, 1, Array(100).fill(X)));
+    seat.hear(2, { type: 'Commit', ballot: 2, decidedUpTo: 60 });
+    const { log, snapshotIndex, detail } = shown(seat);
+    expect([log.length, log.at(-1)?.index, snapshotIndex]).toEqual([logTailMax, 100, 60]);
+    expect(details(seat)?.deeds.map(({ slot }) => slot)).toEqual(
+      Array.from({ length: deedsMax }, (_, i) => 101 - deedsMax + i),
+    );
+    expect([details(seat)?.steps, seat.state.deeds.length <= 2 * deedsMax]).toEqual([2, true]);
+    expect(v.parse(fastPaxos.detail ?? v.never(), detail)).toEqual(detail);
+  });
+
+  test('a stopped replica says why', () => {
+    const seat = new Seat(paxos, { disk: new Map([['decided', 1]]) });
+    expect(shown(seat)).toMatchObject({
+      role: 'stopped',
+      assumptionBroken: expect.stringContaining('slot 1'),
+    });
+  });
+});
+
+const one = vote(1, 2, X);
+const context = { incarnation: 1, number: 1 };
+
+/** A message; its name, ballot, shape and weight on screens; and how each of the three forms counts it. */
+const messages: [PaxosMessage, string, string][] = [
+  [prepare(2), 'Prepare 2 request heavy', 'Prepare ballot ballot'],
+  [promise(2, [one]), 'Promise 2 granted heavy', 'Promise ballot ballot'],
+  [accept(2, 1, [X]), 'Accept 2 request heavy', 'Accept Accept classic'],
+  [accepted(2, 1), 'Accepted 2 granted heavy', 'Accepted Accepted classic'],
+  [accept(2, 1, []), 'Heartbeat 2 request light', 'heartbeat heartbeat heartbeat'],
+  [
+    accepted(2, 1, { count: 0 }),
+    'HeartbeatResponse 2 granted light',
+    'heartbeat heartbeat heartbeat',
+  ],
+  [refused(2, 3), 'Refused 2 refused heavy', 'ballot ballot ballot'],
+  [decided(one), 'Decided null request heavy', 'fetch fetch fetch'],
+  [{ type: 'Fetch', slot: 1, of: 0, offset: 0 }, 'Fetch null request light', 'fetch fetch fetch'],
+  [{ type: 'Help', slot: 1, value: X }, 'Help null request heavy', 'client client client'],
+  [{ type: 'PreVote', ballot: 2 }, 'PreVote null request heavy', 'ballot ballot ballot'],
+  [
+    { type: 'PreVoteResponse', ballot: 2, promised: 1 },
+    'PreVoteResponse null granted heavy',
+    'ballot ballot ballot',
+  ],
+  [
+    { type: 'Commit', ballot: 2, decidedUpTo: 1 },
+    'Commit 2 request light',
+    'classic Commit classic',
+  ],
+  [{ type: 'Propose', vote: one }, 'Propose 2 request heavy', 'client client Propose'],
+  [{ type: 'Vote', vote: one }, 'Vote 2 granted heavy', 'client client Vote'],
+  [
+    { type: 'ForwardRequests', requests: X.requests },
+    'ForwardRequests null request heavy',
+    'client client client',
+  ],
+  [
+    { type: 'ReadIndexResponse', success: false, context },
+    'ReadIndexResponse null granted heavy',
+    'client client client',
+  ],
+];
+const forms = [paxos, multiPaxos, fastPaxos];
+
+describe('messages', () => {
+  test.each(messages)('%# on screens and in counts', (message, summary, kinds) => {
+    const { name, term, shape, heavy } = summarizeMessage(message);
+    expect(`${name} ${term} ${shape} ${heavy ? 'heavy' : 'light'}`).toBe(summary);
+    expect(forms.map(({ counts }) => counts?.sorter().sort(r(0), message)).join(' ')).toBe(kinds);
+  });
+
+  test('a Decided belongs to its decision only if an acceptance caused it', () => {
+    const sorter = paxos.counts?.sorter();
+    const kinds = [accepted(2, 1), prepare(2), null].map((message) => {
+      sorter?.begin(message && { from: r(0), message });
+      return sorter?.sort(r(0), decided(one));
+    });
+    expect(kinds).toEqual(['Decided', 'fetch', 'fetch']);
+  });
+
+  test('each form lists the kinds that it counts, and counts slots as decisions', () => {
+    const ids = forms.map(({ counts }) =>
+      [counts?.kinds, counts?.apart].map((list) => list?.map(({ id }) => id).join(' ')),
+    );
+    expect(ids).toEqual([
+      ['Prepare Promise Accept Accepted Decided', 'ballot heartbeat fetch client'],
+      ['Accept Accepted Commit', 'ballot heartbeat fetch client'],
+      ['Propose Vote', 'ballot heartbeat classic fetch client'],
+    ]);
+    expect(paxos.counts?.decided({ ...shown(leading()), commitIndex: 7 })).toBe(7);
+  });
+
+  test.each(messages)('[K7] %# passes the schema, but not with a field more or less', (message) => {
+    const fits = (value: unknown) => v.is(paxos.message, value);
+    expect([fits(message), fits({ ...message, more: 1 })]).toEqual([true, false]);
+    for (const field of Object.keys(message)) expect(fits({ ...message, [field]: -1 })).toBe(false);
+  });
+
+  test.each<[string, number, (count: number) => PaxosMessage]>([
+    ['values', limits.slotsUndecidedMax, (count) => accept(2, 1, Array(count).fill(noop))],
+    ['votes', limits.slotsUndecidedMax, (count) => decided(...Array(count).fill(one))],
+    [
+      'requests',
+      limits.requestsPerMessageMax,
+      (count) => accept(2, 1, [{ taker: 0, requests: Array(count).fill(X.requests[0]) }]),
+    ],
+    ['the taker', limits.votersMax, (taker) => accept(2, 1, [{ ...X, taker }])],
+  ])('[K7] the limit of %s', (_, max, messageWith) => {
+    expect([max, max + 1].map((count) => v.is(paxos.message, messageWith(count)))).toEqual([
+      true,
+      false,
+    ]);
+  });
+});
+
+test('the three forms: unsigned, one answer is enough, and only Multi-Paxos reads outside the log', () => {
+  const query = { client: c(0), query: 1, key: 'k', read: 'index', minIndex: 0 };
+  for (const form of forms) {
+    const readsOutside = form === multiPaxos;
+    expect(form).toMatchObject({
+      signed: false,
+      accountability: null,
+      operations: [],
+      votersMin: 1,
+      form: { of: 'Paxos' },
+    });
+    expect([form.repliesNeeded(5), form.quorum(5), form.reads([])]).toEqual([
+      1,
+      3,
+      readsOutside ? ['index', 'lease', 'local'] : [],
+    ]);
+    expect([v.is(form.clientMessage, X.requests[0]), v.is(form.clientMessage, query)]).toEqual([
+      true,
+      readsOutside,
+    ]);
+  }
+  expect(forms.map(({ switches }) => switches.map(({ name }) => name))).toEqual([
+    [],
+    [],
+    ['uncoordinated'],
+  ]);
+});

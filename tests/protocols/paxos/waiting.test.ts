@@ -1,0 +1,326 @@
+/** Requests that wait for a slot: help for a replica that loses, turns and shares of members, and a change of leaders. */
+import { describe, expect, test } from 'vitest';
+import { limits } from '#protocols/contract/limits.ts';
+import { noop, type Value } from '#protocols/paxos/messages.ts';
+import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';
+import { timers } from '#protocols/paxos/state.ts';
+import { c, put, r, request } from '../fixtures/ids.ts';
+import { accept, accepted, decided, following, leading, longRequests, OWN } from './seat.ts';
+import { prepare, promise, Seat, valueOf, vote, X, Y } from './seat.ts';
+
+const help = (value: Value, slot = 0) => ({ type: 'Help', slot, value }) as const;
+const forwarded = ({ requests }: Pick<Value, 'requests'>) =>
+  ({ type: 'ForwardRequests', requests }) as const;
+const words = (count: number, client: number) => ({
+  requests: Array.from({ length: count }, (_, i) => request(i + 1, put('k', 'v'), c(client))),
+});
+
+/** Its ballots win one slot after the other, until it begins no more. Returns their values. */
+function winAll(seat: Seat): Value[] {
+  const values: Value[] = [];
+  while (seat.state.proposer) {
+    const { ballot, slot } = seat.state.proposer;
+    values.push(
+      ...seat
+        .hear(0, promise(ballot, [], { slot }))
+        .of('Accept')
+        .flatMap((one) => one.values),
+    );
+    seat.hear(0, accepted(ballot, slot));
+  }
+  return values;
+}
+
+describe('[SP10] help', () => {
+  test('a replica asks all others when its value loses a slot, and again only after a timeout', () => {
+    const seat = new Seat(paxos);
+    seat.write();
+    const lose = (slot: number) => seat.hear(0, decided(vote(slot, 3, valueOf(0, slot))));
+    const first = lose(1);
+    expect([first.of('Help'), first.timers[timers.help]]).toEqual([
+      [{ ...help(OWN, 1), to: [0, 2] }],
+      [300, 300],
+    ]);
+    expect(lose(2).of('Help')).toEqual([]);
+    seat.ring(timers.help);
+    expect(lose(3).of('Help')).toMatchObject([help(OWN, 3)]);
+  });
+
+  test('its next value asks at once; the win of a value that it helped does not restart the wait', () => {
+    const seat = new Seat(paxos);
+    seat.hear(2, help(Y));
+    seat.write();
+    seat.write(valueOf(1, 2));
+    const slots = [X, Y, OWN, valueOf(0, 2)].map((value, i) =>
+      seat.hear(0, decided(vote(i + 1, 3, value))),
+    );
+    expect(slots.map(({ of }) => of('Help').map(({ value }) => value))).toEqual([
+      [OWN],
+      [],
+      [],
+      [valueOf(1, 2)],
+    ]);
+  });
+
+  test('several decisions at once are one lost slot', () => {
+    const seat = new Seat(paxos);
+    seat.write();
+    const { notes } = seat.hear(0, decided(vote(1, 3, X), vote(2, 3, Y)));
+    expect(notes.filter(({ note }) => note === 'slotLost')).toHaveLength(1);
+  });
+
+  test('a helper proposes all values in the order of their arrival, but only while it has one itself', () => {
+    const seat = new Seat(paxos);
+    expect(seat.hear(2, help(Y)).effects).toEqual([]);
+    expect(seat.write().notes).toMatchObject([{ note: 'prepared', wanted: 'put k=y' }]);
+    seat.hear(0, help(X));
+    expect(winAll(seat)).toEqual([Y, OWN]);
+    seat.write(valueOf(1, 2));
+    expect(winAll(seat)).toEqual([X, valueOf(1, 2)]);
+  });
+
+  test('a replica without requests proposes a value for which it is asked twice', () => {
+    const seat = new Seat(paxos);
+    for (const value of [X, Y]) expect(seat.hear(2, help(value)).effects).toEqual([]);
+    seat.hear(2, help(Y));
+    expect(winAll(seat)).toEqual([Y]);
+  });
+
+  test('a second question does not displace its own value', () => {
+    const seat = new Seat(paxos);
+    seat.write();
+    for (let i = 0; i < 2; i++) seat.hear(2, help(Y));
+    expect(winAll(seat)).toEqual([OWN]);
+  });
+
+  test('[K11] it keeps one value of each replica', () => {
+    const seat = new Seat(paxos);
+    for (let seq = 1; seq <= 50; seq++) seat.hear(2, help(valueOf(2, seq)));
+    expect([...seat.state.wanted.values()]).toEqual([valueOf(2, 50)]);
+  });
+
+  test.each([
+    ['has won a later slot is not kept', 0, 1, 0],
+    [
+      'has won a later slot long ago is kept: the search is bounded',
+      0,
+      limits.slotsBehindSnapshot + 1,
+      1,
+    ],
+    ['has won an earlier slot is kept: its client asks again', 1, 2, 1],
+  ])('a value that %s', (_, lost, slots, kept) => {
+    const seat = new Seat(paxos);
+    seat.hear(
+      0,
+      decided(...Array.from({ length: slots }, (_, i) => vote(i + 1, 3, i === 0 ? Y : noop))),
+    );
+    seat.hear(2, help(Y, lost));
+    expect(seat.state.wanted.size).toBe(kept);
+  });
+
+  test('in a fast step a helper offers the older value, unless it has a vote in a lower slot', () => {
+    const offered = (prepared: (seat: Seat) => unknown) => {
+      const seat = following(fastPaxos);
+      seat.hear(0, help(X, 1));
+      prepared(seat);
+      return seat.write().of('Propose')[0]?.vote;
+    };
+    expect(offered(() => null)).toEqual(vote(1, 2, X));
+    expect(offered((seat) => seat.hear(0, { type: 'Propose', vote: vote(1, 2, X) }))).toEqual(
+      vote(2, 2, OWN),
+    );
+    expect(offered((seat) => seat.hear(2, accept(5, 1, [], { anyFrom: 1 })))).toEqual(
+      vote(1, 5, OWN),
+    );
+  });
+
+  test('a value that a helper has offered is not offered a second time', () => {
+    const seat = following(fastPaxos);
+    seat.hear(0, { type: 'Propose', vote: vote(1, 2, OWN) });
+    expect(seat.write().sent).toEqual([]);
+  });
+
+  test('where a leader orders the slots, nobody needs help', () => {
+    const classic = following(fastPaxos);
+    classic.hear(2, accept(5, 1, [], { anyFrom: 2 }));
+    for (const seat of [classic, following(), leading()]) {
+      seat.hear(0, help(X, 1));
+      expect(seat.state.wanted.size).toBe(0);
+    }
+  });
+});
+
+describe('[SP11] turns and shares', () => {
+  const clientsIn = ({ requests }: Value) =>
+    requests.map(({ client }) => Number(client.slice(4, 32)));
+
+  test('a word waits for one value of another member’s flood, not for all', () => {
+    const seat = new Seat(paxos);
+    seat.write({ requests: longRequests(40, 5) });
+    seat.write(OWN);
+    expect(winAll(seat).map(clientsIn)).toEqual([
+      Array(10).fill(5),
+      [...Array(10).fill(5), 1],
+      Array(10).fill(5),
+      Array(10).fill(5),
+    ]);
+  });
+
+  test('floods of two members take turns, and keep their order', () => {
+    const seat = new Seat(paxos);
+    seat.write({ requests: [...longRequests(20, 5), ...longRequests(20, 6)] });
+    const firsts = winAll(seat).map(({ requests: [first] }) => [first?.client, first?.seq]);
+    expect(firsts).toEqual([
+      [c(5), 1],
+      [c(6), 1],
+      [c(5), 11],
+      [c(6), 11],
+    ]);
+  });
+
+  test('a value has at most as many requests as a message', () => {
+    const seat = new Seat(paxos);
+    seat.write(words(limits.requestsPerMessageMax + 1, 5));
+    expect(seat.state.wanted.get(r(1))?.requests).toHaveLength(limits.requestsPerMessageMax);
+  });
+
+  test('at a leader the takers take turns, each with its own values', () => {
+    const seat = leading();
+    for (let seq = 1; seq <= limits.appendsInFlightMax; seq++) seat.write(valueOf(1, seq));
+    for (const first of [1, 11, 21])
+      seat.hear(2, forwarded({ requests: longRequests(10, 2, first) }));
+    for (const value of [X, valueOf(0, 2)]) expect(seat.hear(0, forwarded(value)).sent).toEqual([]);
+    const values = seat
+      .hear(0, accepted(1, 1, { count: 3 }))
+      .of('Accept')
+      .flatMap((one) => one.values);
+    expect(values.map(({ taker, requests }) => [taker, requests.length])).toEqual([
+      [2, 10],
+      [0, 2],
+      [2, 10],
+    ]);
+  });
+
+  test('[K11] a member that has filled its share is refused, and another is not', () => {
+    const seat = new Seat(multiPaxos);
+    const { replies } = seat.write(words(limits.requestsQueuedMax + 1, 5));
+    expect(replies).toMatchObject([
+      { type: 'refused', reason: 'overloaded', seq: limits.requestsQueuedMax + 1 },
+    ]);
+    expect(seat.write().effects).toEqual([]);
+    expect(seat.state.unanswered.size).toBe(limits.requestsQueuedMax + 1);
+  });
+
+  test('[K11] a replica that forwards for many members fills only its own share', () => {
+    const seat = new Seat(multiPaxos);
+    seat.stand();
+    const members = limits.requestsWaitingMax / limits.requestsQueuedMax;
+    for (let i = 1; i < members; i++)
+      seat.hear(2, forwarded(words(limits.requestsQueuedMax, 10 + i)));
+    const last = [...words(limits.requestsQueuedMax, 10).requests, ...Y.requests];
+    expect(seat.hear(2, forwarded({ requests: last })).sent).toMatchObject([
+      {
+        type: 'ForwardReplies',
+        replies: [{ client: c(2), reply: { reason: 'overloaded' } }],
+        to: [2],
+      },
+    ]);
+    expect(seat.hear(0, forwarded(X)).effects).toEqual([]);
+  });
+
+  test('a request that its client repeats waits once', () => {
+    const seat = new Seat(paxos);
+    for (const value of [OWN, valueOf(1, 2), OWN, valueOf(1, 2)]) seat.write(value);
+    expect(winAll(seat)).toEqual([OWN, valueOf(1, 2)]);
+  });
+});
+
+describe('[MP16] a taker', () => {
+  test('keeps requests until it knows a leader, and forwards them once', () => {
+    const seat = new Seat(multiPaxos);
+    expect(seat.write().effects).toEqual([]);
+    expect(seat.hear(2, accept(2, 1, [])).of('ForwardRequests')).toEqual([
+      { ...forwarded(OWN), to: [2] },
+    ]);
+    expect(seat.hear(2, accept(2, 1, [])).names).toEqual(['Accepted']);
+  });
+
+  test('hands a new leader the requests that have not executed', () => {
+    const seat = following();
+    for (const value of [OWN, valueOf(1, 2)]) seat.write(value);
+    seat.hear(2, decided(vote(1, 2, OWN)));
+    expect(seat.hear(0, accept(3, 2, [])).of('ForwardRequests')).toEqual([
+      { ...forwarded(valueOf(1, 2)), to: [0] },
+    ]);
+  });
+
+  test('hands them again to a leader that it had lost', () => {
+    const seat = following();
+    seat.write();
+    seat.ring(timers.election);
+    expect(seat.state.queues.size).toBe(0);
+    expect(seat.hear(2, accept(2, 1, [])).of('ForwardRequests')).toHaveLength(1);
+  });
+
+  test('proposes them if it becomes the leader itself', () => {
+    const seat = following();
+    seat.write();
+    seat.ring(timers.election);
+    seat.hear(0, { type: 'PreVoteResponse', ballot: 4, promised: 2 });
+    expect(seat.hear(0, promise(4)).of('Accept').at(-1)).toMatchObject({ slot: 1, values: [OWN] });
+  });
+
+  test('answers a request that executes in the value of another taker', () => {
+    const seat = following();
+    seat.write();
+    const slots = [vote(1, 2, X), vote(2, 2, { ...OWN, taker: 0 })];
+    expect(seat.hear(2, decided(...slots)).replies).toMatchObject([{ type: 'done', index: 2 }]);
+  });
+
+  test('never passes on what another replica has forwarded', () => {
+    expect(following().hear(0, forwarded(X)).sent).toMatchObject([
+      { type: 'ForwardReplies', to: [0] },
+    ]);
+    const seat = new Seat(multiPaxos);
+    seat.stand();
+    seat.hear(0, forwarded(X));
+    expect([seat.hear(2, accept(2, 1, [])).names, seat.state.unanswered.size]).toEqual([
+      ['Accepted'],
+      0,
+    ]);
+  });
+
+  test('forwards a flood a few messages ahead, so that a word is among the next', () => {
+    const seat = following();
+    const flood = seat.write({ requests: longRequests(200, 5) });
+    expect([flood.sent.length, flood.timers]).toEqual([5, { forward: [150, 150] }]);
+    expect(seat.write().effects).toEqual([]);
+    const [first] = flood.of('ForwardRequests');
+    const [next, ...more] = seat
+      .hear(2, decided(vote(1, 2, { taker: 1, requests: first?.requests ?? [] })))
+      .of('ForwardRequests');
+    expect([next?.requests.at(-1), more]).toEqual([OWN.requests[0], []]);
+    expect(
+      seat.hear(2, decided(vote(2, 2, { taker: 0, requests: longRequests(10, 0) }))).sent,
+    ).toEqual([]);
+    expect(seat.ring(timers.forward).sent).toHaveLength(5);
+    seat.hear(2, prepare(5));
+    expect(seat.hear(2, accept(5, 3, [])).of('ForwardRequests')).toHaveLength(5);
+  });
+
+  test('needs no timer for a few requests', () => {
+    expect(following().write().timers).toEqual({});
+  });
+
+  test('[K11] forgets the oldest requests that never execute', () => {
+    const seat = following();
+    for (let client = 0; client * 1_024 < limits.requestsWaitingMax; client++) {
+      seat.write(words(1_024, 10 + client));
+      seat.ring(timers.forward);
+    }
+    expect(seat.state.unanswered.size).toBe(limits.requestsWaitingMax);
+    seat.write();
+    const kept = [...seat.state.unanswered.values()];
+    expect([kept.length, kept.at(-1)]).toEqual([limits.requestsWaitingMax / 2, OWN.requests[0]]);
+  });
+});

@@ -2,7 +2,7 @@
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import type { Write } from '../contract/replica.ts';
-import { mayGive } from '../kit/answers.ts';
+import { mayGive, periodOf } from '../kit/answers.ts';
 import { cutIntoBatches } from '../kit/batches.ts';
 import { fetchUpTo } from './catching-up.ts';
 import { persist, promiseWrite, voteWrite } from './durable.ts';
@@ -42,9 +42,7 @@ export function mayReport(paxos: Paxos, asker: ReplicaId, votes: readonly Vote[]
   const { state, context } = paxos;
   const bytes = votes.reduce((sum, { value }) => sum + valueBytes(value), 0);
   if (asker === state.self || bytes <= smallVotesBytes) return true;
-  if (!state.running.has(timers.answers)) {
-    arm(paxos, timers.answers, Math.ceil(context.timing.electionTicksMin / 2));
-  }
+  if (!state.running.has(timers.answers)) arm(paxos, timers.answers, periodOf(context.timing));
   return votes.every(({ slot }) =>
     mayGive(state.answered, asker, `vote ${slot}`, limits.votesReportedMax),
   );

@@ -235,7 +235,7 @@ test('the three forms: unsigned, one answer is enough, and only Multi-Paxos read
       votersMin: 1,
       form: { of: 'Paxos' },
     });
-    expect([form.repliesNeeded(5), form.quorum(5), form.reads([])]).toEqual([
+    expect([form.repliesNeeded(5, []), form.quorum(5), form.reads([])]).toEqual([
       1,
       3,
       readsOutside ? ['index', 'lease', 'local'] : [],

@@ -8,6 +8,7 @@ import type {
   Prevote,
   Prevotes,
   Proposal,
+  Status,
   TendermintMessage,
 } from '#protocols/tendermint/messages.ts';
 import { createReplica } from '#protocols/tendermint/replica.ts';
@@ -78,6 +79,33 @@ export const timersIn = (effects: readonly TendermintEffect[]): string[] =>
       : [],
   );
 
+export const reasonsIn = (effects: readonly TendermintEffect[]): string[] =>
+  notesIn(effects).flatMap((note) => ('reason' in note ? note.reason : []));
+
+/** The messages with the places of their receivers. */
+export const addressed = (effects: readonly TendermintEffect[]) =>
+  effects.flatMap((effect) =>
+    effect.type === 'send' ? { ...effect.message, to: effect.to.map((id) => Number(id)) } : [],
+  );
+
+/** Of a replica that has nothing, and wants no STATUS back. */
+export const status: Status = {
+  type: 'STATUS',
+  height: 1,
+  round: 0,
+  hasProposal: false,
+  lacksFrom: 0,
+  stable: 0,
+  reply: true,
+};
+
+export const decision = (height: number, value = batch(height), signers = [0, 1, 2]) =>
+  ({
+    type: 'DECISION',
+    batch: value,
+    precommits: signers.map((i) => precommit(i, 0, value, height)),
+  }) as const;
+
 export class Bench extends ReplicaBench<TendermintMessage, TendermintState, TendermintNote> {
   readonly #place: number;
 
@@ -117,6 +145,26 @@ export class Bench extends ReplicaBench<TendermintMessage, TendermintState, Tend
     return from.flatMap((i) =>
       this.hear(i, { type: 'PRECOMMIT', statement: precommit(i, round, value), proof }),
     );
+  }
+
+  request(requests = A) {
+    return this.step({ type: 'request', requests });
+  }
+
+  /** It is told the decisions up to `height`. */
+  decideUpTo(height: number, valueOf = batch): this {
+    for (let n = this.state.executed + 1; n <= height; n++) this.hear(0, decision(n, valueOf(n)));
+    return this;
+  }
+
+  /** Replicas 0 and 1 sign its checkpoint of `n` too. */
+  confirm(n: number) {
+    const body = {
+      kind: 'CHECKPOINT',
+      n,
+      digest: this.state.snapshots.get(n)?.digest ?? '',
+    } as const;
+    return [0, 1].flatMap((i) => this.hear(i, { type: 'CHECKPOINT', statement: by(i, body) }));
   }
 
   expire(timer: string) {

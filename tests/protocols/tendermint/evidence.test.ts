@@ -1,11 +1,13 @@
 /** What convicts a replica of Tendermint, what never does, and who is named after a fork. */
 import { describe, expect, test } from 'vitest';
+import { shortDigest } from '#protocols/kit/digest.ts';
 import { evidenceProblem } from '#protocols/kit/evidence.ts';
 import type { Signed } from '#protocols/kit/signed.ts';
+import { digestOf } from '#protocols/slots/messages.ts';
 import { tendermintAccountability as rules } from '#protocols/tendermint/evidence.ts';
-import type { TendermintStatement } from '#protocols/tendermint/messages.ts';
+import type { Prevote, TendermintStatement } from '#protocols/tendermint/messages.ts';
 import { r } from '../fixtures/ids.ts';
-import { verificationContextOf } from '../pbft/testimony.ts';
+import { by, checkpoint, verificationContextOf } from '../pbft/testimony.ts';
 import { A, B, precommit, prevote, proofOf, proposal } from './bench.ts';
 
 type Parts = readonly Signed<TendermintStatement>[];
@@ -116,5 +118,141 @@ describe('after a fork: replica 0 has decided A in round 0, and replica 1 has de
 
   test('[TMS16] three liars can forge a certificate without any prevotes: it cannot tell', () => {
     expect(named(5, proofOf(0, A, [0, 2, 3]))).toMatchObject({ verdict: 'cannot tell', names: [] });
+  });
+});
+
+describe('evidence that another replica shows', () => {
+  const claim = (id: string, parts: Parts) =>
+    rules.kinds.find((kind) => kind.id === id)?.convicts(parts, verification);
+  const stable = by(1, checkpoint(16, 'state'));
+
+  test.each<[string, string, Parts]>([
+    ['E1', 'one proposal', [proposal(0, A)]],
+    ['E1', 'the same proposal twice', [proposal(0, A), proposal(0, A)]],
+    ['E1', 'three proposals', [proposal(0, A), proposal(0, B), proposal(0, B)]],
+    ['E1', 'proposals of two rounds', [proposal(0, A), proposal(4, B)]],
+    ['E1', 'two votes', [prevote(1, 0, A), prevote(1, 0, B)]],
+    ['E2', 'nothing', []],
+    ['E2', 'two proposals', [proposal(0, A), proposal(0, B)]],
+    ['E2', 'two signers', [prevote(1, 0, A), prevote(2, 0, B)]],
+    ['E2', 'two kinds', [prevote(1, 0, A), precommit(1, 0, B)]],
+    ['E2', 'two heights', [precommit(1, 0, A), precommit(1, 0, B, 2)]],
+    ['E2', 'two checkpoints', [stable, by(1, checkpoint(16, 'other'))]],
+    ['E13', 'nothing', []],
+    ['E13', 'a vote', [prevote(1, 0, A)]],
+    ['E13', 'a second part', [proposal(0, A, [], { by: 2 }), stable]],
+    ['T1', 'two signers', [precommit(1, 0, A), prevote(2, 1, B)]],
+    ['T1', 'no prevote', [precommit(1, 0, A), precommit(1, 1, B)]],
+    ['T1', 'no precommit', [prevote(1, 0, A), prevote(1, 1, B)]],
+    ['T1', 'a third part', [precommit(1, 0, A), prevote(1, 1, B), stable]],
+    ['T1', 'the locked value', [precommit(1, 0, A), prevote(1, 1, A)]],
+    ['T2', 'nothing', []],
+    ['T2', 'a valid proof', [proposal(1, A, proofOf(0, A))]],
+    ['T2', 'a second part', [proposal(1, A, forged), stable]],
+  ])('[TMI9] %s with %s proves nothing', (id, _, parts) => {
+    expect(claim(id, parts)).toBeNull();
+  });
+
+  test('[T2] one false signature is enough', () => {
+    expect(
+      claim('T2', [proposal(1, A, [...proofOf(0, A, [0, 1]), ...forged.slice(2)])]),
+    ).not.toBeNull();
+  });
+
+  test('a claim names the values, with nil and with the round of a proof', () => {
+    const value = shortDigest(digestOf(A));
+    expect(claim('E2', [prevote(1, 2, null), prevote(1, 2, A, 1)])).toBe(
+      `signed PREVOTE for nil and ${value} (proof of round 1) in height 1, round 2`,
+    );
+    expect(claim('E2', [precommit(1, 2, A), precommit(1, 2, null)])).toContain(
+      `for ${value} and nil`,
+    );
+    expect(claim('E2', [prevote(1, 2, A), prevote(1, 2, null)])).toContain(`for ${value} and nil`);
+  });
+
+  test('[E3] the watch compares checkpoints of one height', () => {
+    const parts = [stable, by(1, checkpoint(32, 'later')), by(1, checkpoint(16, 'other'))];
+    expect(kindsFound(parts)).toEqual(['E3']);
+  });
+
+  test('[E2] the watch keeps the votes of round 0 while many later ones come', () => {
+    const heights = Array.from({ length: 20 }, (_, i) =>
+      by<Prevote>(1, { ...prevote(1, 0, A).body, height: i + 1 }),
+    );
+    expect(kindsFound([...heights, prevote(1, 0, B)])).toEqual(['E2']);
+  });
+});
+
+describe('certificates', () => {
+  const certificate = (value: typeof A, height = 1, round = 0) =>
+    [0, 1, 2].map((i) => precommit(i, round, value, height));
+
+  test('only a quorum of precommits is one', () => {
+    const problems = [certificate(A), certificate(A).slice(1), proofOf(0, A), []].map((votes) =>
+      rules.certificateProblem(votes, verification),
+    );
+    expect(problems.map((problem) => problem === null)).toEqual([true, false, false, false]);
+  });
+
+  test('two conflict if they decide different values in one height', () => {
+    const others = [certificate(B, 1, 3), certificate(A, 1, 3), certificate(B, 2), proofOf(0, B)];
+    expect(others.map((other) => rules.conflictOf(certificate(A), other))).toEqual([
+      'height 1',
+      null,
+      null,
+      null,
+    ]);
+    expect(rules.decisionOf(others, { n: 2, digest: null })).toEqual([certificate(B, 2)]);
+  });
+
+  test('two that do not conflict name nobody', () => {
+    const verdict = rules.whoLied(
+      [certificate(A), certificate(A, 1, 1)],
+      [prevote(0, 1, B), prevote(1, 1, B)],
+      verification,
+    );
+    expect(verdict).toMatchObject({ verdict: 'cannot tell', evidence: [] });
+  });
+
+  test('a verdict needs f + 1 liars, and says which rule they broke', () => {
+    const judge = (round: number, atHand: Parts) =>
+      rules.whoLied([certificate(A), certificate(B, 1, round)], atHand, verification);
+    const few = judge(1, [
+      prevote(0, 1, B),
+      prevote(3, 0, B),
+      ...proofOf(0, A, [1, 1, 2, 0]),
+      ...proofOf(1, A),
+    ]);
+    expect(few).toMatchObject({
+      verdict: 'cannot tell',
+      evidence: [{ accused: r(0) }],
+      grounds: proofOf(0, A, [1, 2, 0]),
+    });
+    expect(judge(1, proofOf(0, A, [0, 1])).grounds).toEqual([]);
+    expect(judge(0, []).because).toContain('both certificates');
+    const mixed = judge(1, [
+      prevote(0, 1, B),
+      prevote(0, 0, A),
+      prevote(0, 0, B),
+      prevote(1, 0, A),
+      prevote(1, 0, B),
+    ]);
+    expect(mixed).toMatchObject({
+      evidence: [{ kind: 'T1' }, { kind: 'E2' }],
+      because: expect.stringContaining('locked'),
+    });
+    expect(mixed.grounds?.map(({ body }) => body.kind)).toEqual(Array(3).fill('PREVOTE'));
+    expect(judge(1, [...proofOf(0, A), ...proofOf(0, B)]).because).toContain('two values');
+  });
+
+  test('double prevotes of another height or round are not part of the fork', () => {
+    const elsewhere = [A, B].flatMap((value) =>
+      proofOf(0, value).map(({ body }, i) => by<Prevote>(i, { ...body, height: 2 })),
+    );
+    const later = [0, 1].flatMap((i) => [prevote(i, 1, A), prevote(i, 1, null)]);
+    expect(
+      rules.whoLied([certificate(A), certificate(B, 1, 1)], [...elsewhere, ...later], verification)
+        .evidence,
+    ).toEqual([]);
   });
 });

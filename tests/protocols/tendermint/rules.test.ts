@@ -1,7 +1,6 @@
 /** One replica of four, rule by rule. It is replica 3, which proposes in round 3 of height 1, unless a test says otherwise. */
 import { describe, expect, test } from 'vitest';
 import { digestOf } from '#protocols/slots/messages.ts';
-import type { Status } from '#protocols/tendermint/messages.ts';
 import { maySign, proposerOf } from '#protocols/tendermint/rules.ts';
 import { relevanceOf } from '#protocols/tendermint/votes.ts';
 import { r, roster } from '../fixtures/ids.ts';
@@ -10,34 +9,18 @@ import {
   A,
   B,
   Bench,
+  decision,
   messagesIn,
   notesIn,
   precommit,
   prevote,
   proofOf,
   proposal,
+  reasonsIn,
   sent,
+  status,
   timersIn,
 } from './bench.ts';
-
-const request = (bench: Bench, requests = A) => bench.step({ type: 'request', requests });
-const reasonsIn = (effects: Parameters<typeof notesIn>[0]) =>
-  notesIn(effects).flatMap((note) => ('reason' in note ? note.reason : []));
-const status: Status = {
-  type: 'STATUS',
-  height: 1,
-  round: 0,
-  hasProposal: false,
-  lacksFrom: 0,
-  stable: 0,
-  reply: true,
-};
-const decision = (height: number, value = batch(height), signers = [0, 1, 2]) =>
-  ({
-    type: 'DECISION',
-    batch: value,
-    precommits: signers.map((i) => precommit(i, 0, value, height)),
-  }) as const;
 
 describe('proposing and prevoting', () => {
   test('[TM1] the proposer changes with every round and every height', () => {
@@ -46,10 +29,10 @@ describe('proposing and prevoting', () => {
   });
 
   test('[TM1] [TM17] a request goes to all; the proposer proposes it, and the others start a timer', () => {
-    expect(sent(request(new Bench(0)))).toEqual(['REQUEST', 'PROPOSAL 0 A', 'PREVOTE 0 A']);
+    expect(sent(new Bench(0).request())).toEqual(['REQUEST', 'PROPOSAL 0 A', 'PREVOTE 0 A']);
     const other = new Bench();
-    expect(timersIn(request(other))).toEqual(['propose 300']);
-    expect(sent(request(other))).toEqual([]);
+    expect(timersIn(other.request())).toEqual(['propose 300']);
+    expect(sent(other.request())).toEqual([]);
   });
 
   test('[TM2] only the first proposal of the proposer counts', () => {
@@ -179,7 +162,7 @@ describe('locking and precommitting', () => {
 
   test('[TM6] [TM8] [TM10] [TM15] [TMS2] without a proposal: nil, nil, a wait, and the next round', () => {
     const bench = new Bench();
-    request(bench);
+    bench.request();
     expect(sent(bench.expire('propose'))).toEqual(['PREVOTE 0 nil']);
     expect(sent(bench.prevotes([1, 2], 0, null))).toEqual(['PRECOMMIT 0 nil']);
     expect(timersIn(bench.precommits([1, 2], 0, null))).toEqual(['precommit 150']);
@@ -189,7 +172,7 @@ describe('locking and precommitting', () => {
     bench.offer(1, A);
     bench.prevotes([1, 2], 1, A);
     bench.precommits([1, 2], 1, A);
-    expect(timersIn(request(bench, B))).toEqual(['propose 300']);
+    expect(timersIn(bench.request(B))).toEqual(['propose 300']);
   });
 
   test('[TM13] [TMS12] a proof counts as a whole, although one signer sent another vote first', () => {
@@ -205,12 +188,12 @@ describe('locking and precommitting', () => {
 
   test('[TM18] [TMS13] after a restart it sends the same statements again, and is still locked', () => {
     const bench = new Bench(1);
-    request(bench, B);
+    bench.request(B);
     const before = [...bench.drawInto(1), ...bench.prevotes([0, 2], 1, B)];
     const again = bench.restarted();
     expect(sent(again.born)).toEqual(['PROPOSAL 1 B', 'PREVOTE 1 B', 'PRECOMMIT 1 B', 'STATUS']);
     expect(messagesIn(again.born).slice(0, 3)).toEqual(messagesIn(before));
-    expect(sent(request(again, A))).toEqual(['REQUEST']);
+    expect(sent(again.request(A))).toEqual(['REQUEST']);
     expect(again.lockedOn).toEqual([1, B]);
     const { said } = again.state.current;
     expect([B, null].map((value) => maySign(precommit(1, 1, value).body, said))).toEqual([
@@ -331,7 +314,7 @@ describe('deciding, and later rounds', () => {
 describe('[TM14] a replica that is stuck', () => {
   test('asks, and forwards its requests again', () => {
     const bench = new Bench();
-    request(bench);
+    bench.request();
     expect(sent(bench.expire('status'))).toEqual([]);
     bench.expire('propose');
     expect(sent(bench.expire('status'))).toEqual(['STATUS', 'REQUEST']);

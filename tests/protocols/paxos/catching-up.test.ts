@@ -24,7 +24,7 @@ function knowing(values: readonly Value[], every = 0): Seat {
 /** The snapshot of slot 2, with three commands, in two pieces. */
 function pieces() {
   const giver = knowing([X, { taker: 2, requests: [...Y.requests, ...OWN.requests] }], 3);
-  const [{ to: _, ...whole } = expect.fail()] = giver.hear(0, fetch(1)).of('Snapshot');
+  const [whole = expect.fail()] = giver.hear(0, fetch(1)).of('Snapshot');
   const first = { ...whole, data: whole.data.slice(0, 10), done: false };
   return { giver, whole, first, second: { ...whole, offset: 10, data: whole.data.slice(10) } };
 }

@@ -185,6 +185,7 @@ test('[MP13] [MP14] a deposed leader answers no read by index, but a stale one w
   expect(desk.replies.slice(1)).toMatchObject([
     { type: 'readRefused', query: 2 },
     { query: 4, result: { value: 'new' } },
+    { query: 2, result: { value: 'new' } },
   ]);
 });
 

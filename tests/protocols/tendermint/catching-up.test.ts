@@ -281,9 +281,9 @@ describe('[TM19] decisions', () => {
     expect(bench.state.executed).toBe(last + 1);
   });
 
-  test('an answer names the proposer', () => {
+  test('an answer names no leader: the proposer changes with every height', () => {
     const replies = new Bench().hear(0, decision(1)).filter(({ type }) => type === 'reply');
-    expect(replies).toMatchObject([{ reply: { type: 'done', leader: r(0) } }]);
+    expect(replies).toMatchObject([{ reply: { type: 'done', leader: null } }]);
   });
 });
 

@@ -76,8 +76,6 @@ export const limits = {
   repeatedBytesAnsweredMax: 2_097_152,
   /** Slots between PBFT's stable checkpoint and its high water mark (L): the most that one view change may list. */
   slotsInWindowMax: 32,
-  /** Executed slots that a HoneyBadger replica is told at once: more than the others run during a slow round trip. */
-  slotsToldMax: 256,
   /** Rounds of a binary agreement that a replica keeps beyond its own. It asks again for the messages of later ones. */
   roundsAheadMax: 16,
   /** Votes and proposals that a watch keeps of one signer: a flood displaces only the signer's own. */

@@ -1,6 +1,6 @@
 /** The reliable broadcast of one batch (HB-2, HB-3): all honest replicas deliver the same one, or none delivers any. */
 import type { ReplicaId } from '../contract/ids.ts';
-import { mayAnswer } from '../kit/answers.ts';
+import { mayAnswer, sendAnswer } from '../kit/answers.ts';
 import { notYetSigned, say } from '../kit/signed.ts';
 import { othersThan } from '../slots/state.ts';
 import { echoedWrite, readiedWrite } from './durable.ts';
@@ -11,8 +11,9 @@ import type { Badger, Held, Proposal } from './state.ts';
 
 /** Begins the broadcast of this replica's own batch. Its ECHO is on the disk first, so it proposes only once. */
 export function broadcast(badger: Badger, proposal: Proposal, payload: Payload): void {
-  hold(badger, proposal, { digest: digestOfPayload(payload), payload, signature: notYetSigned });
-  sendVal(badger, proposal, othersThan(badger.state));
+  const held = { digest: digestOfPayload(payload), payload, signature: notYetSigned };
+  hold(badger, proposal, held);
+  send(badger, othersThan(badger.state), valOf(badger, proposal, held));
   sayEcho(badger, proposal, badger.state.setting.voters);
 }
 
@@ -86,7 +87,8 @@ export function onFetchBatch(badger: Badger, from: ReplicaId, asked: FetchBatch)
 
 /** K11: in one period, an honest replica may ask for a batch once to compare it, and once to deliver it. */
 export function giveBatch(badger: Badger, proposal: Proposal, to: ReplicaId): void {
-  if (mayAnswer(badger, to, `batch ${instanceOf(proposal)}`, 2)) sendVal(badger, proposal, [to]);
+  if (!proposal.echoed || !mayAnswer(badger, to, `batch ${instanceOf(proposal)}`, 2)) return;
+  sendAnswer(badger, to, valOf(badger, proposal, proposal.echoed));
 }
 
 function deliver(badger: Badger, proposal: Proposal, held: Held): void {
@@ -107,12 +109,11 @@ const statementOn = (
   digest: string,
 ) => say<BroadcastStatement>(state.self, { kind, n, proposer, digest });
 
-function sendVal(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]): void {
-  if (!proposal.echoed) return;
-  const { digest, payload, signature } = proposal.echoed;
+function valOf(badger: Badger, proposal: Proposal, held: Held): BroadcastMessage {
+  const { digest, payload, signature } = held;
   const { body } = statementOn(badger, proposal, 'VAL', digest);
   const statement = { body, signer: proposerOf(badger.state, proposal), signature };
-  send(badger, to, { type: 'VAL', statement, payload });
+  return { type: 'VAL', statement, payload };
 }
 
 function sayEcho(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]): void {

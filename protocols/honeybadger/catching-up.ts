@@ -4,38 +4,33 @@
  */
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
-import { mayAnswer } from '../kit/answers.ts';
 import { type Batch, firstBatch } from '../kit/signed-batch.ts';
 import { digestOf } from '../slots/messages.ts';
+import { onFetchDecided } from '../slots/transfer.ts';
 import type { Executed, Status } from './messages.ts';
-import { type Badger, type BadgerState, send, type ToldPart } from './state.ts';
+import type { Badger, BadgerState, ToldPart } from './state.ts';
 
 /** A replica that is behind asks once in each period of `mayAnswer`, and the present period may be almost over. */
 const periodsFollowed = 2;
-
-/** Whether this replica still has the slots after `n`. If not, it offers a state (HB-11). */
-export const keepsAfter = ({ past }: BadgerState, n: number): boolean =>
-  past.some(({ start }) => start.n <= n);
 
 /**
  * Answers the STATUS of a replica that is behind. It has dropped the messages of the slots that run now. So it also gets
  * each new slot for a while, until it is near enough to keep their messages (HB-10).
  */
-export function sendExecuted(badger: Badger, to: ReplicaId, { stable, executed }: Status): void {
-  const { state } = badger;
-  if (executed >= state.executed || !keepsAfter(state, executed)) return;
-  const last = Math.min(state.executed, stable + limits.slotsToldMax);
-  for (let n = stable + 1; n <= last; n++) {
-    if (n > executed) sendSlot(badger, to, n);
-    sendProof(badger, to, n);
-  }
-  if (last === state.executed) state.followers.set(to, periodsFollowed);
+export function sendExecuted(badger: Badger, to: ReplicaId, status: Status): void {
+  const { past, executed, followers } = badger.state;
+  // A replica that needs a state asks one other replica for it (HB-11).
+  if (status.executed >= executed || past.every(({ start }) => status.executed < start.n)) return;
+  onFetchDecided(badger, to, status);
+  if (executed <= status.stable + limits.slotsPerAnswerMax) followers.set(to, periodsFollowed);
 }
 
 /** Called when a slot is executed. */
 export function sendToFollowers(badger: Badger): void {
-  const { followers, executed } = badger.state;
-  for (const id of followers.keys()) sendSlot(badger, id, executed);
+  const before = badger.state.executed - 1;
+  for (const id of badger.state.followers.keys()) {
+    onFetchDecided(badger, id, { stable: before, executed: before });
+  }
 }
 
 export function onPeriodEnd({ answered, followers }: BadgerState): void {
@@ -44,20 +39,6 @@ export function onPeriodEnd({ answered, followers }: BadgerState): void {
     if (periods > 1) followers.set(id, periods - 1);
     else followers.delete(id);
   }
-}
-
-function sendSlot(badger: Badger, to: ReplicaId, n: number): void {
-  const { slots, past } = badger.state;
-  const batch = slots.get(n)?.executed ?? past.find((one) => one.decided.has(n))?.decided.get(n);
-  if (!batch || !mayAnswer(badger, to, `executed ${n}`)) return;
-  for (const message of inParts(n, batch)) send(badger, [to], message);
-}
-
-/** The proof of a checkpoint follows its slot, since it moves the window of the receiver (P11). */
-function sendProof(badger: Badger, to: ReplicaId, n: number): void {
-  const proof = badger.state.past.find(({ stable }) => stable.has(n))?.stable.get(n);
-  if (!proof || !mayAnswer(badger, to, `stable ${n}`)) return;
-  send(badger, [to], { type: 'STABLE', checkpoints: proof.checkpoints });
 }
 
 /** Each batch of a slot fits one message, but all of them together may not. All replicas cut a slot alike. */
@@ -75,7 +56,7 @@ export function inParts(n: number, batch: Batch): Executed[] {
 /** K11: of a part that is not confirmed, only one digest for each replica is kept. */
 export function onExecuted({ state, rules }: Badger, from: ReplicaId, message: Executed): void {
   const { n, part, isLast, requests } = message;
-  if (n <= state.executed || n > state.executed + limits.slotsToldMax) return;
+  if (n <= state.executed || n > state.executed + limits.slotsPerAnswerMax) return;
   const parts = state.told.get(n) ?? [];
   state.told.set(n, parts);
   const told = (parts[part] ??= { digests: new Map(), confirmed: null });

@@ -159,8 +159,8 @@ export function executeReady(badger: Badger): void {
     forgetExecuted(state);
     updatePauses(badger, slot);
     forwardLeftOut(badger, slot);
-    checkpointIfDue(badger);
     sendToFollowers(badger);
+    checkpointIfDue(badger);
   }
 }
 

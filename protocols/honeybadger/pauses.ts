@@ -2,6 +2,7 @@
  * HB-15, K11: one replica can make all others run a slot, and nobody can check beforehand that it has a command. So a
  * replica whose slots stay empty must pause before the others begin another one for it. A pause delays only these slots.
  */
+import { periodOf } from '../kit/answers.ts';
 import { requestKey } from '../kit/signed-batch.ts';
 import { type Badger, isBatch, type Proposal, proposerOf, type Slot } from './state.ts';
 
@@ -40,6 +41,6 @@ export function onPauseTimeout(badger: Badger): void {
 }
 
 function setTimer({ context, effects }: Badger): void {
-  const ticks = Math.ceil(context.timing.electionTicksMin / 2);
+  const ticks = periodOf(context.timing);
   effects.push({ type: 'setTimer', timer: pauseTimer, ticksMin: ticks, ticksMax: ticks });
 }

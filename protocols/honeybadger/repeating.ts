@@ -6,7 +6,7 @@
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import { repeat } from '../kit/agreement/agreement.ts';
-import { mayAnswer } from '../kit/answers.ts';
+import { mayAnswer, periodOf } from '../kit/answers.ts';
 import { awaitsCheckpoint, checkpointsAbove } from '../slots/checkpoints.ts';
 import { othersThan } from '../slots/state.ts';
 import { catchUp } from '../slots/transfer.ts';
@@ -31,7 +31,7 @@ export function updateTimer(badger: Badger): void {
   if (isLong && state.watched !== progressOf(state)) shortenTimer(state);
   if (state.watched !== null || (!needsHelp(state) && laggards(state).length === 0)) return;
   state.watched = progressOf(state);
-  const ticks = Math.ceil(context.timing.electionTicksMin / 2) * 2 ** state.idleRounds;
+  const ticks = periodOf(context.timing) * 2 ** state.idleRounds;
   effects.push({ type: 'setTimer', timer: repeatTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
@@ -67,7 +67,7 @@ export function askIfBehind(badger: Badger): void {
   const { state } = badger;
   const { askedAt, executed } = state;
   if (!hasMissed(state, executed + 1)) return;
-  if (askedAt !== null && executed < askedAt + limits.slotsToldMax / 2) return;
+  if (askedAt !== null && executed < askedAt + limits.slotsPerAnswerMax / 2) return;
   state.askedAt = executed;
   shortenTimer(state);
   sayStatus(badger, othersThan(state), 'tell');

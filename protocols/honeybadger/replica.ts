@@ -4,14 +4,14 @@ import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Answer, DurableState, Event, Replica } from '../contract/replica.ts';
 import { coinNameIn, onCoin, type Party, receive, repeat } from '../kit/agreement/agreement.ts';
 import { answersTimer } from '../kit/answers.ts';
-import { type Batch, bytesOfBatch } from '../kit/signed-batch.ts';
+import { bytesOfBatch } from '../kit/signed-batch.ts';
 import type { Label } from '../kit/threshold.ts';
 import { takeRequests } from '../slots/clients.ts';
 import { onSlotMessage, resumeSigning } from '../slots/replica.ts';
 import { type Ordering, othersThan, stopSigning } from '../slots/state.ts';
 import { updateTransfer } from '../slots/transfer.ts';
 import { onBroadcast, onFetchBatch, repeatVotes } from './broadcast.ts';
-import { forgetExecuted, keepsAfter, onExecuted, onPeriodEnd } from './catching-up.ts';
+import { forgetExecuted, inParts, onExecuted, onPeriodEnd } from './catching-up.ts';
 import { noAgreementsWrite, recover, slotPrefixes } from './durable.ts';
 import type { BadgerNote } from './events.ts';
 import { type BadgerMessage, type Position, positionOf } from './messages.ts';
@@ -23,7 +23,7 @@ import { sayStatus, updateTimer } from './repeating.ts';
 import * as honestRules from './rules.ts';
 import { type Options, settingOf } from './setting.ts';
 import { initialState, note, proposalAt, slotAt } from './state.ts';
-import type { Badger, BadgerState, Proposal } from './state.ts';
+import type { Badger, BadgerState, Decision, Proposal } from './state.ts';
 
 /** `rules` are replaced only to show what happens without one of them. */
 export function createReplica(
@@ -72,13 +72,15 @@ export function createReplica(
 /** What an empty slot takes in the memory, and in an answer. */
 const slotBytes = 512;
 
-function orderingOf(badger: () => Badger): Ordering<Batch> {
+function orderingOf(badger: () => Badger): Ordering<Decision> {
   return {
     slotPrefixes,
     leader: () => null,
-    // A slot has no certificate. So the layer only keeps it, and `sendExecuted` sends it (HB-14).
-    decided: (n) => badger().state.slots.get(n)?.executed ?? null,
-    bytesOf: (batch) => slotBytes + bytesOfBatch(batch),
+    decided(n) {
+      const batch = badger().state.slots.get(n)?.executed;
+      return batch ? inParts(n, batch) : null;
+    },
+    bytesOf: (parts) => slotBytes + bytesOfBatch(parts.flatMap(({ requests }) => requests)),
     forget(n) {
       const { state, effects } = badger();
       // Screens still show slot `n`.
@@ -163,10 +165,6 @@ function onReceive(badger: Badger, from: ReplicaId, message: BadgerMessage): voi
       return onStatus(badger, from, message);
     case 'EXECUTED':
       return onExecuted(badger, from, message);
-    case 'FETCH-DECIDED':
-      // The slots of one replica prove nothing. It has sent them in answer to the STATUS that went to all.
-      if (!keepsAfter(state, message.executed)) onSlotMessage(badger, from, message);
-      return;
     default:
       return onSlotMessage(badger, from, message);
   }

@@ -60,6 +60,9 @@ export interface Slot {
   executed: Batch | null;
 }
 
+/** The messages that tell what a slot has executed. They prove nothing, so a replica needs them from f + 1 (HB-14). */
+export type Decision = readonly Executed[];
+
 /** What others have said about one part of a slot that this replica has not executed (HB-14). */
 export interface ToldPart {
   /** The first of each sender. */
@@ -67,7 +70,7 @@ export interface ToldPart {
   confirmed: Executed | null;
 }
 
-export interface BadgerState extends SlotState<Batch> {
+export interface BadgerState extends SlotState<Decision> {
   readonly setting: Setting;
   /** From h up to two slots after `executed`, and those from the disk. Only those above h change. */
   readonly slots: Map<number, Slot>;
@@ -80,7 +83,7 @@ export interface BadgerState extends SlotState<Batch> {
   /** How often in a row that timer ended without progress. */
   idleRounds: number;
 
-  /** By slot and part: at most `limits.slotsToldMax` slots after `executed`. */
+  /** By slot and part: at most `limits.slotsPerAnswerMax` slots after `executed`. */
   readonly told: Map<number, (ToldPart | undefined)[]>;
   /** The requests of slots after `executed`, from f + 1 others or from the disk. */
   readonly learned: Map<number, Batch>;
@@ -100,7 +103,7 @@ export interface BadgerState extends SlotState<Batch> {
 export type BadgerEffect = Effect<BadgerMessage, BadgerNote>;
 
 /** What the handlers of one replica share. */
-export interface Badger extends Core<Batch> {
+export interface Badger extends Core<Decision> {
   readonly state: BadgerState;
   readonly rules: Rules;
   /** This replica, as its agreements see it. */
@@ -123,7 +126,7 @@ export function initialState(self: ReplicaId, setting: Setting): BadgerState {
     emptySlots: new Map(),
     pauses: new Map(),
     leftOut: new Map(),
-    ...initialSlotState<Batch>(self, setting),
+    ...initialSlotState<Decision>(self, setting),
     setting,
   };
 }

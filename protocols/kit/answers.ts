@@ -69,11 +69,13 @@ export function hasHadEnough({ state }: Pick<Answering, 'state'>, asker: Replica
 
 /**
  * Sends an answer that may be large, unless `asker` has had enough. Different questions bring different things, so only
- * this limits their sum. {@link mayAnswer} must have allowed the answer.
+ * this limits their sum. {@link mayAnswer} must have allowed the answer. Its messages are sent all or none.
  */
-export function sendAnswer<M>(giver: Answering<M>, asker: ReplicaId, message: M): void {
+export function sendAnswer<M>(giver: Answering<M>, asker: ReplicaId, ...messages: M[]): void {
   const given = giver.state.answered.get(asker);
   if (!given || hasHadEnough(giver, asker)) return;
-  given.set(spent, (given.get(spent) ?? 0) + JSON.stringify(message).length);
-  giver.effects.push({ type: 'send', to: [asker], message });
+  for (const message of messages) {
+    given.set(spent, (given.get(spent) ?? 0) + JSON.stringify(message).length);
+    giver.effects.push({ type: 'send', to: [asker], message });
+  }
 }

@@ -73,7 +73,7 @@ export interface Incoming extends Download {
   isOfReplier: boolean;
 }
 
-/** @typeParam D the protocol's message that tells another replica the decision of a slot */
+/** @typeParam D the protocol's message that tells another replica the decision of a slot, or a list of them */
 export interface SlotState<D = unknown> {
   readonly self: ReplicaId;
   readonly setting: SlotSetting;

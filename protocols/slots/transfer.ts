@@ -176,7 +176,7 @@ function install(core: Core, proof: CheckpointProof, whole: Pieces, from: Replic
 export function onFetchDecided(
   core: Core,
   from: ReplicaId,
-  { stable, executed }: FetchDecided,
+  { stable, executed }: Omit<FetchDecided, 'type'>,
 ): void {
   const { state, ordering } = core;
   const { past } = state;
@@ -187,8 +187,8 @@ export function onFetchDecided(
     const decided =
       ordering.decided(n) ?? past.find((stretch) => stretch.decided.has(n))?.decided.get(n);
     if (n > executed && decided && mayAnswer(core, from, `decided ${n}`)) {
-      // A decision is the protocol's own message, which the layer does not know.
-      sendAnswer(core, from, decided as SlotMessage);
+      // A decision is the protocol's own message, or a list of them. The layer does not know them.
+      sendAnswer(core, from, ...([decided].flat() as SlotMessage[]));
     }
     const proof = past.find((stretch) => stretch.stable.has(n))?.stable.get(n);
     if (proof && mayAnswer(core, from, `stable ${n}`)) {

@@ -40,7 +40,7 @@ test('[HB-15] a liar that begins empty slots lets the others come to rest', () =
 });
 
 const foundBy: Readonly<Record<string, string>> = {
-  'ready-not-passed-on': 'I17',
+  'ready-not-passed-on': 'HBI3',
   // Its two ECHO messages convict a replica that did not lie.
   'echoes-twice': 'V1',
   'executes-in-order-of-delivery': 'HBI1',

@@ -9,6 +9,7 @@ import { keyOf } from '../durable.ts';
 import type { BadgerNote } from '../events.ts';
 import { topicOf } from '../evidence.ts';
 import { type BadgerMessage, type BadgerStatement, instanceOf, positionOf } from '../messages.ts';
+import { namedBy } from '../rules.ts';
 import type { BadgerEffect, BadgerState, Slot } from '../state.ts';
 
 type Fail = (id: string, text: string) => void;
@@ -56,10 +57,13 @@ interface Known {
 
 function checkSlot({ n, proposals, subset }: Slot, known: Known, fail: Fail): void {
   for (const proposal of proposals) {
-    const { delivered, agreement, proposer } = proposal;
+    const { delivered, agreement, proposer, readied, readies } = proposal;
     const instance = instanceOf(proposal);
     if (delivered && differs(known.delivered, instance, delivered.digest)) {
       fail('HBI3', `delivered another batch of place ${proposer} in slot ${n}`);
+    }
+    if (readied === null && namedBy(faultsTolerated(proposals.length) + 1, readies) !== null) {
+      fail('HBI3', `does not pass READY on in slot ${n}, so the others may never deliver`);
     }
     if (!agreement.decided) continue;
     if (differs(known.outputs, instance, agreement.decided.value)) {

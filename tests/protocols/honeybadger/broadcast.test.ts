@@ -1,0 +1,204 @@
+/** The guards of the reliable broadcast, on one replica. */
+import { describe, expect, test } from 'vitest';
+import { type BadgerMessage, digestOfPayload } from '#protocols/honeybadger/messages.ts';
+import { deliverable, readyFor } from '#protocols/honeybadger/rules.ts';
+import type { Proposal } from '#protocols/honeybadger/state.ts';
+import { r, roster } from '../fixtures/ids.ts';
+import { at, Bench, inAgreement, messagesIn, notesIn, sent, shares } from './bench.ts';
+import { status, val, vote } from './bench.ts';
+
+const one = at(1, 1);
+const [soup, tea] = ['aa', 'bb'];
+const fetch = (payload: string, position = one) =>
+  ({ type: 'FETCH-BATCH', ...position, digest: digestOfPayload(payload) }) as const;
+
+describe('[HB-2] VAL', () => {
+  test('[K2] the batch is on the disk before its ECHO goes to all', () => {
+    const bench = new Bench();
+    const effects = bench.hear(1, val(one, []));
+    expect(effects.slice(0, 2).map(({ type }) => type)).toEqual(['persist', 'send']);
+    expect(sent(effects)).toEqual(['ECHO 0123']);
+    expect(new Bench({ disk: bench.disk }).proposal(one)?.echoed?.payload).toEqual([]);
+  });
+
+  test('[K9] it counts for its signer, whoever has brought it', () => {
+    expect(sent(new Bench().hear(2, val(one, [])))).toEqual(['ECHO 0123']);
+  });
+
+  test.each([
+    ['not-proposer', 2, val(one, soup, 2)],
+    ['wrong-digest', 1, { ...val(one, soup), payload: tea }],
+  ])('it is refused: %s', (reason, by, message) => {
+    const bench = new Bench();
+    const effects = bench.hear(by, message);
+    expect(notesIn(effects)).toEqual([{ note: 'batchRefused', from: r(by), n: 1, reason }]);
+    expect([sent(effects), bench.proposal(one)?.echoed]).toEqual([[], null]);
+  });
+
+  test('[K10] a copy changes nothing, and a second batch gets no ECHO', () => {
+    const bench = new Bench();
+    bench.hear(1, val(one, soup));
+    expect(bench.hear(1, val(one, soup))).toEqual([]);
+    const effects = bench.hear(1, val(one, tea));
+    expect(notesIn(effects)).toMatchObject([{ reason: 'second-batch' }]);
+    expect(sent(effects)).toEqual([]);
+    expect(bench.proposal(one)).toMatchObject({ echoed: { payload: soup }, delivered: null });
+  });
+});
+
+describe('[HB-2] ECHO and READY', () => {
+  test.each([
+    { n: 4, echoes: 3, readies: 2, delivers: 3 },
+    { n: 5, echoes: 4, readies: 2, delivers: 3 },
+    { n: 7, echoes: 5, readies: 3, delivers: 5 },
+  ])('of $n: READY at $echoes ECHO or $readies READY, delivery at $delivers', (row) => {
+    const votes = (count: number) => new Map(roster(count).map((id) => [id, 'd']));
+    const having = (echoes: number, readies: number) =>
+      ({ echoes: votes(echoes), readies: votes(readies) }) as Proposal;
+    const { n, echoes, readies, delivers } = row;
+    expect(readyFor(having(echoes - 1, readies - 1), n)).toBeNull();
+    expect(readyFor(having(echoes, 0), n)).toBe('d');
+    expect(readyFor(having(0, readies), n)).toBe('d');
+    expect(deliverable(having(n, delivers - 1), n)).toBeNull();
+    expect(deliverable(having(0, delivers), n)).toBe('d');
+  });
+
+  test.each(['ECHO', 'READY'] as const)('[K10] only the first %s of a signer counts', (type) => {
+    const bench = new Bench();
+    bench.hear(1, vote(type, 1, one, tea));
+    const others = type === 'ECHO' ? [1, 2, 2, 3] : [1, 2, 2];
+    expect(sent(bench.hearEach(others, (by) => vote(type, by, one, soup)))).toEqual([]);
+  });
+
+  test('[K2] it sends one READY, once that is on the disk', () => {
+    const bench = new Bench();
+    const effects = bench.hearEach([1, 2, 3], (by) => vote('ECHO', by, one, soup));
+    expect(effects.slice(-2).map(({ type }) => type)).toEqual(['persist', 'send']);
+    expect(sent(effects)).toEqual(['READY 0123']);
+    for (const replica of [bench, new Bench({ disk: bench.disk })]) {
+      expect(sent(replica.hearEach([1, 2], (by) => vote('READY', by, one, tea)))).toEqual([]);
+    }
+  });
+
+  test('[HB-4] it delivers once, and then votes for the batch', () => {
+    const bench = new Bench();
+    const effects = bench.deliver(one, soup);
+    expect(messagesIn(effects, 'BVAL').map(({ statement }) => statement.body)).toEqual([
+      { kind: 'BVAL', instance: 101, round: 1, value: 1 },
+    ]);
+    bench.hear(3, vote('READY', 3, one, soup));
+    expect(bench.state.slots.get(1)?.delivered).toHaveLength(1);
+  });
+
+  test('a VAL that comes after the READY messages is delivered, and was not fetched', () => {
+    const bench = new Bench();
+    bench.hearEach([1, 2], (by) => vote('READY', by, one, []));
+    expect(bench.proposal(one)?.delivered).toBeNull();
+    expect(notesIn(bench.hear(1, val(one, [])))).toEqual([]);
+    expect(bench.proposal(one)?.delivered?.payload).toEqual([]);
+  });
+});
+
+describe('[HB-3] a missing batch', () => {
+  test('is asked of each replica that echoed it, once, and only when it can be delivered', () => {
+    const bench = new Bench();
+    const echoes = [vote('ECHO', 1, one, soup), vote('ECHO', 3, one, tea)];
+    expect(sent(echoes.flatMap((echo) => bench.hear(1, echo)))).toEqual([]);
+    const effects = bench.hearEach([1, 2], (by) => vote('READY', by, one, soup));
+    expect(sent(effects)).toEqual(['READY 0123', 'FETCH-BATCH 1']);
+    expect(messagesIn(effects, 'FETCH-BATCH')).toEqual([fetch(soup)]);
+    expect(sent(bench.hear(2, vote('ECHO', 2, one, soup)))).toEqual(['FETCH-BATCH 2']);
+    const fetched = notesIn(bench.hear(2, val(one, soup)));
+    expect(fetched).toContainEqual({ note: 'batchFetched', n: 1, of: r(1) });
+  });
+
+  test('that differs from its own copy is asked for to compare, and again to deliver it', () => {
+    const bench = new Bench();
+    bench.hear(2, vote('ECHO', 2, one, soup));
+    expect(sent(bench.hear(1, val(one, tea)))).toContain('FETCH-BATCH 2');
+    expect(sent(bench.hear(3, vote('ECHO', 3, one, tea)))).toEqual([]);
+    const effects = bench.hearEach([1, 2], (by) => vote('READY', by, one, soup));
+    expect(sent(effects)).toEqual(['READY 0123', 'FETCH-BATCH 2']);
+    expect(bench.proposal(one)?.delivered).toBeNull();
+    bench.hear(2, val(one, soup));
+    expect(bench.proposal(one)).toMatchObject({
+      echoed: { payload: tea },
+      delivered: { payload: soup },
+    });
+    expect(bench.hear(2, val(one, soup))).toEqual([]);
+    expect(sent(bench.hear(3, vote('READY', 3, one, soup)))).toEqual([]);
+  });
+
+  test('[HB-12] is asked for again after a time without progress', () => {
+    const bench = new Bench();
+    bench.hear(1, vote('ECHO', 1, one, soup));
+    bench.hearEach([1, 2], (by) => vote('READY', by, one, soup));
+    bench.timeout('repeat');
+    expect(sent(bench.timeout('repeat'))).toEqual(['STATUS 123', 'FETCH-BATCH 1']);
+  });
+
+  test('[K11] is given as its proposer signed it, twice in a period to each replica', () => {
+    const bench = new Bench();
+    bench.hear(1, val(one, soup));
+    expect(messagesIn(bench.hear(3, fetch(soup)), 'VAL')).toEqual([val(one, soup)]);
+    expect(sent(bench.hearEach([3, 3, 2], () => fetch(soup)))).toEqual(['VAL 3', 'VAL 2']);
+    bench.timeout('answers');
+    expect(sent(bench.hear(3, fetch(soup)))).toEqual(['VAL 3']);
+  });
+
+  test('[K11] all batches that one replica gets in a period have a limit in bytes', () => {
+    const bench = new Bench();
+    const large = 'a'.repeat(800_000);
+    const positions = [one, at(1, 2), at(1, 3)];
+    for (const position of positions) bench.hear(1, val(position, large));
+    const answers = positions.map((position) => sent(bench.hear(3, fetch(large, position))));
+    expect(answers).toEqual([['VAL 3'], ['VAL 3'], []]);
+  });
+
+  test.each([
+    ['another digest', fetch(tea)],
+    ['a place without a batch', fetch(soup, at(1, 2))],
+    ['an unknown slot', fetch(soup, at(9, 1))],
+  ])('is not given for %s', (_, question) => {
+    const bench = new Bench();
+    bench.hear(1, val(one, soup));
+    expect(bench.hear(3, question)).toEqual([]);
+  });
+});
+
+describe('what a replica does not keep', () => {
+  const statements = (by: number, n: number): BadgerMessage[] => [
+    val(at(n, 1), soup, by),
+    vote('ECHO', by, at(n, 1), soup),
+    vote('READY', by, at(n, 1), soup),
+    inAgreement(by, { kind: 'BVAL', instance: 100 * n + 1, round: 1, value: 1 }),
+    shares(by, at(n, 1)),
+  ];
+
+  test.each([
+    ['[K9] statements that a stranger brings', 9, statements(1, 1)],
+    ['[K9] a STATUS of a stranger', 9, [status({ hasRequests: true })]],
+    ['[K9] statements of a stranger', 1, statements(9, 1)],
+    ['[HB-10] [K11] statements for the third slot ahead', 1, statements(1, 3)],
+  ])('%s', (_, from, messages) => {
+    const bench = new Bench();
+    expect(messages.flatMap((message) => bench.hear(from, message))).toEqual([]);
+    expect(bench.state.slots.size).toBe(0);
+  });
+
+  test('[HB-10] but it echoes for the second slot ahead, without proposing', () => {
+    expect(sent(new Bench().hear(1, val(at(2, 1), soup)))).toEqual(['ECHO 0123']);
+  });
+
+  test('[K12] statements for a place that the roster lacks', () => {
+    expect(sent(new Bench().hear(1, val(at(1, 4), soup, 1)))).toEqual([]);
+  });
+
+  test('[HB-11] statements for slots up to its stable checkpoint', () => {
+    const bench = new Bench({ checkpointEvery: 2 });
+    bench.advance(2);
+    const old = [...statements(1, 1), ...statements(1, 2)];
+    expect(old.flatMap((message) => bench.hear(1, message))).toEqual([]);
+    expect([...bench.state.slots.keys()]).toEqual([2]);
+  });
+});

@@ -1,0 +1,325 @@
+/** The guards of one slot from its start to its execution, on one replica. */
+import { describe, expect, test } from 'vitest';
+import { fitsOneBatch, pauseAfter } from '#protocols/honeybadger/rules.ts';
+import { settingOf } from '#protocols/honeybadger/setting.ts';
+import { c, put, r, roster } from '../fixtures/ids.ts';
+import { batch, signedRequest } from '../pbft/statements.ts';
+import { at, Bench, type Effects, inAgreement, jobsIn, labelOf, messagesIn } from './bench.ts';
+import { notesIn, sent, shares, status, timersIn, val, vote } from './bench.ts';
+
+const one = at(1, 1);
+const inClear = { switches: ['no-encryption'] };
+const proposed = (effects: Effects) => messagesIn(effects, 'VAL').map(({ payload }) => payload);
+const encrypted = (n: number, ciphertext: string) =>
+  ({ type: 'encrypted', body: labelOf(at(n, 0)), ciphertext }) as const;
+
+describe('[HB-1] the own batch', () => {
+  test('is encrypted once, for its slot and place, and proposed once', () => {
+    const bench = new Bench();
+    const effects = bench.request(1);
+    expect(jobsIn(effects)).toEqual([
+      { type: 'encrypt', body: labelOf(at(1, 0)), batch: batch(1) },
+    ]);
+    expect(notesIn(effects)).toEqual([{ note: 'proposed', n: 1, text: 'put x=1' }]);
+    expect([sent(effects), jobsIn(bench.request(2))]).toEqual([[], []]);
+    expect(sent(bench.answer(encrypted(1, 'aa')))).toEqual(['VAL 123', 'ECHO 0123']);
+    expect(sent(bench.answer(encrypted(1, 'bb')))).toEqual([]);
+  });
+
+  test('is not proposed if its slot has ended while the host encrypted', () => {
+    const bench = new Bench();
+    bench.request(1);
+    expect(jobsIn(bench.tell(1, []))).toMatchObject([{ body: { instance: 2 } }]);
+    expect(sent(bench.answer(encrypted(1, 'aa')))).toEqual([]);
+    expect(sent(bench.answer(encrypted(9, 'aa')))).toEqual([]);
+  });
+
+  test('is drawn only if not all requests fit, and once', () => {
+    const options = { ...inClear, requestsPerSlot: 7 };
+    expect(proposed(new Bench(options).request(1, 2))[0]).toHaveLength(2);
+    const bench = new Bench(options);
+    expect(bench.answer({ type: 'flipped', value: 1 })).toEqual([]);
+    expect(jobsIn(bench.request(1, 2, 3))).toEqual([{ type: 'flip', below: 2 ** 32 }]);
+    expect(jobsIn(bench.request(4))).toEqual([]);
+    expect(proposed(bench.answer({ type: 'flipped', value: 1 }))[0]).toHaveLength(2);
+    expect(bench.answer({ type: 'flipped', value: 2 })).toEqual([]);
+  });
+
+  test('has a limit in bytes', () => {
+    const long = [1, 2, 3].map((seq) => signedRequest(seq, put('x', 'v'.repeat(16_384))));
+    const setting = settingOf(roster(4), []);
+    expect([2, 3].map((count) => fitsOneBatch(long.slice(0, count), setting))).toEqual([
+      true,
+      false,
+    ]);
+  });
+});
+
+describe('[HB-10] a replica without requests', () => {
+  test.each([
+    ['an encrypted batch', val(one, 'a')],
+    ['a batch in clear', val(one, batch(1))],
+    ['a STATUS that says that requests wait', status({ hasRequests: true })],
+  ])('proposes an empty batch for %s', (_, message) => {
+    const effects = new Bench().hear(1, message);
+    expect(proposed(effects)).toEqual([[]]);
+    expect(notesIn(effects)).toEqual([{ note: 'proposed', n: 1, text: null }]);
+  });
+
+  test.each([
+    ['an empty batch', val(one, [])],
+    ['an ECHO', vote('ECHO', 1, one, 'aa')],
+    ['a vote', inAgreement(1, { kind: 'BVAL', instance: 101, round: 1, value: 1 })],
+    ['a share', shares(1, one)],
+    ['a STATUS without requests', status()],
+    ['requests that wait for another slot', status({ hasRequests: true, executed: 1 })],
+  ])('[K11] proposes nothing for %s', (_, message) => {
+    expect(proposed(new Bench().hear(1, message))).toEqual([]);
+  });
+
+  test('[K11] keeps no slot for the requests of a replica that is behind', () => {
+    const bench = new Bench({ checkpointEvery: 2 });
+    bench.advance(2);
+    bench.hear(3, status({ hasRequests: true }));
+    expect([...bench.state.slots.keys()]).toEqual([2]);
+  });
+});
+
+test.each([
+  [2, 1],
+  [3, 0],
+])('[HB-14] if f + 1 are in slot %i, it makes %i proposals for slot 1', (executed, count) => {
+  const bench = new Bench(inClear);
+  bench.hearEach([1, 2], () => status({ executed }));
+  expect(proposed(bench.request(1))).toHaveLength(count);
+});
+
+test('[HB-11] beyond its window it neither proposes nor executes', () => {
+  const bench = new Bench({ ...inClear, checkpointEvery: 2 });
+  for (const n of [1, 2, 3, 4, 5]) bench.tell(n, []);
+  expect([bench.state.executed, proposed(bench.request(1))]).toEqual([4, []]);
+});
+
+describe('the common subset', () => {
+  const against = (effects: Effects) =>
+    messagesIn(effects, 'BVAL').flatMap(({ statement: { body } }) =>
+      body.value === 0 ? body.instance : [],
+    );
+
+  test('[HB-5] it votes against missing batches once n − f agreements have output 1', () => {
+    const bench = new Bench();
+    for (const place of [1, 2, 3]) expect(against(bench.deliver(at(1, place), []))).toEqual([]);
+    for (const place of [1, 2]) expect(against(bench.decide(at(1, place), 1))).toEqual([]);
+    expect(against(bench.decide(at(1, 3), 1))).toEqual([100]);
+  });
+
+  test('[HB-5] an output of 0 does not count for that', () => {
+    const bench = new Bench();
+    const outputs = [bench.decide(one, 1), bench.decide(at(1, 2), 1), bench.decide(at(1, 3), 0)];
+    expect(against(outputs.flat())).toEqual([]);
+  });
+
+  test('[HB-6] [HB-7] it waits for all outputs and all batches, and only then gives its shares, once', () => {
+    const bench = new Bench();
+    const before = [
+      ...bench.deliver(one, 'aa'),
+      ...bench.deliver(at(1, 2), []),
+      ...[1, 2, 3].flatMap((place) => bench.decide(at(1, place), 1)),
+    ];
+    expect(bench.state.slots.get(1)?.subset).toBeNull();
+    const agreed = bench.decide(at(1, 0), 0);
+    expect(notesIn(agreed)).toEqual([{ note: 'subsetAgreed', n: 1, batches: 3, without: [r(0)] }]);
+    const asked = bench.hear(3, status());
+    expect(messagesIn([...before, ...agreed, ...asked], 'SHARES')).toEqual([]);
+    const effects = bench.deliver(at(1, 3), 'bb');
+    expect(sent(effects)).toContain('SHARES 0123');
+    expect(messagesIn(effects, 'SHARES')).toMatchObject([
+      { shares: [{ body: labelOf(one) }, { body: labelOf(at(1, 3)) }] },
+    ]);
+    expect(notesIn(effects)).toEqual([]);
+  });
+});
+
+describe('[HB-7] opening a batch', () => {
+  const signers = (effects: Effects) =>
+    jobsIn(effects).map((job) => 'shares' in job && job.shares.map(({ signer }) => signer));
+  const body = labelOf(one);
+
+  test('takes f + 1 shares and one job, and then the slot executes', () => {
+    const bench = new Bench();
+    expect(jobsIn(bench.runSlot('aa'))).toEqual([]);
+    const effects = bench.hear(2, shares(2, one));
+    expect(jobsIn(effects)).toMatchObject([{ type: 'decrypt', ciphertext: 'aa' }]);
+    expect(signers(effects)).toEqual([[r(0), r(2)]]);
+    expect([jobsIn(bench.hear(3, shares(3, one))), bench.state.executed]).toEqual([[], 0]);
+    expect(notesIn(bench.answer({ type: 'decrypted', body, batch: batch(1) }))).toEqual([]);
+    expect(bench.state.slots.get(1)?.executed).toEqual(batch(1));
+  });
+
+  test('waits for the subset, and uses no more shares than it needs', () => {
+    const bench = new Bench();
+    bench.deliver(one, 'aa');
+    expect(jobsIn(bench.hearEach([1, 2, 3], (by) => shares(by, one)))).toEqual([]);
+    expect(signers(bench.runSlot('aa'))).toEqual([[r(1), r(2)]]);
+  });
+
+  test('replaces a false share, whose signer gets no second try', () => {
+    const bench = new Bench();
+    bench.runSlot('aa');
+    bench.hear(2, shares(2, one));
+    expect(notesIn(bench.answer({ type: 'falseShares', body, signers: [r(2)] }))).toEqual([
+      { note: 'sharesRefused', n: 1, of: [r(2)], secret: 'batch' },
+    ]);
+    expect(jobsIn(bench.hear(2, shares(2, one, 'b'.repeat(96))))).toEqual([]);
+    expect(signers(bench.hear(3, shares(3, one)))).toEqual([[r(0), r(3)]]);
+  });
+
+  test('reports a batch that holds nothing', () => {
+    const bench = new Bench();
+    bench.runSlot('aa');
+    bench.hear(2, shares(2, one));
+    const notes = notesIn(bench.answer({ type: 'decrypted', body, batch: [] }));
+    expect(notes).toEqual([{ note: 'garbageIgnored', n: 1, of: r(1) }]);
+    expect(bench.state.executed).toBe(1);
+  });
+
+  test('[HB-11] ignores an answer for a slot up to the stable checkpoint', () => {
+    const bench = new Bench({ checkpointEvery: 2 });
+    bench.advance(2);
+    for (const n of [1, 2]) {
+      expect(bench.answer({ type: 'decrypted', body: labelOf(at(n, 1)), batch: [] })).toEqual([]);
+    }
+  });
+});
+
+test('[CC7] of all that its agreements report, screens hear only of false shares', () => {
+  const bench = new Bench({ switches: ['real-coins'] });
+  const round = { instance: 101, round: 1 };
+  const coin = { kind: 'COIN', ...round } as const;
+  const effects = [
+    { kind: 'BVAL', ...round, value: 1 } as const,
+    { kind: 'AUX', ...round, value: 1 } as const,
+    { kind: 'CONF', ...round, values: [1] } as const,
+    coin,
+  ].flatMap((body) => bench.hearEach([1, 2], (by) => inAgreement(by, body)));
+  expect([notesIn(effects), jobsIn(effects).length]).toEqual([[], 1]);
+  expect(notesIn(bench.answer({ type: 'falseShares', body: coin, signers: [r(1)] }))).toEqual([
+    { note: 'sharesRefused', n: 1, of: [r(1)], secret: 'coin' },
+  ]);
+  expect(notesIn(bench.answer({ type: 'coin', body: coin, coin: 1 }))).toEqual([]);
+  expect(bench.proposal(one)?.agreement.decided?.value).toBe(1);
+});
+
+describe('[HB-8] execution', () => {
+  test('goes by place, and leaves out repeated requests and those of earlier slots', () => {
+    const bench = new Bench();
+    bench.runSlot(batch(1));
+    bench.runSlot([...batch(3), ...batch(1)], [...batch(2), ...batch(3)]);
+    expect(bench.state.slots.get(2)?.executed?.map(({ seq }) => seq)).toEqual([3, 2]);
+  });
+
+  test('drops a waiting request that its client has given up', () => {
+    const bench = new Bench(inClear);
+    bench.request(1);
+    const effects = bench.runSlot([{ ...signedRequest(2), ackedBelow: 2 }]);
+    expect([bench.state.requests.size, proposed(effects)]).toEqual([0, []]);
+  });
+});
+
+describe('[HB-15] pauses', () => {
+  /** Each of these replicas wants the next slot. Returns whether replica 0 proposes for it. */
+  function isBegunFor(bench: Bench, ...places: number[]): boolean {
+    const wanted = status({ hasRequests: true, executed: bench.state.executed });
+    return proposed(bench.hearEach(places, () => wanted)).length > 0;
+  }
+
+  function emptySlots(bench: Bench, count: number, ...places: number[]): Effects {
+    return Array.from({ length: count }).flatMap(() => {
+      isBegunFor(bench, ...places);
+      return bench.runSlot();
+    });
+  }
+
+  test('double with each empty slot after the first, up to a limit', () => {
+    expect([1, 2, 3, 4, 8, 9, 2_000].map(pauseAfter)).toEqual([0, 1, 2, 4, 64, 64, 64]);
+  });
+
+  test('the first empty slot is free', () => {
+    const bench = new Bench();
+    expect(timersIn(emptySlots(bench, 1, 1), 'pause')).toEqual([]);
+    expect(isBegunFor(bench, 1)).toBe(true);
+  });
+
+  test('a replica that has one waits until its last period ends', () => {
+    const bench = new Bench();
+    expect(timersIn(emptySlots(bench, 3, 1), 'pause')).toEqual([150]);
+    expect(isBegunFor(bench, 1)).toBe(false);
+    expect([proposed(bench.timeout('repeat')), proposed(bench.timeout('answers'))]).toEqual([
+      [],
+      [],
+    ]);
+    const [first, second] = [bench.timeout('pause'), bench.timeout('pause')];
+    expect([proposed(first), timersIn(first, 'pause')]).toEqual([[], [150]]);
+    expect([proposed(second), timersIn(second, 'pause')]).toEqual([[[]], []]);
+  });
+
+  test('they hold up neither other replicas nor its own requests', () => {
+    const [bench, other] = [new Bench(), new Bench(inClear)];
+    for (const each of [bench, other]) emptySlots(each, 2, 1);
+    expect([isBegunFor(bench, 1), isBegunFor(bench, 2)]).toEqual([false, true]);
+    expect(proposed(other.request(1))).toEqual([batch(1)]);
+  });
+
+  test('a slot with a command costs nobody a pause, and its own batch costs it none', () => {
+    const bench = new Bench(inClear);
+    for (const seq of [1, 2]) {
+      isBegunFor(bench, 1);
+      bench.runSlot([], batch(seq));
+    }
+    bench.request(3);
+    emptySlots(bench, 2);
+    expect(bench.state.pauses.size).toBe(0);
+  });
+
+  test('a new command in its own batch ends the pause and the count; an old one does not', () => {
+    const bench = new Bench();
+    bench.runSlot(batch(1));
+    emptySlots(bench, 3, 1, 2);
+    bench.runSlot([...batch(1), ...batch(2)], batch(1));
+    expect([...bench.state.pauses.keys()]).toEqual([r(2)]);
+    emptySlots(bench, 1, 1);
+    expect(isBegunFor(bench, 1)).toBe(true);
+  });
+
+  test('[K13] they are over when it wakes, since their timer is gone', () => {
+    const bench = new Bench();
+    emptySlots(bench, 3, 1);
+    bench.step({ type: 'wake', elapsedTicks: 9_000 });
+    expect(isBegunFor(bench, 1)).toBe(true);
+  });
+});
+
+describe('[HB-16] a request whose batch is left out', () => {
+  const forwarded = (effects: Effects) => messagesIn(effects, 'REQUEST').map((one) => one.requests);
+
+  test('goes to the others after the second time, and only then', () => {
+    const bench = new Bench(inClear);
+    bench.request(1);
+    const slots = [1, 2, 3].map(() => bench.runSlot());
+    expect(slots.map(forwarded)).toEqual([[], [batch(1)], []]);
+    expect(sent(slots.flat())).toContain('REQUEST 123');
+  });
+
+  test('stays if the batch of another replica had it', () => {
+    const bench = new Bench(inClear);
+    const other = signedRequest(1, put('y', '1'), c(1));
+    bench.step({ type: 'request', requests: [...batch(1), other] });
+    bench.runSlot();
+    expect(forwarded(bench.runSlot(batch(1)))).toEqual([[other]]);
+  });
+
+  test('[HB-10] makes the replica that gets it begin a slot', () => {
+    const effects = new Bench(inClear).hear(3, { type: 'REQUEST', requests: batch(1) });
+    expect(proposed(effects)).toEqual([batch(1)]);
+  });
+});

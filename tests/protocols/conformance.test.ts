@@ -2,7 +2,7 @@
 import { runInThisContext } from 'node:vm';
 import fc from 'fast-check';
 import * as v from 'valibot';
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import type { Effect, Event } from '#protocols/contract/replica.ts';
 import { clientReplySchema } from '#protocols/contract/client.ts';
 import { instancesSummarySchema } from '#protocols/contract/instances.ts';
@@ -12,8 +12,9 @@ import { votersMinOf, withSwitch } from '#protocols/contract/switches.ts';
 import { profiles } from '#protocols/contract/timing.ts';
 import { harnessOf } from './fixtures/harnesses.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { rules, subjectsOf } from './conformance/rules.ts';
 import { r, roster } from './fixtures/ids.ts';
-import { differenceIn, livesOf } from './fixtures/lives.ts';
+import { differenceIn, livesOf, type Life } from './fixtures/lives.ts';
 import { inputsOf, type Inputs } from './fixtures/messages.ts';
 import { signIn } from './pbft/statements.ts';
 
@@ -135,9 +136,15 @@ function play(name: ProtocolName, events: readonly Event<unknown>[]) {
 describe.each(protocolNames)('%s', (name) => {
   const harness = harnessOf(name);
   const { protocol } = harness;
-  const lives = [1, 2, 3].flatMap((seed) => livesOf(harness, seed));
-  const inputs = inputsOf(harness, lives);
-  const events = eventsOf(inputs);
+  let lives: readonly Life[];
+  let inputs: Inputs;
+  let events: fc.Arbitrary<Event<unknown>[]>;
+
+  beforeAll(() => {
+    lives = [1, 2, 3].flatMap((seed) => livesOf(harness, seed));
+    inputs = inputsOf(harness, lives);
+    events = eventsOf(inputs);
+  }, seedMsMax);
 
   test('[K12] no input makes a step throw, and all effects are well-formed', () => {
     holds(events, [1, 2, 3, 4, 5], (sequence) => {
@@ -201,6 +208,14 @@ describe.each(protocolNames)('%s', (name) => {
       { numRuns: 500, seed: 4 },
     );
   });
+
+  for (const subject of subjectsOf(name)) {
+    const on = subject.switches.length > 0 ? `, with ${subject.switches.join(', ')}` : '';
+    for (const { title, check, appliesTo } of rules) {
+      if (appliesTo?.(subject) === false) continue;
+      test(`${title}${on}`, () => expect(check(subject)).toEqual([]));
+    }
+  }
 
   test('[K1] timeouts of unknown timers have no effect', () => {
     const { effects } = play(name, []);

@@ -1,0 +1,189 @@
+/** A simulated cluster of any protocol, which records every step of every replica. */
+import type { AnyHarness } from '#protocols/checking/harness.ts';
+import { quietWorld, type Action, type World } from '#protocols/checking/schedule.ts';
+import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { Effect, Event, Replica, Ticks } from '#protocols/contract/replica.ts';
+import { votersMinOf } from '#protocols/contract/switches.ts';
+import { recordOf } from '#lib/simulator/checks/forensics.ts';
+import type { Transit } from '#lib/simulator/packets.ts';
+import { Playback, sourceOf } from '#lib/simulator/playback.ts';
+import type { Simulation } from '#lib/simulator/simulation.ts';
+import { injectInto, must } from '../fixtures/driving.ts';
+import { put } from '../fixtures/ids.ts';
+
+export type AnyEvent = Event<unknown>;
+export type AnyEffect = Effect<unknown, unknown>;
+export type AnyReplica = Replica<unknown, unknown, unknown>;
+
+/** A protocol with some switches on. */
+export interface Subject {
+  readonly harness: AnyHarness;
+  readonly switches: readonly string[];
+}
+
+/** A check returns a sentence for each thing that breaks its rule. */
+export type Check = (subject: Subject) => string[];
+
+export interface Step {
+  readonly event: AnyEvent;
+  readonly effects: readonly AnyEffect[];
+}
+
+/** One replica from its start to its crash. */
+export interface Life {
+  readonly self: ReplicaId;
+  readonly born: Parameters<AnyHarness['create']>;
+  readonly steps: Step[];
+}
+
+/** What a test puts between the host and each replica. */
+export type Wrapper = (replica: AnyReplica, ...born: Life['born']) => AnyReplica['step'];
+
+export function wrapped({ harness, switches }: Subject, wrapper: Wrapper): Subject {
+  const create: AnyHarness['create'] = (...born) => {
+    const replica = harness.create(...born);
+    return { state: replica.state, step: wrapper(replica, ...born) };
+  };
+  return { harness: { ...harness, create }, switches };
+}
+
+/** `subject`, with each life of its replicas added to `lives`. */
+export const recorded = (subject: Subject, lives: Life[]): Subject =>
+  wrapped(subject, (replica, ...born) => {
+    const life: Life = { self: born[0].self, born, steps: [] };
+    lives.push(life);
+    return (event) => {
+      const effects = replica.step(event);
+      life.steps.push({ event, effects });
+      return effects;
+    };
+  });
+
+export class Cluster {
+  readonly simulation: Simulation;
+  readonly lives: Life[] = [];
+  readonly seats: readonly number[];
+  /** Sees each packet that reaches its receiver. */
+  onArrival: ((transit: Transit) => void) | null = null;
+  readonly #playback: Playback;
+  /** The operations so far. */
+  #asked = 0;
+
+  /** Four replicas by default, so that no quorum consists of two. */
+  constructor(subject: Subject, world: Partial<World> = {}) {
+    const { harness } = recorded(subject, this.lives);
+    const switches = [...subject.switches];
+    const nodes = world.nodes ?? sizeOf(subject);
+    this.#playback = new Playback(
+      {
+        harness,
+        world: { ...quietWorld, nodes, switches, ...world },
+        hasForensics: true,
+        arrived: (transit) => this.onArrival?.(transit),
+      },
+      () => sourceOf([]),
+    );
+    this.simulation = this.#playback.simulation;
+    this.seats = this.simulation.machines.map((_, seat) => seat);
+    must(this.simulation.start());
+  }
+
+  /** The longest election timeout. */
+  get timeout(): Ticks {
+    return this.simulation.timing.electionTicksMax;
+  }
+
+  /** The replicas that their own signatures convict. */
+  get convicted(): readonly string[] {
+    return recordOf(this.#playback.forensics)?.framed ?? [];
+  }
+
+  act(action: Action): void {
+    injectInto(this.simulation, action);
+  }
+
+  crash(machine: number): void {
+    this.act({ type: 'crash', machine, write: 'lost' });
+  }
+
+  /** Lets `ticks` pass, or stops earlier when `isDone`. Throws at a violation. Returns whether it is done. */
+  run(ticks: Ticks, isDone = () => false): boolean {
+    const { queue } = this.simulation;
+    const end = queue.now + ticks;
+    while (!isDone()) {
+      if (queue.next > end) {
+        queue.now = end;
+        return false;
+      }
+      must(this.simulation.runNext());
+    }
+    return true;
+  }
+
+  /** Asks for one more decision: a write, or equal inputs. Returns a test of whether it is made. */
+  ask(): () => boolean {
+    const { simulation } = this;
+    const { clients, options, machines } = simulation;
+    const number = ++this.#asked;
+    if (!options.harness.protocol.instances) {
+      clients.ask(0, put('x', `${number}`));
+      const asked = clients.history.at(-1);
+      return () => asked?.answeredAt !== null;
+    }
+    const giveInputs = (): void => {
+      for (const machine of this.seats) {
+        const open = simulation.summary(machine)?.instances?.open;
+        if (open?.wantsInput && open.instance <= number) {
+          this.act({ type: 'propose', machine, value: 1 });
+        }
+      }
+    };
+    const isLevel = (seat: number) => (simulation.summary(seat)?.commitIndex ?? 0) >= number;
+    return () => {
+      giveInputs();
+      return this.seats.every((seat) => !machines[seat]?.isUp || isLevel(seat));
+    };
+  }
+
+  /** Asks for one more decision, and returns whether it comes within 30 election timeouts. */
+  decides(): boolean {
+    return this.run(30 * this.timeout, this.ask());
+  }
+
+  /** The seat of the leader. Without a leader, or without a log, the last seat. */
+  get dispensable(): number {
+    const { simulation, seats } = this;
+    const leader = simulation.options.harness.protocol.instances ? -1 : simulation.leader();
+    return leader < 0 ? seats.length - 1 : leader;
+  }
+}
+
+/** The fewest replicas, from four on, of which one may fail. */
+export function sizeOf({ harness, switches }: Subject): number {
+  let nodes = Math.max(4, votersMinOf(harness.protocol, switches));
+  while (harness.faultsTolerated(nodes, switches) === 0) nodes++;
+  return nodes;
+}
+
+const usual = new WeakMap<Subject, readonly Life[]>();
+
+/** The lives of a usual run: decisions, a crash of the leader, more decisions, and its return. Snapshots are frequent. */
+export function usualLives(subject: Subject): readonly Life[] {
+  const known = usual.get(subject);
+  if (known) return known;
+  const cluster = new Cluster(subject, { snapshots: { every: 4, kept: 0 } });
+  const decide = (times: number): void => {
+    for (let i = 0; i < times; i++) {
+      if (!cluster.decides()) throw new Error('The usual run is stuck.');
+    }
+  };
+  decide(2);
+  const machine = cluster.dispensable;
+  cluster.crash(machine);
+  decide(4);
+  cluster.act({ type: 'restart', machine });
+  decide(1);
+  cluster.run(cluster.timeout);
+  usual.set(subject, cluster.lives);
+  return cluster.lives;
+}

@@ -1,0 +1,91 @@
+/** The checks that the conformance suite runs on every protocol, each with the sentence that it checks. */
+import { withSwitch } from '#protocols/contract/switches.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
+import { harnessOf } from '../fixtures/harnesses.ts';
+import { everyPartIsLimited, floodsFillNothing } from './bounds.ts';
+import type { Check, Subject } from './cluster.ts';
+import * as counting from './counting.ts';
+import * as durability from './durability.ts';
+import { sleepersGoOn, timersAreSetAgain } from './sleep.ts';
+
+export interface Rule {
+  readonly title: string;
+  readonly check: Check;
+  /** The protocols for which the rule means something; all by default. */
+  readonly appliesTo?: (subject: Subject) => boolean;
+}
+
+const hasDisk = ({ harness, switches }: Subject): boolean => !harness.forgets(switches);
+const isSigned = ({ harness }: Subject): boolean => harness.protocol.signed;
+/** A synchronous protocol decides when its time is over, also without a quorum. */
+const waitsForQuorum = (subject: Subject): boolean =>
+  hasDisk(subject) && subject.harness.timing !== 'synchronous';
+
+export const rules: readonly Rule[] = [
+  {
+    title: '[K2] [K4] no new vote leaves before the write of its step',
+    check: durability.writesComeFirst,
+  },
+  {
+    title: '[K2] a crash after each kind of vote, with a slow disk, breaks nothing',
+    check: durability.crashesLoseNothing,
+    appliesTo: hasDisk,
+  },
+  {
+    title: '[K3] an acknowledgement counts for no later term',
+    check: counting.acknowledgementsNameTheirTerm,
+  },
+  {
+    title: '[K3] a signed vote executes nothing but its digest',
+    check: counting.votesNameTheirDigest,
+    appliesTo: isSigned,
+  },
+  {
+    title: '[K2] [K4] a bare quorum decides nothing while one of its disks stalls',
+    check: durability.everyDiskCounts,
+    appliesTo: waitsForQuorum,
+  },
+  {
+    title: '[K5] nothing is committed in the step that brings it, also in the smallest cluster',
+    check: durability.noCommitInOneStep,
+    appliesTo: waitsForQuorum,
+  },
+  {
+    title: '[K6] a crash leaves whole steps on the disk',
+    check: durability.stepsAreAtomic,
+    appliesTo: hasDisk,
+  },
+  { title: '[K7] every number, text and list in a message is limited', check: everyPartIsLimited },
+  {
+    title: '[K8] its statements are invalid in another protocol, version, cluster or epoch',
+    check: counting.statementsStayInTheirDomain,
+  },
+  {
+    title: '[K8] a statement counts for nothing in a message of another kind',
+    check: counting.statementsKeepTheirKind,
+    appliesTo: isSigned,
+  },
+  { title: '[K9] votes of strangers count for nothing', check: counting.strangersDoNotCount },
+  {
+    title: '[K9] [K10] a member that sends the votes of all, and each twice, counts once',
+    check: counting.aMemberCountsOnce,
+  },
+  {
+    title: '[K10] duplicated and reordered messages break nothing',
+    check: counting.duplicatesDoNoHarm,
+  },
+  {
+    title: '[K11] a flood of one member fills neither memory nor disk',
+    check: floodsFillNothing,
+  },
+  { title: '[K13] replicas that all sleep are told once, and go on', check: sleepersGoOn },
+  { title: '[K13] after a sleep, a replica sets its timers again', check: timersAreSetAgain },
+];
+
+/** The protocol with all switches off, and with as many on as fit together. */
+export function subjectsOf(name: ProtocolName): Subject[] {
+  const harness = harnessOf(name);
+  const offered = harness.protocol.switches;
+  const all = offered.reduce<string[]>((on, one) => withSwitch(on, one.name, true, offered), []);
+  return (all.length > 0 ? [[], all] : [[]]).map((switches) => ({ harness, switches }));
+}

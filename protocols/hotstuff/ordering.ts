@@ -290,6 +290,8 @@ function count(hotStuff: HotStuff, vote: Signed<Vote>): void {
   const { state, rules, effects } = hotStuff;
   const votes = rules.votesWith(vote, state.votes, state.setting);
   if (!votes || isCounted(vote.body, state)) return;
+  // HI4: a leader that lost its prepare certificate in a crash cannot be locked on what follows it.
+  if (vote.body.phase === 'pre-commit' && state.highQC.view < vote.body.view) return;
   if (state.setting.certificates === 'list') return onCounted(hotStuff, vote.body, votes);
   if (state.asked && sayTheSame(state.asked, vote.body)) return;
   state.asked = vote.body;

@@ -9,7 +9,8 @@ import type { Accountability } from '../kit/evidence.ts';
 import type { Service } from './service.ts';
 import type { ReplicaId } from './ids.ts';
 import type { Instances } from './instances.ts';
-import type { Operation, Replica } from './replica.ts';
+import type { Outage } from './outage.ts';
+import type { Operation, Replica, Ticks } from './replica.ts';
 import type { MessageSummary, ReplicaSummary } from './summary.ts';
 import type { Switch } from './switches.ts';
 import type { Terms } from './terms.ts';
@@ -99,6 +100,11 @@ export interface Protocol<M, S, N> {
   readonly votersMax: number;
   /** How many of `n` voters are needed to make progress when the switches `on` are on. */
   quorum(n: number, on?: readonly string[]): number;
+  /**
+   * Set if its replicas lead in turn: how long its timers make a command wait at most during `outage`; 0 if they do not.
+   * Absent: a missing leader is replaced within the longest election timeout.
+   */
+  waitTicks?(outage: Outage): Ticks;
   /** Optimisations and other options that an epoch may turn on. */
   readonly switches: readonly Switch[];
   /** Whether its replicas add aggregate signature shares when the switches `on` are on; absent: they never do. */

@@ -87,7 +87,7 @@ export interface Terms {
   readonly change: string;
   /** What a replica recovers from its disk. */
   readonly onDisk: string;
-  /** What happens when the leader is gone, and within how many ms. */
+  /** What happens when a replica that leads, or will lead, is gone; and within how many ms (`Protocol.waitTicks`). */
   readonly withoutLeader: (withinMs: number) => string;
   /** The timeouts of a pace, in words. */
   readonly pace: (timing: Timing) => string;

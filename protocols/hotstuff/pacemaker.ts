@@ -2,12 +2,15 @@
 import { answersTimer, mayAnswer } from '../kit/answers.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import { patienceAfter } from '../kit/certified-state.ts';
+import type { Outage } from '../contract/outage.ts';
+import type { Ticks } from '../contract/replica.ts';
 import { say } from '../kit/signed.ts';
-import { sayCountable } from './certificates.ts';
+import { type Chain, sayCountable } from './certificates.ts';
 import { leaderKnown, learnSync, learnTimeouts, onVote } from './ordering.ts';
 import { forwardAgain, hasWaiting } from './clients.ts';
 import { safetyWrite } from './durable.ts';
 import type { HotStuffMessage, SyncInfo, Timeout } from './messages.ts';
+import { rotationOf } from './setting.ts';
 import {
   endedView,
   type HotStuff,
@@ -50,6 +53,33 @@ export function updateViewTimer(hotStuff: HotStuff): void {
     ticksMin: electionTicksMin * factor,
     ticksMax: electionTicksMax * factor,
   });
+}
+
+/**
+ * The timeouts before a command is committed, if it comes in the worst view. The view of an absent leader times out. In a
+ * chain, so does the view before it, whose votes that leader should count (C27). The timer does not double meanwhile
+ * (C25). With leaders by reputation, this holds until the absent ones are skipped.
+ */
+export function waitTicks({ voters, absent, timing, switches }: Outage, chain: Chain): Ticks {
+  const rotation = rotationOf(switches);
+  const viewsLed = rotation.type === 'round-robin' ? rotation.views : 1;
+  const isLost = voters.flatMap((id) => Array<boolean>(viewsLed).fill(absent.has(id)));
+  const timeoutsFrom = (first: number): number => {
+    let timeouts = 0;
+    let certifiedInARow = 0;
+    for (
+      let view = first;
+      certifiedInARow < chain.length && view < first + 2 * isLost.length;
+      view++
+    ) {
+      const isAbsent = isLost[view % isLost.length];
+      const isUncounted = chain.length > 1 && isLost[(view + 1) % isLost.length];
+      if (isAbsent || isUncounted) timeouts++;
+      certifiedInARow = isAbsent ? 0 : certifiedInARow + 1;
+    }
+    return timeouts;
+  };
+  return Math.max(...isLost.map((_, view) => timeoutsFrom(view))) * timing.electionTicksMax;
 }
 
 function hasWork(hotStuff: HotStuff): boolean {

@@ -15,7 +15,7 @@ import { accountabilityOf } from './evidence.ts';
 import { type Chain, phased, threeChain, twoChain } from './certificates.ts';
 import { type HotStuffMessage, messageSchema } from './messages.ts';
 import { relevanceOf } from './ordering.ts';
-import { timers } from './pacemaker.ts';
+import { timers, waitTicks } from './pacemaker.ts';
 import { createReplica } from './replica.ts';
 import type { Rules } from './rules.ts';
 import type { HotStuffState } from './state.ts';
@@ -130,7 +130,7 @@ const shared: Omit<Terms, 'letters'> = {
   change: 'view',
   onDisk: 'its view, its last vote, its lock and its blocks',
   withoutLeader: (withinMs) =>
-    `Each of its views times out after about ${seconds(withinMs)}, and the next leader takes over.`,
+    `Whenever it is its turn to lead, commands wait up to about ${seconds(withinMs)}.`,
   pace: ({ electionTicksMin, electionTicksMax }) =>
     `A view is given up after ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)} without a commit.`,
   legend: {
@@ -201,6 +201,7 @@ function protocolOf(
     votersMin: 4,
     votersMax: limits.votersMax,
     quorum: byzantineQuorum,
+    waitTicks: (outage) => waitTicks(outage, chain),
     switches,
     sharing: (on) => certificatesOf(on) === 'aggregate',
     // One of f + 1 is honest (H8).

@@ -1,5 +1,7 @@
 /** Every timer of a replica, and how long it runs. */
 import type { ClientRequest, SignedRequest } from '../contract/client.ts';
+import { absentInARow, type Outage } from '../contract/outage.ts';
+import type { Ticks } from '../contract/replica.ts';
 import { answersTimer } from '../kit/answers.ts';
 import { awaitsCheckpoint } from '../slots/checkpoints.ts';
 import { primaryOf } from './setting.ts';
@@ -31,6 +33,11 @@ function arm(pbft: Pbft, timer: string): void {
     ticksMin: electionTicksMin * factor,
     ticksMax: electionTicksMax * factor,
   });
+}
+
+/** Each absent primary in a row costs one timeout. There are at most f of them, so the timers do not double (P19). */
+export function waitTicks(outage: Outage): Ticks {
+  return absentInARow(outage, outage.leader) * outage.timing.electionTicksMax;
 }
 
 export function armNewView(pbft: Pbft): void {

@@ -11,7 +11,7 @@ import { pbftEvents, type PbftNote } from './events.ts';
 import { pbftAccountability } from './evidence.ts';
 import { messageSchema, type PbftMessage } from './messages.ts';
 import { relevanceOf } from './ordering.ts';
-import { timers } from './pacemaker.ts';
+import { timers, waitTicks } from './pacemaker.ts';
 import { createReplica } from './replica.ts';
 import { reads, repliesNeeded, switches } from './setting.ts';
 import type { PbftState } from './state.ts';
@@ -75,7 +75,7 @@ const terms: Terms = {
     `${count === 1 ? '1 command is' : `${count} commands are`} agreed and executed, up to ${upTo}`,
   onDisk: 'its view, its votes and its slots',
   withoutLeader: (withinMs) =>
-    `Whoever waits for a command asks for the next view after about ${seconds(withinMs)}.`,
+    `The next command waits up to about ${seconds(withinMs)} for a new primary.`,
   letters,
   legend: {
     leader: 'Primary: proposes for its view, v3',
@@ -119,6 +119,7 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   quorum: byzantineQuorum,
   switches,
   backupsWatchRequests: true,
+  waitTicks,
   repliesNeeded,
   reads,
   operations: [],

@@ -1,8 +1,10 @@
 /** Tendermint as the registry knows it. */
 import { signedRequestSchema } from '../contract/client.ts';
 import { limits } from '../contract/limits.ts';
+import { absentInARow, type Outage } from '../contract/outage.ts';
 import type { Protocol } from '../contract/protocol.ts';
 import { byzantineQuorum, faultsTolerated } from '../contract/quorum.ts';
+import type { Ticks } from '../contract/replica.ts';
 import { byzantineTerms, type Terms } from '../contract/terms.ts';
 import { seconds } from '../contract/words.ts';
 import { answersTimer } from '../kit/answers.ts';
@@ -13,6 +15,7 @@ import { tendermintAccountability } from './evidence.ts';
 import { messageSchema, type TendermintMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
 import { steps } from './rounds.ts';
+import { timeoutOf } from './rules.ts';
 import type { TendermintState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 import { relevanceOf } from './votes.ts';
@@ -48,7 +51,7 @@ const terms: Terms = {
   change: 'round',
   onDisk: 'its round, its votes, its lock and its decisions',
   withoutLeader: (withinMs) =>
-    `Each of its rounds ends within about ${seconds(withinMs)}, and the next replica proposes.`,
+    `Whenever it is its turn to propose, commands wait up to about ${seconds(withinMs)}.`,
   pace: ({ electionTicksMin }) =>
     `A replica waits ${seconds(electionTicksMin)} for a proposal, and longer after every f + 1 rounds without a decision.`,
   letters: [
@@ -102,6 +105,16 @@ const terms: Terms = {
   },
 };
 
+/** Each absent proposer in a row costs a round: the wait for its proposal, and the wait after the precommits. */
+function waitTicks(outage: Outage): Ticks {
+  const { voters, timing } = outage;
+  const rounds = Math.max(...voters.map((first) => absentInARow(outage, first)));
+  // There are at most f of them, so the timers do not grow (TM15).
+  return (
+    rounds * (timeoutOf('propose', 0, timing, outage) + timeoutOf('precommit', 0, timing, outage))
+  );
+}
+
 export const tendermint: Protocol<TendermintMessage, TendermintState, TendermintNote> = {
   name: 'tendermint',
   title: 'Tendermint',
@@ -120,6 +133,7 @@ export const tendermint: Protocol<TendermintMessage, TendermintState, Tendermint
   quorum: byzantineQuorum,
   switches: [],
   // One of f + 1 is honest.
+  waitTicks,
   repliesNeeded: (n) => faultsTolerated(n) + 1,
   reads: () => [],
   operations: [],

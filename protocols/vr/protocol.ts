@@ -2,8 +2,10 @@
 import * as v from 'valibot';
 import { clientQuerySchema, clientRequestSchema } from '../contract/client.ts';
 import { limits } from '../contract/limits.ts';
+import { absentInARow, type Outage } from '../contract/outage.ts';
 import type { Protocol } from '../contract/protocol.ts';
 import { majority } from '../contract/quorum.ts';
+import type { Ticks } from '../contract/replica.ts';
 import { crashTerms, type Terms, viewTerms } from '../contract/terms.ts';
 import { seconds } from '../contract/words.ts';
 import { loansTimer } from '../log/lending.ts';
@@ -28,7 +30,8 @@ const terms: Terms = {
   executedMany: (count, upTo) =>
     `${count === 1 ? '1 operation is' : `${count} operations are`} committed, up to ${upTo}`,
   onDisk: 'its view and its log, unless the room runs in memory only',
-  withoutLeader: (withinMs) => `The next in turn takes over within about ${seconds(withinMs)}.`,
+  withoutLeader: (withinMs) =>
+    `The next in turn that is running takes over within about ${seconds(withinMs)}.`,
   letters: [
     {
       message: 'StartViewChange',
@@ -81,6 +84,13 @@ const terms: Terms = {
   },
 };
 
+/** VR11: the backups wait the full timeout for their primary, and the shortest for each absent one after it. */
+function waitTicks(outage: Outage): Ticks {
+  const { electionTicksMin, electionTicksMax } = outage.timing;
+  const absent = absentInARow(outage, outage.leader);
+  return absent === 0 ? 0 : electionTicksMax + (absent - 1) * electionTicksMin;
+}
+
 export const vr: Protocol<VrMessage, VrState, VrNote> = {
   name: 'vr',
   title: 'Viewstamped Replication',
@@ -99,6 +109,7 @@ export const vr: Protocol<VrMessage, VrState, VrNote> = {
   votersMin: 1,
   votersMax: limits.votersMax,
   quorum: majority,
+  waitTicks,
   switches: [memoryOnly],
   repliesNeeded: () => 1,
   reads: () => reads,

@@ -240,11 +240,10 @@ describe('a forecast', () => {
     quorum: 3,
     alive: 5,
     machine: { condition: 'running' },
-    leads: false,
+    waitMs: 0,
     faulty: false,
     frozen: false,
     diskKeptBecause: null,
-    electionMsMax: 3_000,
     words: protocolNamed('raft').terms,
   };
   const lever = (more: Partial<Prospect>, which: string) =>
@@ -256,7 +255,9 @@ describe('a forecast', () => {
   });
 
   test('of a leader says that another will be elected', () => {
-    expect(lever({ leads: true }, 'crash')?.forecast).toContain('A new leader within about 3.0 s');
+    expect(lever({ waitMs: 3_000 }, 'crash')?.forecast).toContain(
+      'A new leader within about 3.0 s',
+    );
   });
 
   test('says why a lever is disabled', () => {

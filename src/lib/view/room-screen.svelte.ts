@@ -254,7 +254,7 @@ export class RoomScreen {
       commands: this.#commands.lines,
       store: storeOf(session, this.#cluster?.store ?? null),
       hand: handOf(session),
-      levers: leversIn(session, folds.of(session.id), header),
+      levers: leversIn(session, folds.of(session.id), header, seats),
       leadership: leadershipIn(session, seats),
       asked: this.#cluster?.asked.text ?? '',
       faults: folds.of(session.id).faults,

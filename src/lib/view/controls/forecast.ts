@@ -1,7 +1,11 @@
 /** What each lever will do to the room, and why a disabled one cannot be pulled. */
+import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import { timingOf } from '#protocols/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
+import { isAlive, isUnheard } from '../pictures.ts';
 import type { SeatFold } from '../seat-fold.ts';
+import type { Genesis } from '../../room/epoch/genesis.ts';
 import type { RoomSession } from '../../room/session.ts';
 import type { MachineState } from '../../tab/replica/replica-machine.ts';
 import type { Terms } from '#protocols/contract/terms.ts';
@@ -15,13 +19,13 @@ export interface Prospect {
   /** Voters that this screen has no reason to believe away, including its own. */
   readonly alive: number;
   readonly machine: MachineState | { readonly condition: 'running' | 'paused' | 'crashed' } | null;
-  readonly leads: boolean;
+  /** How long commands wait if this replica goes away, in ms; 0 if they do not. */
+  readonly waitMs: number;
   /** Whether this tab's links have faults. */
   readonly faulty: boolean;
   readonly frozen: boolean;
   /** Why this tab's disk cannot be wiped, in words; `null` if it can. */
   readonly diskKeptBecause: string | null;
-  readonly electionMsMax: number;
   readonly words: Terms;
 }
 
@@ -31,6 +35,28 @@ export function diskKeptBecause(session: RoomSession): string | null {
     return 'Remove this bot and add another instead.';
   }
   return null;
+}
+
+/** A replica that may go away; the voters in the order of the roster; and those of them that take part now. */
+export interface Departure {
+  readonly self: ReplicaId;
+  readonly summary: ReplicaSummary | null;
+  readonly voters: readonly ReplicaId[];
+  readonly present: readonly ReplicaId[];
+}
+
+/** How long commands wait, in ms, once `self` is gone too. */
+export function waitMsWithout(
+  { self, summary, voters, present }: Departure,
+  { protocol: name, profile, switches }: Pick<Genesis, 'protocol' | 'profile' | 'switches'>,
+): number {
+  const protocol = protocolNamed(name);
+  const timing = timingOf(profile);
+  const leads = summary?.role === 'leader';
+  if (!protocol.waitTicks) return leads ? timing.electionTicksMax : 0;
+  const absent = new Set(voters.filter((id) => id === self || !present.includes(id)));
+  const leader = leads ? self : (summary?.leader ?? null);
+  return protocol.waitTicks({ voters, absent, leader, timing, switches });
 }
 
 /** "4 left, 3 needed: the room goes on." */
@@ -55,12 +81,12 @@ export function partitionForecast(sides: readonly (readonly SeatView[])[], quoru
 }
 
 export function leversOf(prospect: Prospect): readonly LeverView[] {
-  const { machine, alive, quorum, leads, faulty, words } = prospect;
+  const { machine, alive, quorum, waitMs, faulty, words } = prospect;
   const condition = machine?.condition ?? 'starting';
   const up = condition === 'running';
   const without = up ? alive - 1 : alive;
-  const election = ` ${words.withoutLeader(prospect.electionMsMax)}`.trimEnd();
-  const lost = outlook(without, quorum) + (leads && without >= quorum ? election : '');
+  const wait = ` ${words.withoutLeader(waitMs)}`.trimEnd();
+  const lost = outlook(without, quorum) + (waitMs > 0 && without >= quorum ? wait : '');
   const back = outlook(up ? alive : alive + 1, quorum);
   const still = prospect.frozen ? 'The room is frozen.' : null;
   const isDown = condition === 'crashed' || condition === 'halted';
@@ -118,19 +144,29 @@ export function leversIn(
   session: RoomSession,
   own: SeatFold,
   { voters, quorum, alive, unheard }: RoomHeader,
+  seats: readonly SeatView[],
 ): readonly LeverView[] {
   const { run, machine, freeze } = session;
   if (!run?.seated) return [];
+  const voting = seats.filter(({ membership }) => membership === 'voter');
+  const present = voting.filter(
+    (seat) => isUnheard(seat) || (isAlive(seat) && !seat.summary?.isRecovering),
+  );
+  const departure = {
+    self: session.id,
+    summary: own.summary,
+    voters: voting.map(({ id }) => id),
+    present: present.map(({ id }) => id),
+  };
   return leversOf({
     voters,
     quorum,
     alive: alive + unheard,
     machine,
-    leads: own.summary?.role === 'leader',
+    waitMs: waitMsWithout(departure, run.genesis),
     faulty: session.mesh.hasOwnFaults,
     frozen: freeze.frozen,
     diskKeptBecause: diskKeptBecause(session),
-    electionMsMax: timingOf(run.genesis.profile).electionTicksMax,
     words: protocolNamed(run.setting.protocol).terms,
   });
 }

@@ -1,13 +1,13 @@
 /** What a person can do at one moment of a simulated cluster: the controls of one replica, and everything that waits. */
 import type { Action } from '#protocols/checking/schedule.ts';
+import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
 import type { MessageSummary } from '#protocols/contract/summary.ts';
-import { timingOf } from '#protocols/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { shownMessage } from '../../host/shown-message.ts';
 import { wordsOf } from '../../tab/message-words.ts';
 import { forensicsOf } from '../forensics.ts';
-import { leversOf } from '../controls/forecast.ts';
+import { leversOf, waitMsWithout } from '../controls/forecast.ts';
 import { leadershipOf } from '../controls/leadership.ts';
 import type { ControlsView, SeatView } from '../types.ts';
 import { ringing } from './actions.ts';
@@ -17,20 +17,27 @@ import { timerWords } from './words.ts';
 
 /** Of `cast.self`. */
 export function controlsOf(frame: Frame, cast: WorldCast): ControlsView {
-  const { protocol: name, switches, epoch, profile } = cast.genesis;
+  const { protocol: name, switches, epoch } = cast.genesis;
   const protocol = protocolNamed(name);
   const replica = (id: string | null) => frame.replicas.find((one) => one.id === id);
   const { condition, summary, faults, lies } = replica(cast.self) as ReplicaFrame;
   const seats = machinesOf(frame, cast);
   const membership = membershipOf(frame, cast.genesis);
   const { voters, members } = membership;
+  const present = seats
+    .filter((seat) => voters.includes(seat.id) && takesPart(seat, seats))
+    .map(({ id }) => id);
+  const self = cast.self as ReplicaId;
   const levers = leversOf({
-    ...{ voters: voters.length, words: protocol.terms },
+    voters: voters.length,
     quorum: protocol.quorum(voters.length, switches),
-    alive: seats.filter((seat) => voters.includes(seat.id) && takesPart(seat, seats)).length,
+    alive: present.length,
     machine: { condition: condition === 'wiped' ? 'crashed' : condition },
-    ...{ leads: summary?.role === 'leader', faulty: faults.length > 0, frozen: false },
-    ...{ diskKeptBecause: null, electionMsMax: timingOf(profile).electionTicksMax },
+    waitMs: waitMsWithout({ self, summary, voters, present }, cast.genesis),
+    faulty: faults.length > 0,
+    frozen: false,
+    diskKeptBecause: null,
+    words: protocol.terms,
   });
   const forensics = forensicsOf({
     ...{ ...cast, voters, lies, convictions: frame.convictions, fork: frame.fork },

@@ -55,12 +55,19 @@ export interface Operation {
 /** Timer periods per retry time. A refused request is retried after one period, since nobody is working on it. */
 export const timersPerRetry = 8;
 
+type Patience = Pick<ClientOptions, 'retryTicks' | 'flightTicks'>;
+
 /**
  * After this many periods without any answer, the replica that was asked may be gone. It is well below the shortest
  * election timeout, so a further replica has the requests when the next leader is elected.
  */
-function periodsOfSilence({ retryTicks, flightTicks }: ClientOptions): number {
+function periodsOfSilence({ retryTicks, flightTicks }: Patience): number {
   return timersPerRetry / 4 + Math.floor((4 * flightTicks * timersPerRetry) / retryTicks);
+}
+
+/** How long a request waits at a replica that is gone, before others get it. */
+export function ticksOfSilence(patience: Patience): Ticks {
+  return Math.ceil((periodsOfSilence(patience) * patience.retryTicks) / timersPerRetry);
 }
 
 const bytesOf = ({ request }: Pending): number => requestBytes(request);

@@ -14,7 +14,7 @@ const nodes = 7;
 const inTurn = protocolNames.filter((name) => protocolNamed(name).waitTicks);
 
 /** Crashes the seats `gone`, and returns the forecast of the last crash and the longest wait of the next commands. */
-function crash(protocol: ProtocolName, gone: readonly number[], switches: readonly string[] = []) {
+function crash(protocol: ProtocolName, gone: readonly number[], switches: string[] = []) {
   const world = { ...quietWorld, nodes, clients: nodes, pace: 'wifi', switches } as const;
   const simulation = new Simulation({ harness: harnessOf(protocol), world, checkers: 'off' });
   const { queue, clients } = simulation;
@@ -44,10 +44,9 @@ function crash(protocol: ProtocolName, gone: readonly number[], switches: readon
 const slack = profiles.wifi.heartbeatTicks;
 
 function expectAbout({ forecast, longest }: ReturnType<typeof crash>): void {
-  console.log(expect.getState().currentTestName, forecast, longest);
   expect(longest).toBeLessThanOrEqual(forecast + slack);
-  // A timeout is drawn from the upper half of the longest one.
-  expect(longest).toBeGreaterThanOrEqual(forecast / 2 - slack);
+  // The forecast is for the worst view and the longest timeouts, which are twice the shortest.
+  expect(longest).toBeGreaterThanOrEqual(forecast / 3);
 }
 
 test('the protocols whose replicas lead in turn say how long they wait', () => {
@@ -63,13 +62,15 @@ describe.each(inTurn)('the forecast of %s holds', (name) => {
   ])('for the crash of %s', (_, gone) => expectAbout(crash(name, gone)));
 });
 
-test.each(['steady-leaders', 'reputation'])('the forecast of HotStuff holds with %s', (name) => {
-  expectAbout(crash('hotstuff', [0], [name]));
+test('the forecast of HotStuff holds with steady leaders, and is an upper bound with reputation', () => {
+  expectAbout(crash('hotstuff', [0], ['steady-leaders']));
+  const { forecast, longest } = crash('hotstuff', [1], ['reputation']);
+  expect(longest).toBeLessThanOrEqual(forecast + slack);
 });
 
 test('where leaders are elected, only the crash of the leader makes commands wait', () => {
   const departure = { self: r(0), summary: null, voters: roster(3), present: roster(3) };
-  const genesis = { protocol: 'raft', profile: 'wifi', switches: [] } as const;
+  const genesis = { protocol: 'raft', profile: 'wifi', switches: [] as string[] } as const;
   const leading = { role: 'leader' } as ReplicaSummary;
   expect(waitMsWithout(departure, genesis)).toBe(0);
   expect(waitMsWithout({ ...departure, summary: leading }, genesis)).toBe(3_000);

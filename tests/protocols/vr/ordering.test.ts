@@ -87,7 +87,6 @@ describe('a primary', () => {
   test('[VR6] answers each request of its inherited log where its client waits now', () => {
     const desk = primary([0, 0, 0]);
     desk.receive(0, forwarded(3));
-    desk.receive(0, forwarded(1));
     desk.receive(2, forwarded(1));
     desk.receive(2, forwarded(2));
     expect(desk.terms).toEqual([0, 0, 0]);

@@ -1,4 +1,5 @@
 /** What each lever will do to the room, and why a disabled one cannot be pulled. */
+import { ticksOfSilence } from '#protocols/client/core.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import { timingOf } from '#protocols/contract/timing.ts';
@@ -56,7 +57,12 @@ export function waitMsWithout(
   if (!protocol.waitTicks) return leads ? timing.electionTicksMax : 0;
   const absent = new Set(voters.filter((id) => id === self || !present.includes(id)));
   const leader = leads ? self : (summary?.leader ?? null);
-  return protocol.waitTicks({ voters, absent, leader, timing, switches });
+  const ticks = protocol.waitTicks({ voters, absent, leader, timing, switches });
+  if (ticks === 0 || !protocol.signed) return ticks;
+  // These protocols run no timer before a replica has the request, and the client may have asked the absent one.
+  return (
+    ticks + ticksOfSilence({ retryTicks: timing.clientRetryTicks, flightTicks: timing.flightTicks })
+  );
 }
 
 /** "4 left, 3 needed: the room goes on." */

@@ -41,7 +41,9 @@ describe.each<[VrMessage, string, number | null, string, boolean]>([
   [recovery(1, [1]), 'transfer', null, 'request', true],
   [response(3, log, 1, [1]), 'transfer', 3, 'granted', true],
   [{ type: 'ForwardRequests', requests: [] }, 'client', null, 'request', true],
-])('$type', (message, kind, term, shape, heavy) => {
+])('$type', (message, kind, ...drawn) => {
+  const [term, shape, heavy] = drawn;
+
   test('[K7] is checked in every field', () => expectStrict(vr.message, message));
 
   test(`is drawn as a ${shape}, and counted as ${kind}`, () => {

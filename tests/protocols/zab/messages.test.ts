@@ -46,7 +46,9 @@ describe.each<[ZabMessage, string, number | null, string, boolean]>([
   [commit(3, 1), 'Commit', 3, 'request', false],
   [ping(3, 1), 'heartbeat', 3, 'request', false],
   [{ type: 'ForwardReplies', replies: [] }, 'client', null, 'granted', true],
-])('$type', (message, kind, term, shape, heavy) => {
+])('$type', (message, kind, ...drawn) => {
+  const [term, shape, heavy] = drawn;
+
   test('[K7] is checked in every field', () => expectStrict(zab.message, message));
 
   test(`is drawn as a ${shape}, and counted as ${kind}`, () => {

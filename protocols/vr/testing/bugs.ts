@@ -136,6 +136,7 @@ export const bugs: readonly VrBug[] = [
       name: 'own-log-left-out',
       title: 'The new primary counts itself, but does not compare its own log',
       seenIn: '§4.2, step 3: "including itself" misread',
+      scripts: [schedules.onlyOwnLogHasIt],
     },
     { logsToCompare: (role, voters) => honest.logsToCompare(role, voters).slice(1) },
   ),

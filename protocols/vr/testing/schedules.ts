@@ -99,6 +99,15 @@ export const figureEight = scriptOf(
   },
 );
 
+export const onlyOwnLogHasIt = scriptOf(
+  'of the logs that the new primary compares, only its own has a committed operation',
+  {
+    5: [cut([0], [2]), lose('Commit')],
+    10: [write(0, 'pizza')],
+    30: [crash(0), ...suspect(1, 2)],
+  },
+);
+
 export const unwrittenPrepare = scriptOf(
   'the primary crashes after its Prepare has left, and before its own write',
   { 50: [write(0, 'pizza')], 55: [crash(0), vanish(0), restart(0)], 60: [write(0, 'soup')] },

@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Action } from '#protocols/checking/schedule.ts';
-import { hunt } from '#lib/simulator/bug-lab.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import {
@@ -53,12 +52,6 @@ test('[VRI5] a primary may start a view again with another log, if the first sta
     { disk: { delayMin: 20, delayMean: 0, lieTicks: 0 } },
   );
   expect(runScript({ harness }, script).violation).toBeNull();
-});
-
-test('own-log-left-out is found by random runs', () => {
-  const [bug] = harness.bugs.filter(({ name }) => name === 'own-log-left-out');
-  const found = bug && hunt({ harness, bug, secondsMax: 1, seedsMax: 10, clock: () => 0 });
-  expect(found?.killedBy?.id).toBe('VRI2');
 });
 
 test.each([

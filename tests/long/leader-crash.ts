@@ -1,6 +1,8 @@
 /**
  * Crashes the leader of five tabs again and again. In at least 95 of 100 tries, there must be a new leader within twice
- * the maximum election timeout. Restarted replicas must catch up, and no acknowledged write may be lost.
+ * the maximum election timeout. Restarted replicas must catch up, and no acknowledged write may be lost. A guest at another
+ * seat writes at each crash, and the check prints how long the answer takes. It can read only the disks and votes of
+ * Raft, so for other protocols it judges nothing but the pages' errors.
  */
 import { profiles } from '#protocols/contract/timing.ts';
 import { LongBrowser } from './browser.ts';
@@ -16,6 +18,8 @@ const replicas = 5;
 const shareNeeded = 0.95;
 /** Each tab writes about every half second. */
 const load = { inFlight: 1, thinkMs: 500 };
+/** A leader that changes with every block stays only while nobody writes. */
+const noLoad = { inFlight: 0, thinkMs: 0 };
 /** Time limit for a new leader, in maximum election timeouts. */
 const patience = 20;
 
@@ -23,6 +27,8 @@ interface Try {
   /** Time from the crash until another replica led by its own trace, and until another screen showed it, in ms. */
   readonly ledMs: number;
   readonly seenMs: number;
+  /** Time from the crash until the answer to a write made just after it. */
+  readonly answeredMs: number;
   /** Time from the restart until it had committed as much as the leader. */
   readonly caughtUpMs: number;
 }
@@ -38,11 +44,18 @@ async function leaderToCrash(room: Room, random: Random): Promise<{ victim: Tab;
   }
 }
 
-async function crashOnce(room: Room, random: Random, electionMsMax: number): Promise<Try> {
+async function crashOnce(room: Room, random: Random, options: LongOptions): Promise<Try> {
+  // Every client has had an answer under this leader, as in a room that is in use.
+  for (const tab of room.tabs) await tab.writeOnce();
   const { victim, term } = await leaderToCrash(room, random);
+  const guests = room.tabs.filter((tab) => tab !== victim);
+  const guest = guests[Math.floor(random.between(0, guests.length))] as Tab;
   const { at } = await victim.crash();
-  const sighting = await firstSighting(room, victim, term, patience * electionMsMax);
-  await victim.readJournal();
+  const [answeredAt, sighting] = await Promise.all([
+    guest.writeOnce(),
+    firstSighting(room, victim, term, patience * profiles[options.profile].electionTicksMax),
+  ]);
+  if (options.protocol === 'raft') await victim.readJournal();
   const goal = Math.max(...(await room.statuses()).map(({ commitIndex }) => commitIndex));
   const restartedAt = performance.now();
   await victim.restart();
@@ -52,7 +65,8 @@ async function crashOnce(room: Room, random: Random, electionMsMax: number): Pro
   });
   const caughtUpMs = performance.now() - restartedAt;
   const seenMs = sighting ? sighting.seenAt - at : Infinity;
-  return { caughtUpMs, seenMs, ledMs: sighting?.ledAt ? sighting.ledAt - at : seenMs };
+  const ledMs = sighting?.ledAt ? sighting.ledAt - at : seenMs;
+  return { caughtUpMs, seenMs, ledMs, answeredMs: answeredAt - at };
 }
 
 /** The first other screen that shows a new leader with a higher term, except the new leader's own. */
@@ -70,25 +84,29 @@ async function firstSighting(
 
 export async function leaderCrash(options: LongOptions, report: Report): Promise<void> {
   const tries = options.runs ?? 100;
-  const { electionTicksMax } = profiles[options.profile];
-  const limit = 2 * electionTicksMax;
-  report.figure('configuration', `${replicas} tabs, ${options.profile}, ${tries} crashes`);
+  const { protocol, profile } = options;
+  const isRaft = protocol === 'raft';
+  report.figure('configuration', `${protocol}, ${replicas} tabs, ${profile}, ${tries} crashes`);
   const random = new Random(options.seed);
   const browser = await LongBrowser.open();
   try {
-    const room = await Room.gather(await browser.tabs(replicas), options.profile);
-    await room.startWriting(load);
+    const room = await Room.gather(await browser.tabs(replicas), profile, protocol);
+    await room.startWriting(isRaft ? load : noLoad);
     const results: Try[] = [];
     while (results.length < tries) {
-      const result = await crashOnce(room, random, electionTicksMax);
+      const result = await crashOnce(room, random, options);
       results.push(result);
-      const { seenMs, caughtUpMs } = result;
-      const words = `led again after ${seenMs} ms, caught up after ${caughtUpMs.toFixed(0)} ms`;
-      report.progress(`${results.length}/${tries}: ${words}`);
+      const { seenMs, answeredMs, caughtUpMs } = result;
+      const words = `led again after ${seenMs} ms, answered after ${answeredMs} ms`;
+      report.progress(
+        `${results.length}/${tries}: ${words}, caught up after ${caughtUpMs.toFixed(0)} ms`,
+      );
     }
-    const evidence = await room.settle();
-    tell(report, results, limit);
-    for (const verdict of verify(evidence)) report.verdict(verdict);
+    tell(report, results);
+    if (isRaft) {
+      judgeElections(report, results, 2 * profiles[profile].electionTicksMax);
+      for (const verdict of verify(await room.settle())) report.verdict(verdict);
+    }
     report.verdict({
       title: 'no page logged an error',
       looked: replicas,
@@ -99,12 +117,15 @@ export async function leaderCrash(options: LongOptions, report: Report): Promise
   }
 }
 
-function tell(report: Report, results: readonly Try[], limit: number): void {
-  const seen = results.map(({ seenMs }) => seenMs);
-  const inTime = seen.filter((ms) => ms <= limit).length;
-  report.figure('new leader on another screen', spread(seen));
+function tell(report: Report, results: readonly Try[]): void {
+  report.figure('answer to a write', spread(results.map(({ answeredMs }) => answeredMs)));
+  report.figure('new leader on another screen', spread(results.map(({ seenMs }) => seenMs)));
   report.figure('new leader by its own trace', spread(results.map(({ ledMs }) => ledMs)));
   report.figure('restarted and caught up', spread(results.map(({ caughtUpMs }) => caughtUpMs)));
+}
+
+function judgeElections(report: Report, results: readonly Try[], limit: number): void {
+  const inTime = results.filter(({ seenMs }) => seenMs <= limit).length;
   const share = `${inTime} of ${results.length} within ${limit} ms`;
   report.figure('share', share);
   report.verdict({

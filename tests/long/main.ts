@@ -56,7 +56,7 @@ const watchersUsual = 8;
 
 const usage = `Usage: npm run long -- <name> [options]
 
-  leader-crash  crashes the leader's worker again and again (--runs 100)
+  leader-crash  crashes the leader's worker again and again, and times a write (--protocol raft --runs 100)
   kills         kills and restarts workers at random under load (--runs 1000)
   hidden        has a leader in a hidden tab of a real window (--minutes 6)
   partition     cuts and disturbs links at random under load (--runs 60)
@@ -73,14 +73,18 @@ const usage = `Usage: npm run long -- <name> [options]
   --runs N  --seed N  --minutes N  --profile fast|wifi|lecture
   --protocol ${protocolNames.join('|')}  --tabs N  --watchers N`;
 
-function optionsOf(values: Readonly<Record<string, string | undefined>>): LongOptions | null {
+function optionsOf(
+  check: string,
+  values: Readonly<Record<string, string | undefined>>,
+): LongOptions | null {
   const number = (text: string | undefined): number | null =>
     text === undefined ? null : Number(text);
   const runs = number(values['runs']);
   const seed = number(values['seed']) ?? Date.now() % 2 ** 31;
   const minutes = number(values['minutes']) ?? 6;
   const profile = values['profile'] ?? 'fast';
-  const protocol = protocolNames.find((name) => name === (values['protocol'] ?? 'hotstuff'));
+  const usual = check === 'leader-crash' ? 'raft' : 'hotstuff';
+  const protocol = protocolNames.find((name) => name === (values['protocol'] ?? usual));
   const tabs = number(values['tabs']) ?? tabsUsual;
   const watchers = number(values['watchers']) ?? watchersUsual;
   if (!Object.hasOwn(profiles, profile) || !protocol) return null;
@@ -104,7 +108,7 @@ function chosen(): { name: string; options: LongOptions } | null {
   try {
     const { values, positionals } = parseArgs({ options: known, allowPositionals: true });
     const [name = ''] = positionals;
-    const options = optionsOf(values);
+    const options = optionsOf(name, values);
     return options && Object.hasOwn(checks, name) ? { name, options } : null;
   } catch {
     return null;

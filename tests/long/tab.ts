@@ -111,6 +111,11 @@ export class Tab {
     return this.inPage(({ probe }, wanted) => probe.write(wanted), options);
   }
 
+  /** One more write. Resolves to the wall-clock time of its answer. */
+  writeOnce(): Promise<number> {
+    return this.inPage(({ writer }) => writer.once());
+  }
+
   stopWriting(): Promise<void> {
     return this.inPage(({ probe }) => probe.stopWriting());
   }

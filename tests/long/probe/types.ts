@@ -153,6 +153,8 @@ export interface ProbedPage {
   readonly writer: {
     attach(): void;
     start(options: WriterOptions): void;
+    /** One more write, between `start` and `stop`. Resolves to the wall-clock time of its answer. */
+    once(): Promise<number>;
     stop(): void;
     readonly submitted: number;
     readonly acks: readonly Ack[];

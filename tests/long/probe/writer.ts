@@ -10,18 +10,21 @@ export function installWriter(): void {
   const acks: Ack[] = [];
   const refusals: string[] = [];
   const asked = new Map<number, { readonly key: string; readonly value: string }>();
+  /** Writes outside the load, and who waits for their answers. */
+  const single = new Map<number, () => void>();
   let options: WriterOptions | null = null;
   let submitted = 0;
 
-  function submit(): void {
-    if (!options) return;
+  function submit(): number | null {
+    if (!options) return null;
     const { tag, keys } = options;
     const key = `${tag}/${submitted % keys}`;
     const value = `${tag}-${submitted}`;
     const id = page.synod.screen?.session.run?.submit({ op: 'put', key, value }) ?? null;
-    if (id === null) return;
+    if (id === null) return null;
     submitted++;
     asked.set(id, { key, value });
+    return id;
   }
 
   function submitLater(): void {
@@ -39,7 +42,9 @@ export function installWriter(): void {
     asked.delete(id);
     if (result.ok) acks.push({ ...write, index });
     else refusals.push(result.error);
-    submitLater();
+    const next = single.get(id) ?? submitLater;
+    single.delete(id);
+    next();
   }
 
   const writer: ProbedPage['writer'] = {
@@ -48,6 +53,12 @@ export function installWriter(): void {
       options = wanted;
       for (let i = 0; i < wanted.inFlight; i++) submit();
     },
+    once: () =>
+      new Promise((resolve, reject) => {
+        const id = submit();
+        if (id === null) reject(new Error('this tab does not write'));
+        else single.set(id, () => resolve(Date.now()));
+      }),
     stop: () => void (options = null),
     get submitted() {
       return submitted;

@@ -323,7 +323,7 @@ export class Client {
     while (this.#ackedBelow < sentBelow && !this.#pending.has(this.#ackedBelow)) this.#ackedBelow++;
   }
 
-  /** To the leader if one is known, else to the next replica. If replicas may lie, to all of them. */
+  /** To another replica; if replicas may lie, to all of them. */
   #retry(due: readonly Pending[]): ClientEffect[] {
     if (this.#options.repliesNeeded > 1) {
       const effects = this.#options.replicas.flatMap((replica) => this.#send(replica, due));
@@ -332,7 +332,7 @@ export class Client {
     }
     const byTarget = new Map<ReplicaId, Pending[]>();
     for (const pending of due) {
-      addTo(byTarget, this.#directory.leader ?? this.#directory.after(pending.sentTo), pending);
+      addTo(byTarget, this.#directory.insteadOf(pending.sentTo), pending);
     }
     return [...byTarget].flatMap(([to, list]) => this.#send(to, list));
   }

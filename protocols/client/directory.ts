@@ -73,8 +73,10 @@ export class Directory {
     this.#suspected.delete(replica);
   }
 
-  /** The next replica in the list that may answer; `replica` itself if all others are away. */
-  after(replica: ReplicaId): ReplicaId {
+  /** The leader, unless it is suspected. Otherwise the next in the list; `replica` itself if all others are away. */
+  insteadOf(replica: ReplicaId): ReplicaId {
+    const { leader } = this.#hints;
+    if (leader !== null && !this.#suspected.has(leader)) return leader;
     const here = this.#replicas.indexOf(replica);
     const others = [...this.#replicas.slice(here + 1), ...this.#replicas.slice(0, here)];
     return this.#best(others)[0] ?? replica;

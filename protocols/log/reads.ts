@@ -3,7 +3,7 @@
  * answers from its own state once it has applied that entry. The leader does the same with its own queries.
  */
 import type { ClientQuery, Refusal } from '../contract/client.ts';
-import type { ReplicaId } from '../contract/ids.ts';
+import { type MemberId, ownerOf, type ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import type { ReadIndex, ReadIndexResponse } from './messages.ts';
 import {
@@ -27,14 +27,27 @@ export function onQueries(core: Core, queries: readonly ClientQuery[]): void {
     all.delete(key);
     all.set(key, waiting);
   }
-  const displaced: ClientQuery[] = [];
-  for (const [key, { query }] of all) {
-    if (all.size <= limits.queriesWaitingMax) break;
-    all.delete(key);
-    displaced.push(query);
-  }
-  refuseQueries(core, displaced, 'overloaded');
+  if (all.size > limits.queriesWaitingMax) refuseQueries(core, displace(all), 'overloaded');
   askLeader(core, arrived);
+}
+
+/** K11: too many queries wait, so the members that have the most lose their oldest. Returns those. */
+function displace(all: Map<string, WaitingQuery>): ClientQuery[] {
+  const shares = new Map<MemberId, string[]>();
+  for (const [key, { query }] of all) {
+    const member = ownerOf(query.client);
+    const share = shares.get(member) ?? [];
+    share.push(key);
+    shares.set(member, share);
+  }
+  const displaced: ClientQuery[] = [];
+  while (all.size > limits.queriesWaitingMax) {
+    const largest = [...shares.values()].reduce((a, b) => (b.length > a.length ? b : a));
+    const key = largest.shift() as string;
+    displaced.push(queryOf(all.get(key) as WaitingQuery));
+    all.delete(key);
+  }
+  return displaced;
 }
 
 /** R41: the leader has changed, so the questions to the former one get no answer. */
@@ -130,9 +143,10 @@ export function onReadIndex(core: Core, from: ReplicaId, { context, read }: Read
   effects.push({ type: 'send', to: [from], message });
 }
 
-/** Notes that a read index is owed. `false` if too many are owed already. */
+/** Notes that a read index is owed. K11: `false` if the asker already holds as many places as are left free. */
 function owe(leader: Leading, asked: Pick<OwedReadIndex, 'to' | 'context' | 'read'>): boolean {
-  if (leader.owed.length >= limits.readIndicesOwedMax) return false;
+  const free = limits.readIndicesOwedMax - leader.owed.length;
+  if (leader.owed.filter(({ to }) => to === asked.to).length >= free) return false;
   leader.owed.push({ ...asked, index: null, after: leader.round });
   return true;
 }

@@ -159,6 +159,11 @@ const events = {
     { from: replica, matchIndex: number },
     '{who} ignores {from}, who acknowledges entries that were never sent',
   ),
+  entriesLost: event(
+    'warning',
+    { from: replica, matchIndex: number },
+    '{who} sees that {from} has lost entries, which it had acknowledged up to entry {matchIndex}, and sends them again',
+  ),
   operationRefused: event(
     'plain',
     {

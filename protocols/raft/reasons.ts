@@ -59,6 +59,10 @@ export const reasons: Reasons<RaftNote> = {
   },
   appendRuledOut: ruledOut,
   acknowledgementIgnored: ruledOut,
+  entriesLost: {
+    lesson: ruledOut.lesson,
+    text: 'Raft assumes that a replica keeps what it has acknowledged, even in a crash. This one did not. The leader repairs its log, but until then a committed entry may be on too few disks.',
+  },
   snapshotRefused: ruledOut,
   'snapshotRefused stale-term': oldTerm,
   strangerIgnored: {

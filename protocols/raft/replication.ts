@@ -1,10 +1,13 @@
 /** Log replication: a leader sends entries, followers store them, and all apply committed entries (§5.3, §5.4.2). */
 import type { ReplicaId } from '../contract/ids.ts';
+import { limits } from '../contract/limits.ts';
+import { periodOf } from '../kit/answers.ts';
 import { replaceFrom } from '../log/durable.ts';
 import { applyCommitted } from '../log/execution.ts';
 import {
   appendTo,
   entriesFrom,
+  entryBytes,
   lastIndexOf,
   type LogEntry,
   type LogPosition,
@@ -29,9 +32,11 @@ import {
   hasRoom,
   initialProgress,
   type Leader,
+  mayRepeat,
   type Progress,
   type Raft,
   recordMatch,
+  recordNext,
   recordSent,
   refuseStale,
   startProbe,
@@ -99,6 +104,11 @@ export function appendAsLeader(raft: Raft, leader: Leader, entries: readonly Log
 export function onHeartbeatTimeout(raft: Raft): void {
   const leader = raft.state.role;
   if (leader.name !== 'leader') return;
+  const { timing } = raft.context;
+  const refill = (limits.repeatedBytesAnsweredMax * timing.heartbeatTicks) / periodOf(timing);
+  for (const { given } of leader.progress.values()) {
+    given.repeatedBytes = Math.max(0, given.repeatedBytes - Math.ceil(refill));
+  }
   beginRound(raft, leader);
   armHeartbeat(raft);
 }
@@ -142,31 +152,43 @@ export function onAppendEntriesResponse(
   }
   leader.recentActive.add(from);
   progress.round = rules.roundAfter(progress.round, response, leader.round);
+  if (!response.success) return onRefusal(raft, leader, from, response);
   const { transfer } = progress;
-  if (!response.success) {
-    if (transfer) return onRefusalDuringTransfer(raft, from, progress, response);
-    const nextIndex = rules.nextIndexAfterReject(state.log, progress, response);
-    if (nextIndex === null) return;
-    startProbe(progress, nextIndex);
-    sendEntries(raft, leader, [from]);
-    return;
-  }
   const { matchIndex } = response;
   const isGone = rules.isCompacted(state.log, matchIndex + 1);
   if (transfer && (!isGone || matchIndex >= transfer.snapshot.lastIncludedIndex)) {
     startProbe(progress, rules.matchIndexAfter(progress.matchIndex, matchIndex) + 1);
   }
-  recordMatch(
-    progress,
-    rules.matchIndexAfter(progress.matchIndex, matchIndex),
-    rules.nextIndexAfter(progress.nextIndex, matchIndex),
-  );
+  recordMatch(progress, rules.matchIndexAfter(progress.matchIndex, matchIndex), leader.round);
+  recordNext(progress, rules.nextIndexAfter(progress.nextIndex, matchIndex));
   const committed = advanceCommitIndex(raft, leader);
   const answered = from === state.self ? [] : [from];
   sendEntries(raft, leader, answered);
   if (state.commitIndex < lastIndexOf(state.log)) return;
   const told = committed ? followersOf(leader, state.self) : answered;
   if (told.some((id) => lacksNews(raft, leader, id))) armCommitNews(raft);
+}
+
+/** R16: probes further back. R42: a follower that has lost entries begins again, but they stay committed. */
+function onRefusal(
+  raft: Raft,
+  leader: Leader,
+  from: ReplicaId,
+  refusal: Extract<AppendEntriesResponse, { success: false }>,
+): void {
+  const { state, rules, effects } = raft;
+  const progress = leader.progress.get(from) as Progress;
+  if (rules.hasLostEntries(progress, refusal, leader.round)) {
+    const { matchIndex } = progress;
+    effects.push({ type: 'note', note: { note: 'entriesLost', from, matchIndex } });
+    progress.matchIndex = 0;
+    startProbe(progress, refusal.prevLogIndex + 1);
+  }
+  if (progress.transfer) return onRefusalDuringTransfer(raft, from, progress, refusal);
+  const nextIndex = rules.nextIndexAfterReject(state.log, progress, refusal);
+  if (nextIndex === null) return;
+  startProbe(progress, nextIndex);
+  sendEntries(raft, leader, [from]);
 }
 
 /** §7: the follower says how much of a snapshot it holds. Once it has all of it, entries follow. */
@@ -185,7 +207,8 @@ export function onInstallSnapshotResponse(
   leader.recentActive.add(from);
   progress.heardRound = leader.round;
   if (installed) {
-    progress.matchIndex = rules.matchIndexAfter(progress.matchIndex, lastIncludedIndex);
+    const matchIndex = rules.matchIndexAfter(progress.matchIndex, lastIncludedIndex);
+    recordMatch(progress, matchIndex, leader.round);
     progress.nextIndex = rules.nextIndexAfter(progress.nextIndex, lastIncludedIndex);
   }
   recordPiece(raft, from, progress, response);
@@ -214,7 +237,7 @@ function advanceCommitIndex(raft: Raft, leader: Leader): boolean {
 
 // What a leader sends its followers: entries, news of commits, heartbeats (§5.2, §5.3).
 
-/** Sends each of `targets` the entries it lacks, or the snapshot, as far as its window has room (R21). */
+/** Sends each of `targets` the entries it lacks, or the snapshot, as far as window (R21) and quota (K11) allow. */
 function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]): void {
   const { state, rules } = raft;
   const lastIndex = lastIndexOf(state.log);
@@ -224,16 +247,21 @@ function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]):
     if (!progress) continue;
     if (rules.isCompacted(state.log, progress.nextIndex) && hasRoom(progress)) {
       needSnapshot(raft, target, progress);
-      if (progress.transfer) sendPieces(raft, target, progress.transfer);
+      sendPieces(raft, target, progress);
     }
     let { nextIndex } = progress;
+    const { given } = progress;
     while (nextIndex <= lastIndex && hasRoom(progress)) {
+      const isRepeated = nextIndex <= given.entry;
+      if (isRepeated && !mayRepeat(progress)) break;
       const message = post(raft, outbox, target, {
         nextIndex,
         entries: postedAt(outbox, nextIndex)?.message.entries ?? entriesFrom(state.log, nextIndex),
         leaderCommit: state.commitIndex,
       });
       nextIndex += message.entries.length;
+      if (isRepeated) for (const entry of message.entries) given.repeatedBytes += entryBytes(entry);
+      given.entry = Math.max(given.entry, nextIndex - 1);
       recordSent(progress, nextIndex - 1);
       progress.commitSent = state.commitIndex;
     }

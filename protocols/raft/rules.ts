@@ -219,7 +219,7 @@ export function mayCountAcknowledgement(
   return !response.success || response.matchIndex <= lastIndexOf(leader.log);
 }
 
-/** R15: answers may arrive out of order, so the match index never decreases. */
+/** R15: answers may arrive out of order, so an acknowledgement never lowers the match index. */
 export function matchIndexAfter(matchIndex: number, acknowledged: number): number {
   return Math.max(matchIndex, acknowledged);
 }
@@ -227,6 +227,18 @@ export function matchIndexAfter(matchIndex: number, acknowledged: number): numbe
 /** R15: `nextIndex > matchIndex`. */
 export function nextIndexAfter(nextIndex: number, acknowledged: number): number {
   return Math.max(nextIndex, acknowledged + 1);
+}
+
+/**
+ * R42: the follower lacks an entry that it has acknowledged, so its disk broke a promise. Only the refusal of a round
+ * that began after the last acknowledgement proves this: any other may be older than the acknowledgement.
+ */
+export function hasLostEntries(
+  { matchIndex, matchRound }: Progress,
+  { prevLogIndex, round }: Refusal,
+  begun: number,
+): boolean {
+  return prevLogIndex > 0 && prevLogIndex <= matchIndex && round > matchRound && round <= begun;
 }
 
 /**

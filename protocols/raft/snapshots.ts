@@ -1,6 +1,7 @@
 /** A leader sends its snapshot to followers that lack the entries it replaced (§7; dissertation, chapter 5). */
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
+import { bytesOfText } from '../kit/batches.ts';
 import { sliceOf } from '../kit/slices.ts';
 import { applyCommitted } from '../log/execution.ts';
 import { type Configuration, type LogPosition, termAt } from '../log/log.ts';
@@ -16,12 +17,12 @@ import {
   follow,
   followersOf,
   followTerm,
+  mayRepeat,
   type Progress,
   type Raft,
   refuseStale,
   startProbe,
   startSnapshot,
-  type Transfer,
 } from './state.ts';
 
 /** A snapshot that has arrived in part, in order. */
@@ -67,15 +68,24 @@ export function needSnapshot({ state, effects }: Raft, to: ReplicaId, progress: 
   effects.push({ type: 'note', note: { note: 'snapshotNeeded', to, lastIncludedIndex } });
 }
 
-/** Sends as many pieces as the window has room for (R21). */
-export function sendPieces({ state, effects }: Raft, to: ReplicaId, transfer: Transfer): void {
+/** Sends as many pieces as window (R21) and quota (K11) allow. */
+export function sendPieces({ state, effects }: Raft, to: ReplicaId, progress: Progress): void {
+  const { transfer, given } = progress;
+  if (!transfer) return;
   const { snapshot } = transfer;
   const { lastIncludedIndex, lastIncludedTerm, configuration, data } = snapshot;
   const windowEnd = transfer.held + limits.chunksInFlightMax * limits.chunkCharactersMax;
   while (transfer.sent < data.length && transfer.sent < windowEnd) {
     const offset = transfer.sent;
     const piece = sliceOf(data, offset, limits.chunkCharactersMax);
+    const isRepeated = lastIncludedIndex === given.snapshot && offset < given.offset;
+    if (isRepeated && !mayRepeat(progress)) return;
     transfer.sent += piece.length;
+    if (isRepeated) given.repeatedBytes += bytesOfText([piece]);
+    else {
+      given.snapshot = lastIncludedIndex;
+      given.offset = transfer.sent;
+    }
     if (state.role.name === 'leader') transfer.sentRound = state.role.round;
     const message: InstallSnapshot = {
       type: 'InstallSnapshot',
@@ -112,7 +122,7 @@ export function onRefusalDuringTransfer(
   if (transfer.sent > 0 && (isOld || ++transfer.stalled < stalledMax)) return;
   transfer.stalled = 0;
   transfer.sent = transfer.held;
-  sendPieces(raft, from, transfer);
+  sendPieces(raft, from, progress);
 }
 
 /** The follower says how much it holds. Once it has all of it, the leader probes from the entry after the snapshot. */
@@ -129,7 +139,7 @@ export function recordPiece(
   if (offset > transfer.held) transfer.stalled = 0;
   transfer.held = offset;
   transfer.sent = Math.max(transfer.sent, offset);
-  sendPieces(raft, from, transfer);
+  sendPieces(raft, from, progress);
 }
 
 // The follower's half of InstallSnapshot (§7, dissertation §5.1).

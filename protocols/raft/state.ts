@@ -135,10 +135,22 @@ export interface Transfer {
   stalled: number;
 }
 
+/** K11: a follower gets each entry and each piece once as fast as it answers, and again only within a quota. */
+interface Given {
+  /** The highest entry, the newest snapshot, and how far into that. They never fall. */
+  entry: number;
+  snapshot: number;
+  offset: number;
+  /** Bytes that it was sent again. Each heartbeat takes some off. */
+  repeatedBytes: number;
+}
+
 export interface Progress {
   mode: 'probe' | 'replicate' | 'snapshot';
-  /** Up to this index the follower's log is known to be equal and durable. Never decreases within a term. */
+  /** Up to this index the follower's log is known to be equal and durable. Only R42 lowers it within a term. */
   matchIndex: number;
+  /** `Leader.round` when `matchIndex` last rose. */
+  matchRound: number;
   /** The next index to send; `nextIndex > matchIndex`. */
   nextIndex: number;
   /** Last index of each append with entries in flight, oldest first; at most `limits.appendsInFlightMax`. */
@@ -151,6 +163,7 @@ export interface Progress {
   transfer: Transfer | null;
   /** The latest round that the follower answered; never decreases within a term (R36). */
   round: number;
+  readonly given: Given;
 }
 
 /** A new leader assumes that every log equals its own (Fig. 2). */
@@ -158,12 +171,14 @@ export function initialProgress(lastIndex: number, round = 0): Progress {
   return {
     mode: 'probe',
     matchIndex: 0,
+    matchRound: 0,
     nextIndex: lastIndex + 1,
     inFlight: [],
     commitSent: 0,
     heardRound: round,
     transfer: null,
     round: 0,
+    given: { entry: 0, snapshot: 0, offset: 0, repeatedBytes: 0 },
   };
 }
 
@@ -173,15 +188,26 @@ export function hasRoom({ mode, inFlight }: Progress): boolean {
   return inFlight.length < (mode === 'probe' ? 1 : limits.appendsInFlightMax);
 }
 
+/** K11: whether the follower may be sent something that it was sent before. */
+export function mayRepeat({ given }: Progress): boolean {
+  return given.repeatedBytes < limits.repeatedBytesAnsweredMax;
+}
+
 /** Entries up to `last` were sent. A probe does not move `nextIndex`, because it tests that very index. */
 export function recordSent(progress: Progress, last: number): void {
   progress.inFlight.push(last);
   if (progress.mode === 'replicate') progress.nextIndex = last + 1;
 }
 
-/** Stores the indices computed by R15, drops acknowledged appends, and ends a probe that found a match. */
-export function recordMatch(progress: Progress, matchIndex: number, nextIndex: number): void {
+/** Stores the match index computed by R15 in the leader's `round`. */
+export function recordMatch(progress: Progress, matchIndex: number, round: number): void {
+  if (matchIndex > progress.matchIndex) progress.matchRound = round;
   progress.matchIndex = matchIndex;
+}
+
+/** Stores the next index computed by R15, drops acknowledged appends, and ends a probe that found a match. */
+export function recordNext(progress: Progress, nextIndex: number): void {
+  const { matchIndex } = progress;
   if (progress.mode === 'probe' && matchIndex >= progress.nextIndex - 1) {
     progress.mode = 'replicate';
     progress.inFlight.length = 0;

@@ -125,8 +125,8 @@ const attacks: readonly Attack[] = [
       leads(1),
       cut(1_000, [2], [0, 1]),
       ...requests(10),
-      turn(0, 'G10', {}, 1_590),
       crash(1_600, 1),
+      turn(0, 'G10', {}, 1_600),
       mend(1_601, [2], [0]),
     ]),
   },
@@ -157,6 +157,14 @@ describe('one liar is enough', () => {
     const honest = attack.steps.filter(({ type }) => type !== 'turn');
     expect(run({ ...attack, steps: honest }).violation).toBeNull();
   });
+});
+
+test('[R42, I10] the match index of a liar that has lost entries may fall', () => {
+  const lost = [crash(2_000, 0), { type: 'restart', at: 2_010, machine: 0 } as const];
+  const steps = inTime([leads(1), turn(0, 'RB3', {}, 900), ...requests(5), ...lost]);
+  // With five, the honest followers are a majority of disks.
+  const slow = { type: 'slow', at: 0, machine: 0, ticks: 10 } as const;
+  expect(play([slow, ...steps], 3_000, five).violation).toBeNull();
 });
 
 describe('harmless lies', () => {

@@ -372,6 +372,8 @@ export const bugs: readonly RaftBug[] = [
         const hint = { index: 0, term: 0 };
         return { type: 'AppendEntriesResponse', success: false, term, prevLogIndex, hint, round };
       },
+      // R42 is younger than this mistake, and would raise an alarm before the read is stale.
+      hasLostEntries: () => false,
     },
     [oldRound],
   ),

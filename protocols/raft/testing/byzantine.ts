@@ -187,7 +187,7 @@ const storesNothing: Kind = {
   id: 'RB3',
   title: 'Say “I stored it”, and store nothing',
   forecast: () =>
-    'Leaders count entries that it never stored: committed entries may be on too few disks.',
+    'Committed entries may be on too few disks. A crash loses its log. A leader that still has the entries notices that, and sends them again.',
   convictedBy: [],
   begin: () => (event, step) => step(event).filter(({ type }) => type !== 'persist'),
 };

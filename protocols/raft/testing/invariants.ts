@@ -71,6 +71,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   check(state: Readonly<RaftState>, effects: readonly RaftEffect[]): readonly Violation[] {
     const life = this.#lives.of(state);
     const { role } = state;
+    if (role.name === 'leader') this.#checkLosses(life, effects);
     life.local.check(state, this.#found.list);
     if (role.name === 'leader') this.#checkLeader(life, role);
     this.#checkEntries(state, life.local.changed);
@@ -110,6 +111,17 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   checkSent(self: ReplicaId, effect: RaftEffect): readonly Violation[] {
     this.#disks.released(self, effect, this.#found.list);
     return this.#found.take();
+  }
+
+  /** I10: a match index falls only if the leader reports a loss (R42), and only a liar loses entries. */
+  #checkLosses({ state, local }: Life, effects: readonly RaftEffect[]): void {
+    for (const effect of effects) {
+      if (effect.type !== 'note' || effect.note.note !== 'entriesLost') continue;
+      const { from } = effect.note;
+      local.forgetMatch(from);
+      if (this.#liars.has(from)) continue;
+      this.#found.fail('I10', `${state.self} saw that the honest ${from} has lost entries`);
+    }
   }
 
   /** I1, I4, I8, I9, I11. */
@@ -343,6 +355,10 @@ class LocalInvariants {
     this.#lastIndex = lastIndexOf(state.log);
     this.#snapshotIndex = state.snapshot?.lastIncludedIndex ?? 0;
     this.#ledTerm = state.role.name === 'leader' ? state.currentTerm : null;
+  }
+
+  forgetMatch(follower: ReplicaId): void {
+    this.#matchIndex.delete(follower);
   }
 
   /** I10 and I14, and I12 within one term. */

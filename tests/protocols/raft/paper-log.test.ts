@@ -183,12 +183,9 @@ describe('§8 clients', () => {
   test('[§8] a serial number that was executed is answered from memory', () => {
     const bench = leading();
     const again = { type: 'request', requests: [request(1)] } as const;
-    const replies = [0, 1].map((turn) => {
-      bench.loopback(bench.step(again));
-      const effects = bench.receive(ben, acknowledge(1, 2 + turn));
-      return effects.filter(({ type }) => type === 'reply');
-    });
-    expect(replies[0]).toHaveLength(1);
-    expect(replies[1]).toEqual(replies[0]);
+    bench.loopback(bench.step(again));
+    const replies = bench.receive(ben, acknowledge(1, 2)).filter(({ type }) => type === 'reply');
+    expect(replies).toHaveLength(1);
+    expect(bench.step(again)).toEqual(replies);
   });
 });

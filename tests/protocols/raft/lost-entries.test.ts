@@ -1,0 +1,71 @@
+/** A follower lacks entries that it has acknowledged (R42). */
+import { expect, test } from 'vitest';
+import { quietWorld } from '#protocols/checking/schedule.ts';
+import { raftHarness } from '#protocols/raft/testing/index.ts';
+import { Simulation } from '#lib/simulator/simulation.ts';
+import { acknowledge, appendTo, notesOf, progressOf, refuse } from '../fixtures/bench.ts';
+import { injectInto, runUntil } from '../fixtures/driving.ts';
+import { put, r } from '../fixtures/ids.ts';
+import { leading } from '../fixtures/reading.ts';
+
+const ben = r(1);
+
+test('[R42] the refusal of a later round proves the loss: the leader begins again, and its commit index stays', () => {
+  const bench = leading();
+  bench.timeout('heartbeat');
+  const effects = bench.receive(ben, refuse(1, 2, [0, 0], 1));
+  expect(notesOf(effects)).toEqual([{ note: 'entriesLost', from: ben, matchIndex: 2 }]);
+  expect(appendTo(effects, ben)).toMatchObject({ prevLogIndex: 0, entries: { length: 2 } });
+  expect(progressOf(bench, ben)).toMatchObject({ matchIndex: 0, mode: 'probe' });
+  expect(bench.state.commitIndex).toBe(2);
+});
+
+test.each([
+  ['of the round in which it acknowledged', refuse(1, 3, [0, 0], 1)],
+  ['of a round that has not begun', refuse(1, 3, [0, 0], 3)],
+  ['of an entry that it never acknowledged', refuse(1, 4, [3, 1], 2)],
+  ['of the empty log', refuse(1, 0, [0, 0], 2)],
+  ['of an older term', refuse(0, 3, [0, 0], 2)],
+])('[R42] a refusal %s proves no loss', (_what, refusal) => {
+  const bench = leading();
+  bench.request(2);
+  bench.timeout('heartbeat');
+  bench.receive(ben, acknowledge(1, 3));
+  bench.timeout('heartbeat');
+  expect(notesOf(bench.receive(ben, refusal))).toEqual([]);
+  expect(progressOf(bench, ben).matchIndex).toBe(3);
+});
+
+test('[R42] an acknowledgement that is repeated late does not hide the loss', () => {
+  const bench = leading();
+  bench.timeout('heartbeat');
+  bench.receive(ben, acknowledge(1, 2));
+  expect(notesOf(bench.receive(ben, refuse(1, 2, [1, 1], 1)))).toHaveLength(1);
+  expect(progressOf(bench, ben).nextIndex).toBe(2);
+});
+
+test.each([
+  ['entries', { every: 0, kept: 0 }],
+  ['a snapshot', { every: 2, kept: 0 }],
+])('[R42, RB3] after a crash the liar gets %s, and the room survives one more', (_, snapshots) => {
+  const world = { ...quietWorld, clients: 3, snapshots };
+  const simulation = new Simulation({ harness: raftHarness, world, checkers: 'off' });
+  const { clients, queue } = simulation;
+  simulation.start();
+  runUntil(simulation, 1_000);
+  const leader = simulation.leader();
+  const [liar, other] = [(leader + 1) % 3, (leader + 2) % 3];
+  const write = (): void => {
+    clients.ask(leader, put('x', '1'), put('x', '2'), put('x', '3'));
+    runUntil(simulation, queue.now + 200);
+  };
+  const behaviour = { what: 'RB3', to: null, with: [], when: null };
+  injectInto(simulation, { type: 'turn', machine: liar, behaviour });
+  write();
+  injectInto(simulation, { type: 'crash', machine: liar, write: 'kept' });
+  injectInto(simulation, { type: 'restart', machine: liar });
+  injectInto(simulation, { type: 'crash', machine: other, write: 'kept' });
+  write();
+  expect(clients.unanswered()).toBe(0);
+  expect(simulation.summary(liar)).toMatchObject({ term: 1, commitIndex: 7 });
+});

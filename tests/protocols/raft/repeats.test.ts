@@ -1,0 +1,92 @@
+/** K11: small refusals of a follower do not draw the same entries or pieces without limit. */
+import { describe, expect, test } from 'vitest';
+import { limits } from '#protocols/contract/limits.ts';
+import { compacting } from '#protocols/log/testing.ts';
+import * as rules from '#protocols/raft/rules.ts';
+import type { RaftEffect } from '#protocols/raft/state.ts';
+import { acknowledge, Bench, refuse, sentTo } from '../fixtures/bench.ts';
+import { put, r, request } from '../fixtures/ids.ts';
+
+const [ben, eva] = [r(1), r(2)];
+const text = 'x'.repeat(16_000);
+/** The quota counts 6 bytes for each character. */
+const quota = limits.repeatedBytesAnsweredMax / 6;
+
+function charactersTo(effects: readonly RaftEffect[]): number {
+  const sizes = sentTo(effects, ben).map((message) => {
+    if (message.type === 'InstallSnapshot') return message.data.length;
+    return message.type === 'AppendEntries' ? message.entries.length * text.length : 0;
+  });
+  return sizes.reduce((sum, size) => sum + size, 0);
+}
+
+/** Eva has acknowledged the no-op and 30 long texts, and Ben nothing. */
+function withTexts(snapshotEvery: number): Bench {
+  const bench = new Bench({ rules: compacting(rules, { every: snapshotEvery, kept: 0 }) });
+  bench.lead();
+  const requests = Array.from({ length: 30 }, (_, i) => request(i + 1, put(`k${i}`, text)));
+  bench.loopback(bench.step({ type: 'request', requests }));
+  // Ben is silent for so long that the leader keeps no entries for it.
+  for (let i = 0; i < 20; i++) bench.timeout('heartbeat');
+  bench.receive(eva, acknowledge(1, 31));
+  return bench;
+}
+
+const oneMore = { type: 'request', requests: [request(31)] } as const;
+
+const cases = {
+  entries: {
+    snapshotEvery: 0,
+    provoke: (bench: Bench) => [
+      ...bench.receive(ben, acknowledge(1, 1)),
+      ...bench.receive(ben, refuse(1, 31, [1, 1])),
+    ],
+  },
+  pieces: {
+    snapshotEvery: 31,
+    provoke(bench: Bench) {
+      bench.receive(ben, acknowledge(1, 0));
+      return bench.receive(ben, refuse(1, 31, [0, 0], limits.integerMax));
+    },
+  },
+};
+
+describe.each(Object.entries(cases))('%s', (_name, { snapshotEvery, provoke }) => {
+  const drawn = (bench: Bench): number =>
+    charactersTo(Array.from({ length: 100 }, () => provoke(bench)).flat());
+
+  test('[K11] once the quota is used up, refusals draw nothing', () => {
+    const bench = withTexts(snapshotEvery);
+    expect(drawn(bench)).toBeGreaterThan(quota * 0.8);
+    expect(drawn(bench)).toBe(0);
+  });
+
+  test('[K11] heartbeats give back one quota in half an election timeout, and no more', () => {
+    const bench = withTexts(snapshotEvery);
+    drawn(bench);
+    let sum = 0;
+    for (let beat = 0; beat < 30; beat++) {
+      bench.timeout('heartbeat');
+      sum += drawn(bench);
+    }
+    expect(sum / quota).toBeGreaterThan(9);
+    expect(sum / quota).toBeLessThan(11);
+  });
+
+  test('[K11] the quota holds nothing back that the follower has never been sent', () => {
+    const bench = withTexts(snapshotEvery);
+    drawn(bench);
+    const held = limits.chunksInFlightMax * limits.chunkCharactersMax;
+    const next =
+      snapshotEvery === 0
+        ? [...bench.receive(ben, acknowledge(1, 31)), ...bench.step(oneMore)]
+        : bench.receive(ben, {
+            type: 'InstallSnapshotResponse',
+            term: 1,
+            lastIncludedIndex: 31,
+            offset: held,
+            installed: false,
+          });
+    expect(charactersTo(next)).toBeGreaterThan(0);
+  });
+});

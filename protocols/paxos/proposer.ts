@@ -218,7 +218,9 @@ export function onPollTimeout(paxos: Paxos): void {
   const others = othersOf(state);
   const next = others[state.polls++ % others.length];
   armTimeout(paxos, timers.poll);
-  if (next && !state.running.has(timers.fetch)) fetchFrom(paxos, next);
+  // Another replica's snapshot would displace the one that is arriving. Any other Fetch may be going over a cut link.
+  const isLoading = state.incoming !== null && state.running.has(timers.fetch);
+  if (next && !isLoading) fetchFrom(paxos, next);
   if (!state.accepted.has(state.decidedUpTo + 1)) state.idleSince = state.polls;
   const isDue = state.polls - state.idleSince >= pollsBeforeAsking;
   if (isDue && !state.running.has(timers.retry)) prepare(paxos);

@@ -6,7 +6,14 @@ import type { TendermintMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import * as honest from '../rules.ts';
 import { stepOf, type TendermintState } from '../state.ts';
-import { falseProof, farRounds, lateBatch, lockOpens, oldProof } from './schedules.ts';
+import {
+  falseProof,
+  farRounds,
+  lateBatch,
+  lateDecision,
+  lockOpens,
+  oldProof,
+} from './schedules.ts';
 
 type TendermintBug = Bug<TendermintMessage, TendermintState, TendermintNote>;
 type Description = readonly [name: string, seenIn: string, title: string];
@@ -119,6 +126,7 @@ export const bugs: readonly TendermintBug[] = [
       mayDecide: (precommits, height) =>
         precommits[0]?.body.round === height.round && honest.mayDecide(precommits, height),
     },
+    lateDecision,
   ),
   stalling(['past-votes-dropped', 'TM16, TMS8', 'Votes of past rounds are dropped.'], {
     keepsRound: (round, height) => round >= height.round && honest.keepsRound(round, height),

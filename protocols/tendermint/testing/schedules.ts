@@ -116,6 +116,13 @@ export const lateBatch = byHand('[TMS7] a proof arrives without its batch', [
   deliverAll,
 ]);
 
+export const lateDecision = byHand('[TMS8] the batch of a decision arrives one round late', [
+  write(S1, 'pizza'),
+  [{ type: 'hold', from: S1, to: S4, nth: 0 }, deliverAll],
+  ring('precommit', S4),
+  deliver(S1, S4),
+]);
+
 export const falseProof = byHand('[TMS10] a proposer claims a proof that it lacks', [
   [lies(S1, 'TL9'), write(S1, 'pizza')],
   deliverAll,

@@ -1,4 +1,5 @@
 /** How a Paxos replica fetches decisions and snapshots, and how it answers such questions. */
+import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/contract/limits.ts';
 import { profiles } from '#protocols/contract/timing.ts';
@@ -93,6 +94,22 @@ describe('a replica that lacks decisions', () => {
     expect([accepted.keys(), [...promises.keys()], known.keys()]).toEqual([[4], [4], [3]]);
   });
 
+  test('polls the others although a question is on its way, but not while a snapshot arrives', () => {
+    const seat = new Seat(paxos);
+    seat.hear(2, knows(3));
+    expect(seat.ring(timers.poll).names).toEqual(['Fetch']);
+    seat.hear(2, pieces().first);
+    expect(seat.ring(timers.poll).names).toEqual([]);
+    seat.ring(timers.fetch);
+    expect(seat.ring(timers.poll).names).toEqual(['Fetch']);
+  });
+
+  test('[K7] takes no snapshot whose numbers leave no room to count on', () => {
+    const { to, ...whole } = pieces().whole;
+    const fits = (index: number) => v.is(paxos.message, { ...whole, index });
+    expect([to, fits(limits.integerMax / 2), fits(limits.integerMax)]).toEqual([[0], true, false]);
+  });
+
   test('[FP9] offers its value again above a snapshot', () => {
     const seat = following(fastPaxos);
     seat.write();
@@ -123,6 +140,8 @@ describe('a replica that is asked', () => {
   });
 
   test('sends as many as fit a message', () => {
+    const tooLarge = { taker: 2, requests: longRequests(11, 2) };
+    expect(slotsIn(knowing([tooLarge, X]), 1)).toEqual([1]);
     expect(slotsIn(knowing([X, large, large]), 1)).toEqual([1, 2]);
     expect(slotsIn(knowing(Array(limits.slotsUndecidedMax + 1).fill(noop)), 1)).toHaveLength(
       limits.slotsUndecidedMax,

@@ -245,6 +245,14 @@ describe('the coordinator', () => {
     expect(seat.ring(timers.checkQuorum).notes).toEqual([]);
   });
 
+  test('[FP8] a slot that collides and then takes too long has failed once', () => {
+    const seat = coordinator(['uncoordinated']);
+    votes(seat, [X, Y, OWN]);
+    votes(seat, [X, X], 1, 1);
+    const { notes, of } = overdue(seat);
+    expect([notes, of('Accept').at(-1)]).toMatchObject([[], { values: [X] }]);
+  });
+
   test('[FP8] two slots that wait for slow acceptors close the fast path too; one slot twice does not', () => {
     const once = coordinator(['uncoordinated']);
     votes(once, [X, X, X]);

@@ -115,6 +115,7 @@ describe('a new leader', () => {
     const piece = (decidedUpTo: number, slot: number) =>
       seat.hear(0, promise(1, [vote(slot, 0, Y)], { decidedUpTo, count: 2 })).of('Accept');
     expect([piece(0, 2), piece(1, 3), piece(0, 2), piece(1, 3)]).toEqual([[], [], [], []]);
+    piece(0, 3);
     expect(piece(1, 2)).toMatchObject([{ slot: 2, values: [Y, Y] }]);
   });
 });

@@ -189,6 +189,12 @@ test('[MP13] [MP14] a deposed leader answers no read by index, but a stale one w
   ]);
 });
 
+test('a replica that is alone elects itself, and decides', () => {
+  const desk = led(1);
+  desk.write(0, 'x');
+  expect(desk.log(0)).toBe('x');
+});
+
 test('[MP15] nothing executes after a stop', () => {
   const desk = led();
   const command = { op: 'stop', successor: 'next' } as const;

@@ -2,10 +2,12 @@
  * One Paxos replica that a test feeds by hand, also with messages that no honest replica sends. It is replica 1 of
  * three, so the ballots 1, 4 and 7 are its own, 2 and 5 are those of replica 2, and 3 and 6 those of replica 0.
  */
+import * as v from 'valibot';
 import type { ClientRequest } from '#protocols/contract/client.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import type { Event, Json } from '#protocols/contract/replica.ts';
-import type { PaxosNote } from '#protocols/paxos/events.ts';
+import { paxosEvents, type PaxosNote } from '#protocols/paxos/events.ts';
+import { messageSchema } from '#protocols/paxos/messages.ts';
 import type { Message, PaxosMessage, Value, Vote } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, type PaxosProtocol } from '#protocols/paxos/protocol.ts';
 import { timers, type PaxosEffect, type PaxosState } from '#protocols/paxos/state.ts';
@@ -107,6 +109,16 @@ export class Seat extends ReplicaBench<PaxosMessage, PaxosState, PaxosNote> {
     super({ n, self: r(1), disk, switches }, (context) => create(context, snapshots));
     this.#protocol = protocol;
     this.#options = options;
+  }
+
+  /** Whatever a test does, the replica's notes and messages must pass their schemas. */
+  override step(event: Event<PaxosMessage>): readonly PaxosEffect[] {
+    const effects = super.step(event);
+    for (const effect of effects) {
+      if (effect.type === 'note') v.assert(paxosEvents.schema, effect.note);
+      if (effect.type === 'send') v.assert(messageSchema, effect.message);
+    }
+    return effects;
   }
 
   restarted(): Seat {

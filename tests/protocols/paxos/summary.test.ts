@@ -4,7 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { clientId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { logTailMax } from '#protocols/contract/summary.ts';
-import { noop, type PaxosMessage } from '#protocols/paxos/messages.ts';
+import { Reader, Writer } from '#protocols/kit/binary.ts';
+import { paxosEvents, type PaxosNote } from '#protocols/paxos/events.ts';
+import { codec, noop, type PaxosMessage } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { deedsMax, timers } from '#protocols/paxos/state.ts';
 import { detailOf, summarize, summarizeMessage, textOf } from '#protocols/paxos/summary.ts';
@@ -180,6 +182,22 @@ describe('messages', () => {
     expect(forms.map(({ counts }) => counts?.sorter().sort(r(0), message)).join(' ')).toBe(kinds);
   });
 
+  test.each(messages)('%# comes back from its binary form as it was', (message) => {
+    const out = new Writer();
+    codec.write(out, message);
+    const hasForm = ['Accept', 'Accepted', 'Commit', 'ForwardRequests'].includes(message.type);
+    if (hasForm) expect(codec.read(new Reader(out.bytes.slice(0, out.length)))).toEqual(message);
+    expect(out.hasFailed).toBe(!hasForm);
+  });
+
+  test('the formulas of the three forms', () => {
+    expect(forms.map(({ counts }) => counts?.formulas.map(({ text }) => text))).toEqual([
+      ['5(n − 1)'],
+      ['3(n − 1)', '2(n − 1)'],
+      ['(n − 1)(n + 1)'],
+    ]);
+  });
+
   test('a Decided belongs to its decision only if an acceptance caused it', () => {
     const sorter = paxos.counts?.sorter();
     const kinds = [accepted(2, 1), prepare(2), null].map((message) => {
@@ -245,9 +263,39 @@ test('the three forms: unsigned, one answer is enough, and only Multi-Paxos read
       readsOutside,
     ]);
   }
+  expect(forms.map(({ form }) => form?.title)).toEqual([
+    'Single-decree',
+    'Multi-Paxos',
+    'Fast Paxos',
+  ]);
   expect(forms.map(({ switches }) => switches.map(({ name }) => name))).toEqual([
     [],
     [],
     ['uncoordinated'],
   ]);
+});
+
+const place = { slot: 4, ballot: 2 };
+
+test.each<[PaxosNote, string]>([
+  [{ note: 'prepared', ...place, wanted: 'x' }, 'election 4 null'],
+  [{ note: 'proposed', ...place, value: 'x' }, 'plain 4 null'],
+  [{ note: 'inherited', ...place, wanted: 'x', value: 'y', acceptedIn: 1 }, 'warning 4 null'],
+  [{ note: 'accepted', ...place }, 'plain 4 null'],
+  [{ note: 'chosen', ...place, value: 'x' }, 'commit 4 null'],
+  [{ note: 'ballotRefused', from: r(0), ballot: 2, promised: 3 }, 'election 2 null'],
+  [{ note: 'ballotLost', ...place, by: 3 }, 'election 4 null'],
+  [{ note: 'slotLost', slot: 4, wanted: 'x', value: 'y' }, 'plain 4 null'],
+  [{ note: 'preVoteStarted', ballot: 2 }, 'election null null'],
+  [{ note: 'electionStarted', ballot: 2 }, 'election null null'],
+  [{ note: 'becameLeader', ballot: 2, kept: 0, gaps: 0 }, 'election null null'],
+  [{ note: 'steppedDown', ballot: 2, reason: 'slept' }, 'election null null'],
+  [{ note: 'collided', ...place, needed: 3 }, 'warning null collided 4 2'],
+  [{ note: 'fastPathClosed', slots: 100, reason: 'too-slow' }, 'warning null null'],
+  [{ note: 'recovered', slot: 4, votes: 0 }, 'fault null null'],
+  [{ note: 'operationRefused', operation: 'toss' }, 'warning null null'],
+])('the event %j has a whole sentence, a tone, a decision and a topic', (note, expected) => {
+  const told = paxosEvents.tell(note, { who: r(1), nameOf: () => 'Ana', waited: '' });
+  expect(`${told?.tone} ${told?.decision} ${told?.topic}`).toBe(expected);
+  expect(told?.text).not.toMatch(/[{}]|undefined/);
 });

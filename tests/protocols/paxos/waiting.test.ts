@@ -118,6 +118,13 @@ describe('[SP10] help', () => {
     expect(seat.state.wanted.size).toBe(kept);
   });
 
+  test('a question about slots that a snapshot has replaced is taken', () => {
+    const seat = new Seat(paxos, { snapshots: { every: 1, kept: 0 } });
+    seat.hear(0, decided(vote(1, 3, X)));
+    seat.hear(2, help(Y));
+    expect(seat.state.wanted.size).toBe(1);
+  });
+
   test('in a fast step a helper offers the older value, unless it has a vote in a lower slot', () => {
     const offered = (prepared: (seat: Seat) => unknown) => {
       const seat = following(fastPaxos);

@@ -1,8 +1,9 @@
 /** Statements of Tendermint for tests, and one replica of four that is fed with them by hand. */
-import type { Json } from '#protocols/contract/replica.ts';
+import * as v from 'valibot';
+import type { Event, Json } from '#protocols/contract/replica.ts';
 import type { Batch } from '#protocols/kit/signed-batch.ts';
 import { digestOf } from '#protocols/slots/messages.ts';
-import type { TendermintNote } from '#protocols/tendermint/events.ts';
+import { tendermintEvents, type TendermintNote } from '#protocols/tendermint/events.ts';
 import type {
   Precommit,
   Prevote,
@@ -112,6 +113,13 @@ export class Bench extends ReplicaBench<TendermintMessage, TendermintState, Tend
   constructor(place = 3, disk?: ReadonlyMap<string, Json>) {
     super({ n: 4, self: r(place), disk }, (context) => createReplica(context));
     this.#place = place;
+  }
+
+  /** Whatever a test does, the replica's notes must pass their schemas. */
+  override step(event: Event<TendermintMessage>): readonly TendermintEffect[] {
+    const effects = super.step(event);
+    for (const note of notesIn(effects)) v.assert(tendermintEvents.schema, note);
+    return effects;
   }
 
   restarted(): Bench {

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { logTailMax } from '#protocols/contract/summary.ts';
 import { shortDigest } from '#protocols/kit/digest.ts';
 import { digestOf } from '#protocols/slots/messages.ts';
+import type { TendermintNote } from '#protocols/tendermint/events.ts';
 import { tendermintAccountability as accountability } from '#protocols/tendermint/evidence.ts';
 import type { TendermintMessage } from '#protocols/tendermint/messages.ts';
 import { tendermint } from '#protocols/tendermint/protocol.ts';
@@ -250,4 +251,26 @@ test('Tendermint signs, needs f + 1 answers, and has no switches, operations or 
     operations: [],
   });
   expect([tendermint.repliesNeeded(7, []), tendermint.reads([])]).toEqual([3, []]);
+});
+
+const place = { height: 4, round: 2 };
+
+test.each<[TendermintNote, string]>([
+  [{ note: 'proposed', ...place, validRound: 1, text: 'x' }, 'plain 4 2'],
+  [{ note: 'proposalRefused', ...place, from: r(0), reason: 'not-proposer' }, 'warning null'],
+  [
+    { note: 'prevotedNil', ...place, proposer: r(0), lockedRound: 1, reason: 'locked' },
+    'warning null',
+  ],
+  [{ note: 'lockOpened', ...place, lockedRound: 0, validRound: 1, text: 'x' }, 'election null'],
+  [{ note: 'locked', ...place, text: 'x' }, 'plain 4 2'],
+  [{ note: 'precommittedNil', ...place, reason: 'no-quorum' }, 'plain null'],
+  [{ note: 'roundBegan', ...place, proposer: r(0), reason: 'undecided' }, 'election null'],
+  [{ note: 'voteIgnored', ...place, from: r(0), kind: 'PRECOMMIT' }, 'warning null'],
+  [{ note: 'signingRefused', ...place, kind: 'PROPOSAL' }, 'warning null'],
+  [{ note: 'recovered', ...place, lockedRound: null }, 'plain null'],
+])('the event %j has a whole sentence, a tone and a decision', (note, expected) => {
+  const told = tendermint.events.tell(note, { who: r(1), nameOf: () => 'Ana', waited: '' });
+  expect(`${told?.tone} ${told?.decision}`).toBe(expected);
+  expect(told?.text).not.toMatch(/[{}]|undefined/);
 });

@@ -102,9 +102,10 @@ export const figureEight = scriptOf(
 export const onlyOwnLogHasIt = scriptOf(
   'of the logs that the new primary compares, only its own has a committed operation',
   {
-    5: [cut([0], [2]), lose('Commit')],
-    10: [write(0, 'pizza')],
-    30: [crash(0), ...suspect(1, 2)],
+    5: [cut([1], [0, 2]), lose('Commit'), handOver(0, 2)],
+    30: [write(2, 'pizza')],
+    50: [crash(2), mend([0], [1]), ...suspect(0)],
+    60: suspect(1),
   },
 );
 

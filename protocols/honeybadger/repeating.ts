@@ -145,8 +145,8 @@ function runningUpTo(last: number, state: BadgerState): Position[] {
 
 /** Whether this replica waits for something from the others. */
 function needsHelp(state: BadgerState): boolean {
-  const { requests, slots, executed } = state;
-  if (requests.size > 0 || slots.has(executed + 1) || slots.has(executed + 2)) return true;
+  const { slots, executed } = state;
+  if (slots.has(executed + 1) || slots.has(executed + 2)) return true;
   if (hasMissed(state, executed + 1) || awaitsCheckpoint(state)) return true;
   return runningUpTo(executed, state).length > 0 || undeliveredUpTo(executed, state).length > 0;
 }

@@ -126,9 +126,10 @@ describe('what a replica hears', () => {
     expect(sent(bench.hear([3], vote('DECIDED', 1, 20)))).toEqual(['AGAIN 20 to 123']);
   });
 
-  test('an answer for an unknown instance changes nothing', () => {
+  test('an answer for an unknown instance, or about no coin, changes nothing', () => {
     const answer = { type: 'coin', body: share(), coin: 1 } as const;
     expect(new Bench().step({ type: 'answer', answer })).toEqual([]);
+    expect(new Bench().step({ type: 'answer', answer: { type: 'flipped', value: 1 } })).toEqual([]);
   });
 });
 
@@ -359,6 +360,15 @@ describe('the summary', () => {
     expect(roundsOf(early)).toMatchObject([{ left: [1], alone: null }]);
   });
 
+  test('after a restart, leaves out the rounds that it has forgotten', () => {
+    const before = new Bench();
+    before.runRound(1, 0);
+    const disk = new Map(before.disk);
+    const record = { said: [vote('BVAL', 1, 1, 2)], isHalted: false };
+    disk.set(agreementKey(1), record);
+    expect(roundsOf(new Bench({ disk }))?.map(({ round }) => round)).toEqual([2]);
+  });
+
   test('keeps the last six rounds, also when the next instance has not begun', () => {
     const bench = new Bench();
     for (let round = 1; round <= 7; round++) bench.runRound(round, 0);
@@ -399,6 +409,16 @@ describe('messages', () => {
     },
   );
 
+  test('each kind has a letter of its own, and a title where it is counted', () => {
+    const { letters = [], says } = commonCoin.terms;
+    const kinds = ['BVAL', 'AUX', 'CONF', 'COIN', 'DECIDED'];
+    expect(letters.map(({ message }) => message)).toEqual(kinds);
+    expect(new Set(letters.map((one) => one.letters).filter(Boolean)).size).toBe(kinds.length);
+    const words = [again(1), from(1, share())].map((one) => says?.(summarizeMessage(one)));
+    expect(words).toEqual(['asks for lost messages', 'gives its share of the coin']);
+    for (const { title } of [...counts.kinds, ...counts.apart]) expect(title).not.toBe('');
+  });
+
   test('evidence knows double votes and false shares, and says statements in words', () => {
     expect(accountability.kinds.map(({ id }) => id)).toEqual(['E2', 'E17']);
     const bodies = [share(2, 3), bothValues, vote('AUX', 1, 2, 3)];
@@ -408,6 +428,13 @@ describe('messages', () => {
       'soup in round 3 of instance 2',
     ]);
   });
+});
+
+test('a roster that is too small is told so', () => {
+  const [one, four] = [1, 4].map((n) => commonCoin.terms.size?.(n, []));
+  expect([one?.figures[0]?.meaning, four?.figures[0]?.meaning]).toEqual(['seat', 'seats']);
+  expect(one?.text).toContain('tolerates no fault');
+  expect(four?.text).toContain('waits for 3 replicas');
 });
 
 test('it needs n − f replicas, f + 1 shares, signatures and dealt keys', () => {
@@ -424,5 +451,10 @@ test('it needs n − f replicas, f + 1 shares, signatures and dealt keys', () =>
     operations: ['propose', 'toss'],
   });
   expect(commonCoin.reads([])).toEqual([]);
+  expect(commonCoin.switches.map(({ name }) => name)).toEqual([
+    'shares-by-hand',
+    'fixed-coins',
+    'without-conf',
+  ]);
   expect(counts.per).toBe('round');
 });

@@ -142,6 +142,8 @@ describe('[HB-3] a missing batch', () => {
     bench.hear(1, val(one, soup));
     expect(messagesIn(bench.hear(3, fetch(soup)), 'VAL')).toEqual([val(one, soup)]);
     expect(sent(bench.hearEach([3, 3, 2], () => fetch(soup)))).toEqual(['VAL 3', 'VAL 2']);
+    bench.hear(2, val(at(1, 2), tea));
+    expect(sent(bench.hear(3, fetch(tea, at(1, 2))))).toEqual(['VAL 3']);
     bench.timeout('answers');
     expect(sent(bench.hear(3, fetch(soup)))).toEqual(['VAL 3']);
   });

@@ -45,6 +45,16 @@ describe('[HB-1] the own batch', () => {
     expect(bench.answer({ type: 'flipped', value: 2 })).toEqual([]);
   });
 
+  test('[K11] has a request of each member, however many another one has sent', () => {
+    const word = signedRequest(1, put('y', 'word'), c(1));
+    const flood = [1, 2, 3, 4, 5, 6].map((seq) => signedRequest(seq));
+    for (const value of [1, 2, 3, 4, 5]) {
+      const bench = new Bench({ ...inClear, requestsPerSlot: 8 });
+      bench.step({ type: 'request', requests: [...flood, word] });
+      expect(proposed(bench.answer({ type: 'flipped', value }))[0]).toContainEqual(word);
+    }
+  });
+
   test('has a limit in bytes', () => {
     const long = [1, 2, 3].map((seq) => signedRequest(seq, put('x', 'v'.repeat(16_384))));
     const setting = settingOf(roster(4), []);

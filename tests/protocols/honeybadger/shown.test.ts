@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/contract/limits.ts';
 import { inParts } from '#protocols/honeybadger/catching-up.ts';
-import { badgerEvents } from '#protocols/honeybadger/events.ts';
+import { badgerEvents, type BadgerNote } from '#protocols/honeybadger/events.ts';
 import { accountability, topicOf } from '#protocols/honeybadger/evidence.ts';
 import type { BadgerMessage, BadgerStatement } from '#protocols/honeybadger/messages.ts';
 import { digestOfPayload, messageSchema } from '#protocols/honeybadger/messages.ts';
@@ -239,6 +239,33 @@ test('events that repeat are told once for each slot, and routine ones belong to
     ['repeatAsked 3', null],
   ]);
   expect(badgerEvents.tell({ note: 'proposed', n: 3, text: null }, scene)).toBeNull();
+});
+
+test.each<[BadgerNote, string, string]>([
+  [
+    { note: 'sharesRefused', n: 3, of: [r(1)], secret: 'coin' },
+    'a coin in slot 3, from Ana',
+    'CC7',
+  ],
+  [{ note: 'recovered', stable: 8, slots: 2 }, 'after slot 8 and its votes in 2 slots', 'HB-13'],
+  [{ note: 'subsetAgreed', n: 3, batches: 3, without: [r(1)] }, 'for slot 3, without', 'HB-6'],
+  [{ note: 'checkpointStable', n: 8 }, 'slot 8', 'HB-11'],
+  [{ note: 'stateInstalled', n: 8, from: r(1) }, 'slot 8', 'HB-11'],
+])('event %# passes the schema, and is told with its fields and its rule', (note, words, rule) => {
+  expect(v.is(badgerEvents.schema, note)).toBe(true);
+  const told = badgerEvents.tell(note, { who: r(0), nameOf: () => 'Ana', waited: '' });
+  expect(told).toMatchObject({ text: expect.stringContaining(words), rule });
+});
+
+test('each kind of message in a slot has letters of its own, and a title where it is counted', () => {
+  const { letters = [], says } = honeyBadger.terms;
+  const kinds = [...counts.kinds.map(({ id }) => id), 'CHECKPOINT'];
+  expect(letters.map(({ message }) => message)).toEqual(kinds);
+  expect(new Set(letters.map((one) => one.letters).filter(Boolean)).size).toBe(kinds.length);
+  for (const message of [val(where, 'aa'), status(), executed]) {
+    expect(says?.(summarizeMessage(message))).toMatch(/\w+ \w+/);
+  }
+  for (const { title } of [...counts.kinds, ...counts.apart]) expect(title).not.toBe('');
 });
 
 test('it needs n − f replicas, f + 1 equal answers, signatures and dealt keys', () => {

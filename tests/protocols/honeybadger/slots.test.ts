@@ -236,6 +236,8 @@ describe('messages equal the formulas', () => {
     expect(sentIn(world)).toEqual(inTotal([messagesPerSlot(n, 1, 0), 2]));
     const totals = counts.formulas.map(({ perDecision }) => sum(Object.values(perDecision(n))));
     expect(totals).toEqual([11, 5].map((factor) => n * (n - 1) * (factor * n + 2)));
+    const texts = [11, 5].map((factor) => `n(n − 1)(${factor}n + 2)`);
+    expect(counts.formulas.map(({ text }) => text)).toEqual(texts);
   });
 
   test('with real coins: 108, 48 for each round of an agreement, 48 and 12; the last one ends in round 3.5', () => {

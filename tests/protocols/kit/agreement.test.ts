@@ -248,7 +248,7 @@ describe('[CC7] the coin', () => {
     expect([new Bench().coin(1, 0), withoutShares().coin(1, 0)]).toEqual([[], []]);
     const bench = new Bench();
     bench.reachCoin(1, [1]);
-    expect(bench.coin(2, 0)).toEqual([]);
+    expect([bench.coin(2, 0), bench.answer({ type: 'flipped', value: 1 })]).toEqual([[], []]);
     bench.hear(others, decided(5, 1));
     expect(bench.coin(1, 0)).toEqual([]);
   });
@@ -304,6 +304,17 @@ describe('[CC9] DECIDED', () => {
       expect(bench.coin(1, 0)).toEqual([bval(2, 1), aux(2, 1), conf(2, 1), share(2)]);
     },
   );
+
+  test.each([
+    [1, undefined],
+    [2, [1]],
+  ])('of round 1 counts in round %i as %j', (number, values) => {
+    const bench = new Bench();
+    bench.hear([3], decided(1, 1));
+    bench.hear([1], bval(number, 0));
+    const { auxes, confs } = bench.agreement.rounds.get(number) ?? {};
+    expect([auxes?.get(r(3)), confs?.get(r(3))]).toEqual([values, values]);
+  });
 
   test('lets a round go on that waits for its signer', () => {
     const bench = new Bench();
@@ -461,6 +472,7 @@ test('its events name the values, and each coin is told once', () => {
   const at = { instance, round: 2 };
   expect(tell({ note: 'valuesFixed', ...at, values: [1] })?.text).toContain('only soup in');
   expect(tell({ note: 'valuesFixed', ...at, values: [0, 1] })?.text).toContain('tea and soup in');
+  expect(tell({ note: 'sharesRefused', ...at, of: [r(1)] })?.text).toContain('from Ana');
   expect(tell({ note: 'coinOpened', ...at, coin: 0 })).toMatchObject({
     text: expect.stringContaining('tea'),
     topic: 'coinOpened 7 2',

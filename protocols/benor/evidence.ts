@@ -2,9 +2,8 @@
  * Evidence in Ben-Or: two different statements where an honest replica makes one. A decision has no certificate, so
  * there are no forks to investigate.
  */
-import { StatementWatch } from '../kit/evidence-watch.ts';
+import { withoutCertificates } from '../kit/evidence-watch.ts';
 import type { Accountability, EvidenceKind } from '../kit/evidence.ts';
-import type { Signed } from '../kit/signed.ts';
 import { statementSchema, type BenOrStatement } from './messages.ts';
 import { instances } from './setting.ts';
 
@@ -27,28 +26,7 @@ const doubleVote: EvidenceKind<BenOrStatement> = {
   },
 };
 
-const rules = {
-  kinds: [doubleVote],
-  statementsIn: (statement: Signed<BenOrStatement>) => [statement],
-  topicOf,
-  isLarge: () => false,
-  rivalsAmong: () => 'none' as const,
-  areRivals: () => false,
-};
-
-const noCertificates = 'a decision of Ben-Or has no certificate';
-
 export const accountability: Accountability<BenOrStatement> = {
-  statement: statementSchema,
-  kinds: rules.kinds,
-  statementsIn: rules.statementsIn,
-  subjectOf: () => null,
+  ...withoutCertificates({ statement: statementSchema, kinds: [doubleVote], topicOf }),
   wordsFor: (body) => `${wordOf(body)} in ${placeOf(body)}`,
-  proposalsIn: () => [],
-  createWatch: (verification) => new StatementWatch(rules, verification),
-  decidedBy: () => null,
-  decisionOf: () => [],
-  certificateProblem: () => noCertificates,
-  conflictOf: () => null,
-  whoLied: () => ({ verdict: 'cannot tell', evidence: [], because: noCertificates }),
 };

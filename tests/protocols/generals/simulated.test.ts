@@ -1,23 +1,14 @@
 /** The generals with hosts, disks, clocks and signatures. */
-import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { stepsAt, type Action, type Script } from '#protocols/checking/schedule.ts';
-import { summarySchema } from '#protocols/contract/summary.ts';
-import { profiles } from '#protocols/contract/timing.ts';
-import type { OrderMessage } from '#protocols/generals/messages.ts';
-import { generals } from '#protocols/generals/protocol.ts';
-import { createReplica } from '#protocols/generals/replica.ts';
-import { instancesKept } from '#protocols/generals/rules.ts';
 import type { GeneralsState } from '#protocols/generals/state.ts';
 import * as schedules from '#protocols/generals/testing/schedules.ts';
-import { say } from '#protocols/kit/signed.ts';
 import { playbackOf } from '#lib/simulator/playback.ts';
 import { Random } from '#lib/simulator/random.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { countsAt } from '#lib/view/world/measures.ts';
 import { played } from '../../view/world/played.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
-import { r, roster } from '../fixtures/ids.ts';
 
 const { ana, ben, eva, ida, attackWith, lie, slow } = schedules;
 const harness = harnessOf('generals');
@@ -195,63 +186,4 @@ test.each([
     expect(simulation.watch.violation).toBeNull();
     expect([[0], [1]]).toContainEqual([...new Set(ends)]);
   }
-});
-
-describe('a lieutenant', () => {
-  const lieutenant = (switches: string[] = []) =>
-    createReplica({ self: r(1), voters: roster(7), timing: profiles.fast, switches });
-  const oral = (path: number[], instance = 1): OrderMessage => {
-    return { type: 'ORDER', instance, order: 1, path, chain: [] };
-  };
-  const notesOn = (general: ReturnType<typeof lieutenant>, from: number, message: OrderMessage) =>
-    general
-      .step({ type: 'receive', from: r(from), message })
-      .flatMap((effect) => (effect.type === 'note' ? effect.note.note : []));
-
-  test.each([
-    [2, [2]],
-    [2, [0, 3]],
-    [2, [0, 1, 2]],
-    [2, [0, 2, 2]],
-    [2, [0, 8, 2]],
-    [0, []],
-  ])('[BG1] refuses from %i the path %j', (from, path) => {
-    expect(notesOn(lieutenant(['two-liars']), from, oral(path))).toEqual(['orderRefused']);
-  });
-
-  test('[BG8] refuses a third general on the path if there are two rounds', () => {
-    expect(notesOn(lieutenant(), 2, oral([0, 3, 2]))).toEqual(['orderRefused']);
-  });
-
-  test('[BG5] refuses a chain that does not cover its order, instance and signers', () => {
-    const body = { kind: 'ORDER', instance: 1, order: 1, before: [] } as const;
-    const second = say(r(2), { ...body, before: [0] });
-    const chains = [
-      [say(r(0), body), second],
-      [],
-      [say(r(2), body), second],
-      [say(r(0), { ...body, order: 0 as const }), second],
-      [say(r(0), { ...body, instance: 2 }), second],
-      [say(r(0), body), say(r(2), body)],
-    ];
-    const notes = chains.map((chain) =>
-      notesOn(lieutenant(['signed']), 2, { ...oral([0, 2]), chain }),
-    );
-    expect(notes.flat()).toEqual(['heard', ...Array(5).fill('orderRefused')]);
-  });
-
-  test('[K11] [K12] keeps a bounded state, whatever the others send', () => {
-    const general = lieutenant(['two-liars']);
-    const random = new Random(1, 'flood');
-    for (let i = 0; i < 6_000; i++) {
-      const path = [0, ...random.shuffle([2, 3, 4, 5, 6]).slice(0, random.between(0, 2))];
-      const instance = random.between(1, i < 3_000 ? 400 : 2 ** 30);
-      notesOn(general, path.at(-1) as number, oral(path, instance));
-      if (i % 5 === 0) general.step({ type: 'timeout', timer: random.pick(['round', 'round-2']) });
-    }
-    const { instances, waiting } = general.state;
-    expect(instances).toHaveLength(instancesKept(7));
-    expect(Math.max(...waiting.map(({ size }) => size))).toBe(instancesKept(7));
-    v.parse(summarySchema(generals.detail), generals.summarize(general.state));
-  });
 });

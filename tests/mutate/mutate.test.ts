@@ -45,7 +45,9 @@ test('the seed decides which changes are drawn', () => {
 
 test('every protocol has a row, with tests of its own and without its code for testing', async () => {
   const subjects = await allSubjects();
-  const covered = new Set(subjects.flatMap(({ protocols }) => protocols));
+  const covered = new Set(
+    subjects.filter(({ name }) => name !== 'client').flatMap(({ protocols }) => protocols),
+  );
   expect(protocolNames.filter((name) => !covered.has(name))).toEqual(['small']);
   const raft = subjects.find(({ name }) => name === 'raft');
   expect(raft?.files).toContain('protocols/raft/rules.ts');

@@ -60,10 +60,12 @@ export async function allSubjects(): Promise<Subject[]> {
     const users = folders.has(name)
       ? [name]
       : [...folders.keys()].filter((folder) => honestFiles(folder).some(imports));
-    const protocols = users.flatMap((folder) => folders.get(folder) ?? []);
+    const named = users.flatMap((folder) => folders.get(folder) ?? []);
+    // A layer that no protocol imports, such as the client, works with all of them.
+    const protocols = named.length > 0 ? named : [...folders.values()].flat();
     const mentions = [
       `protocols/${name}/`,
-      ...protocols.map((protocol) => `'${protocol}'`),
+      ...named.map((protocol) => `'${protocol}'`),
       'protocolNames',
       'withLog',
       'withoutLog',

@@ -1,7 +1,7 @@
 /**
  * A plain Multi-Paxos (Lamport, "Paxos Made Simple", 2001), as small as the contract allows: without snapshots,
  * membership changes, or reads outside the log. It shows what a new protocol needs: this folder, and a line in the
- * registry.
+ * registry. It has neither forwarding nor PreVote, so it does not keep K14 and K16, as a protocol for rooms must.
  *
  * A ballot belongs to the voter at place `ballot mod n`. With promises from a majority, the voter leads its ballot: it
  * first proposes again whatever any of them accepted, then its clients' commands, slot by slot.
@@ -23,6 +23,7 @@ import type { Effect, Event, Json, Replica } from '#protocols/contract/replica.t
 import { logTailMax, type ReplicaSummary } from '#protocols/contract/summary.ts';
 import { crashTerms } from '#protocols/contract/terms.ts';
 import { shortCommand, shorten } from '#protocols/contract/words.ts';
+import { type Answered, answersTimer, mayGive } from '#protocols/kit/answers.ts';
 
 const voteSchema = v.strictObject({
   slot: integerSchema,
@@ -76,6 +77,7 @@ const windowMax = limits.entriesPerAppendMax;
 class SmallReplica implements Replica<Message, State, Note> {
   readonly state: State;
   readonly #context: ReplicaContext;
+  readonly #answered: Answered = new Map();
   #effects: Effect<Message, Note>[] = [];
 
   constructor(context: ReplicaContext) {
@@ -92,6 +94,8 @@ class SmallReplica implements Replica<Message, State, Note> {
     if (event.type === 'wake') this.#arm();
     if (event.type === 'timeout' && event.timer === 'election') this.#stand();
     if (event.type === 'timeout' && event.timer === 'heartbeat') this.#beat();
+    const isNewPeriod = event.type === 'timeout' && event.timer === answersTimer;
+    if (isNewPeriod || event.type === 'wake') this.#answered.clear();
     if (event.type === 'request') {
       for (const request of event.requests) if (!isQuery(request)) this.#onRequest(request);
     }
@@ -261,7 +265,21 @@ class SmallReplica implements Replica<Message, State, Note> {
     ) {
       votes.push(accepted.get(slot) as Vote);
     }
-    if (votes.length > 0) this.#send([to], { type: 'Chosen', votes });
+    if (votes.length > 0 && this.#mayTell(to)) this.#send([to], { type: 'Chosen', votes });
+  }
+
+  /** K11: a replica is told chosen values at most once in the time of a heartbeat. */
+  #mayTell(to: ReplicaId): boolean {
+    const ticks = this.#context.timing.heartbeatTicks;
+    if (this.#answered.size === 0) {
+      this.#effects.push({
+        type: 'setTimer',
+        timer: answersTimer,
+        ticksMin: ticks,
+        ticksMax: ticks,
+      });
+    }
+    return mayGive(this.#answered, to, 'chosen');
   }
 
   #onChosen(votes: readonly Vote[]): void {

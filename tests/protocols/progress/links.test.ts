@@ -1,0 +1,211 @@
+/** Cut and slow links cost time, but leave nobody without service. */
+import { describe, expect, test } from 'vitest';
+import { quietWorld, type World } from '#protocols/checking/schedule.ts';
+import { majority } from '#protocols/contract/quorum.ts';
+import { type ProtocolName, seatsEnough } from '#protocols/registry.ts';
+import { Random } from '#lib/simulator/random.ts';
+import { withLog } from '../fixtures/harnesses.ts';
+import { forCrashes, Room, upTo } from './room.ts';
+
+/** Two seats, counted from the leader's. */
+type Link = readonly [from: number, to: number];
+
+interface Pattern {
+  readonly cuts: readonly Link[];
+  /** The seats that belong to a majority without a cut in it. */
+  readonly served: readonly number[];
+}
+
+function subsetsOf<T>(items: readonly T[]): T[][] {
+  return upTo(2 ** items.length).map((bits) => items.filter((_, i) => (bits >> i) & 1));
+}
+
+/** All sets of cuts that leave a majority fully linked. */
+function patternsOf(nodes: number, cut: 'both' | 'out'): Pattern[] {
+  const pairs = upTo(nodes).flatMap((from) => upTo(nodes).map((to): Link => [from, to]));
+  const links = pairs.filter(([from, to]) => (cut === 'both' ? from < to : from !== to));
+  const majorities = subsetsOf(upTo(nodes)).filter(({ length }) => length === majority(nodes));
+  return subsetsOf(links).flatMap((cuts) => {
+    const linked = majorities.filter(
+      (seats) => !cuts.some((link) => link.every((seat) => seats.includes(seat))),
+    );
+    return linked.length > 0 ? [{ cuts, served: [...new Set(linked.flat())] }] : [];
+  });
+}
+
+function someOf<T>(items: readonly T[], count: number): T[] {
+  const random = new Random(1, 'patterns');
+  return upTo(count).map(() => items[random.between(0, items.length - 1)] as T);
+}
+
+const families = [
+  ['every pattern of cuts', 3, 'both', patternsOf(3, 'both')],
+  ['every pattern of cuts', 4, 'both', patternsOf(4, 'both')],
+  ['40 patterns of cuts', 5, 'both', someOf(patternsOf(5, 'both'), 40)],
+  ['every pattern of one-way cuts', 3, 'out', patternsOf(3, 'out')],
+  ['30 patterns of one-way cuts', 4, 'out', someOf(patternsOf(4, 'out'), 30)],
+] as const;
+
+describe.each(forCrashes)('%s', (name) => {
+  test.each(families)('[K16] under %s among %i, a linked majority serves', (_, nodes, cut, all) => {
+    const results = all.map(({ cuts, served }, seed) => {
+      const room = new Room(name, { nodes, seed, pace: 'fast' });
+      room.write(0);
+      const seats = room.seats.map((places) => room.afterLeader(places));
+      for (const [from, to] of cuts) {
+        // A client is cut off together with its seat.
+        const ends = (place: number) => [0, nodes].map((first) => first + (seats[place] as number));
+        room.act({ type: 'cut', from: ends(from), to: ends(to), bothWays: cut === 'both' });
+      }
+      // The second writes show that the service lasts.
+      const waits = [1, 2].flatMap(() =>
+        served.map((place) => room.ask(seats[place] as number)).map((one) => room.waitFor(one)),
+      );
+      return { cuts: cuts.join(' '), seed, timeouts: Math.max(...waits) / room.timeout };
+    });
+    expect(results.filter(({ timeouts }) => timeouts > 5)).toEqual([]);
+  });
+});
+
+interface Absence {
+  readonly world: Partial<World>;
+  readonly writesPerSecond: number;
+  /** The length of each value; the keys repeat after 100 writes. */
+  readonly characters: number;
+  readonly secondsAway: number;
+  /** How much slower than the others its links are when it is back. */
+  readonly delay: number;
+  readonly lossPerMille?: number;
+}
+
+const absences: Record<string, Absence> = {
+  'over a slow link': { world: {}, writesPerSecond: 10, characters: 10, secondsAway: 8, delay: 80 },
+  'to a large state with frequent snapshots': {
+    world: { network: { ...quietWorld.network, delayMin: 100 }, snapshots: { every: 16, kept: 0 } },
+    writesPerSecond: 25,
+    characters: 4_800,
+    secondsAway: 4,
+    delay: 0,
+  },
+  'over a very slow link to a large state': {
+    world: { snapshots: { every: 8, kept: 0 } },
+    writesPerSecond: 10,
+    characters: 16_000,
+    secondsAway: 3,
+    delay: 200,
+  },
+  'over a link that loses every tenth packet': {
+    world: { snapshots: { every: 8, kept: 0 } },
+    writesPerSecond: 10,
+    characters: 8_000,
+    secondsAway: 3,
+    delay: 40,
+    lossPerMille: 100,
+  },
+};
+
+/**
+ * The seconds until a replica that comes back is level: for three seconds in a row it has all that the others had a second
+ * before, and needs no new state for that.
+ */
+function secondsUntilLevel(name: ProtocolName, absence: Absence): number {
+  const { world, writesPerSecond, characters, secondsAway, delay, lossPerMille } = absence;
+  const restored = new Set<string>();
+  const room = new Room(
+    name,
+    { ...world, nodes: seatsEnough(name) },
+    {
+      checkers: 'off',
+      trace({ replica, effects }) {
+        if (effects.some(({ type }) => type === 'restore')) restored.add(replica);
+      },
+    },
+  );
+  const [writer, away] = [room.afterLeader(0), room.afterLeader(2)];
+  let written = 0;
+  function writeForASecond(): void {
+    for (let i = 0; i < writesPerSecond; i++) {
+      room.ask(writer, `k${written++ % 100}`, characters);
+      room.run(1_000 / writesPerSecond);
+    }
+  }
+
+  room.setAway(away, 'both');
+  for (let i = 0; i < secondsAway; i++) writeForASecond();
+  room.delay(away, room.others(away), delay, lossPerMille);
+  for (const other of room.others(away)) room.delay(other, [away], delay, lossPerMille);
+  let levelSince = 0;
+  for (let second = 1; second <= 20; second++) {
+    const before = room.commitIndex(writer);
+    restored.clear();
+    writeForASecond();
+    const isLevel = room.commitIndex(away) >= before && room.commitIndex(writer) > before;
+    if (!isLevel || restored.has(room.simulation.idOf(away))) levelSince = second;
+    if (second === levelSince + 3) return levelSince;
+  }
+  return Infinity;
+}
+
+describe.each(withLog)('%s', (name) => {
+  test.each(Object.entries(absences))(
+    '[K18] a replica that comes back %s gets level while people write',
+    (_, absence) => {
+      const seconds = secondsUntilLevel(name, absence);
+      expect(seconds).toBeLessThanOrEqual(10);
+    },
+  );
+
+  test.each([0, 4])(
+    '[K18] it also gets level if the others sleep in the middle (snapshots: %i)',
+    (every) => {
+      const nodes = seatsEnough(name);
+      const room = new Room(name, { nodes, snapshots: { every, kept: 0 } });
+      const [writer, away] = [room.afterLeader(0), room.afterLeader(2)];
+      room.setAway(away, 'both');
+      for (const i of upTo(12)) room.waitFor(room.ask(writer, `k${i}`, 16_000));
+      const committed = room.commitIndex(writer);
+      // The first answers are lost, and have used up its share of this period.
+      let isAnswered = false;
+      room.onEnvelope = ({ to }, messages) => {
+        isAnswered ||= to === away && JSON.stringify(messages).length > 16_000;
+        if (isAnswered) room.crash(away);
+      };
+      room.setAway(away, null);
+      room.ask(writer);
+      room.run(4 * room.timeout, () => isAnswered);
+      room.onEnvelope = undefined;
+      for (const machine of room.others(away)) room.act({ type: 'pause', machine });
+      room.run(room.timeout);
+      for (const machine of room.others(away)) room.act({ type: 'wake', machine });
+      room.act({ type: 'restart', machine: away });
+      room.run(4 * room.timeout, () => room.commitIndex(away) >= committed);
+      expect(isAnswered).toBe(true);
+      expect(room.commitIndex(away)).toBeGreaterThanOrEqual(committed);
+    },
+  );
+
+  test.each([
+    { who: 'a seat that sends 100 ms late', place: 3, isSlowBothWays: false, rivals: 1 },
+    { who: 'a seat that is 100 ms away', place: 1, isSlowBothWays: true, rivals: 3 },
+    { who: 'a leader that sends 100 ms late', place: 0, isSlowBothWays: false, rivals: 1 },
+  ])('[K19] $who is served within ten of its round trips', ({ place, isSlowBothWays, rivals }) => {
+    const room = new Room(name, { nodes: 4 }, { checkers: 'off' });
+    room.write(0);
+    const slow = room.afterLeader(place);
+    room.delay(slow, room.others(slow), 100);
+    if (isSlowBothWays) for (const other of room.others(slow)) room.delay(other, [slow], 100);
+    const roundTrip = room.roundTrip + (isSlowBothWays ? 200 : 100);
+
+    // Each rival writes one command after the other.
+    const rivalSeats = room.others(slow).slice(0, rivals);
+    const open = new Map(rivalSeats.map((seat) => [seat, room.ask(seat)]));
+    for (let i = 0; i < 4; i++) {
+      const asked = room.ask(slow);
+      room.run(10 * roundTrip, () => {
+        for (const [seat, one] of open) if (one.answeredAt !== null) open.set(seat, room.ask(seat));
+        return asked.answeredAt !== null;
+      });
+      expect(asked.answeredAt).not.toBeNull();
+    }
+  });
+});

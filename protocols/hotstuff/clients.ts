@@ -38,7 +38,7 @@ function enqueue(hotStuff: HotStuff, requests: readonly SignedRequest[]): Signed
     (hasRoom ? fresh : tooMany).push(request);
     if (hasRoom) state.requests.add(request);
   }
-  if (tooMany.length > 0) refuse(hotStuff, tooMany, 'overloaded');
+  refuse(hotStuff, tooMany, 'overloaded');
   return fresh;
 }
 
@@ -100,6 +100,7 @@ function refuse(
   requests: readonly SignedRequest[],
   reason: 'overloaded' | 'stopped-voting',
 ): void {
+  if (requests.length === 0) return;
   note(hotStuff, { note: 'requestsRefused', reason, count: requests.length });
   for (const { client, seq } of requests) {
     const reply = { type: 'refused', seq, reason, leader: null } as const;

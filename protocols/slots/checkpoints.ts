@@ -187,9 +187,8 @@ function keepPast(core: Core, proof: CheckpointProof, snapshot: Snapshot): void 
     last.bytes += ordering.bytesOf(decided);
   }
   last.stable.set(proof.n, proof);
-  // A protocol that cannot prove its decisions keeps none. Each of its checkpoints begins a stretch.
   const bytesMax = Math.max(listBytesMax, bytesOfText(snapshot.pieces));
-  if (last.decided.size > 0 && last.bytes < bytesMax) return;
+  if (last.bytes < bytesMax) return;
   state.past = [...state.past, stretchFrom(proof, snapshot)].slice(-stretchesMax);
 }
 

@@ -52,7 +52,7 @@ function enqueue(core: Core, requests: readonly SignedRequest[]): SignedRequest[
     if (!waitFor(core, request)) tooMany.push(request);
     else fresh.push(request);
   }
-  if (tooMany.length > 0) refuse(core, tooMany, 'overloaded');
+  refuse(core, tooMany, 'overloaded');
   return fresh;
 }
 
@@ -87,6 +87,7 @@ function refuse(
 ): void {
   const { ordering, effects } = core;
   const count = requests.length;
+  if (count === 0) return;
   effects.push({ type: 'note', note: { note: 'requestsRefused', reason, count } });
   const leader = ordering.leader();
   for (const { client, seq } of requests) {

@@ -63,7 +63,7 @@ function remember(state: SlotState, n: number, digest: string): void {
 /** Continues from a fetched state after slot `n`, a multiple of K. The digests of its slots are unknown here. */
 function resumeHistory({ ledger }: SlotState, n: number, history: string): void {
   for (const key of ledger.keys()) ledger.delete(key);
-  if (n > 0) ledger.set(n, { n, digest: null, history });
+  ledger.set(n, { n, digest: null, history });
 }
 
 /** The digest over the digests of all executed slots: 64 hex digits. */

@@ -1,6 +1,6 @@
 /** One HotStuff replica on the bench. */
 import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Json } from '#protocols/contract/replica.ts';
+import type { Event, Json } from '#protocols/contract/replica.ts';
 import * as chainedRules from '#protocols/hotstuff/chained.ts';
 import type { Block, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import type { HotStuffNote } from '#protocols/hotstuff/events.ts';
@@ -8,8 +8,11 @@ import { createReplica } from '#protocols/hotstuff/replica.ts';
 import type { Rules } from '#protocols/hotstuff/rules.ts';
 import type { HotStuffEffect, HotStuffState } from '#protocols/hotstuff/state.ts';
 import type { HotStuffOptions } from '#protocols/hotstuff/setting.ts';
+import { hotStuff } from '#protocols/hotstuff/protocol.ts';
+import { checkOnWire } from '../fixtures/effects-in-words.ts';
 import { r } from '../fixtures/ids.ts';
 import { ReplicaBench } from '../fixtures/replica-bench.ts';
+import { signedRequest } from '../pbft/statements.ts';
 import { proposalOf } from './statements.ts';
 
 export interface Born {
@@ -25,7 +28,18 @@ export class Bench extends ReplicaBench<HotStuffMessage, HotStuffState, HotStuff
     super({ n, self, disk }, (context) => createReplica(context, rules, options));
   }
 
-  timeout(timer: 'view' | 'fetch' | 'answers'): readonly HotStuffEffect[] {
+  override step(event: Event<HotStuffMessage>): readonly HotStuffEffect[] {
+    const effects = super.step(event);
+    checkOnWire(hotStuff, this.state.self, effects);
+    return effects;
+  }
+
+  /** Requests of the replica's own client, by their numbers. */
+  request(...seqs: number[]): readonly HotStuffEffect[] {
+    return this.step({ type: 'request', requests: seqs.map((seq) => signedRequest(seq)) });
+  }
+
+  timeout(timer: 'view' | 'fetch' | 'laggards' | 'answers'): readonly HotStuffEffect[] {
     return this.step({ type: 'timeout', timer });
   }
 

@@ -1,6 +1,6 @@
 /** Drives one PBFT replica alone, without a cluster. */
 import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Json } from '#protocols/contract/replica.ts';
+import type { Event, Json } from '#protocols/contract/replica.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import type { Batch } from '#protocols/kit/signed-batch.ts';
 import type { PbftNote } from '#protocols/pbft/events.ts';
@@ -8,9 +8,11 @@ import { createReplica } from '#protocols/pbft/replica.ts';
 import * as honest from '#protocols/pbft/rules.ts';
 import type { PbftEffect, PbftState } from '#protocols/pbft/state.ts';
 import type { PbftOptions } from '#protocols/pbft/setting.ts';
+import { pbft } from '#protocols/pbft/protocol.ts';
+import { checkOnWire } from '../fixtures/effects-in-words.ts';
 import { r } from '../fixtures/ids.ts';
 import { ReplicaBench } from '../fixtures/replica-bench.ts';
-import { carrying, commit, prepare, prePrepare, primary } from './statements.ts';
+import { carrying, commit, prepare, prePrepare, primary, signedRequest } from './statements.ts';
 
 export interface Born {
   readonly n?: number;
@@ -24,6 +26,17 @@ export interface Born {
 export class Bench extends ReplicaBench<PbftMessage, PbftState, PbftNote> {
   constructor({ n = 4, self = r(1), disk, switches, rules = honest, options }: Born = {}) {
     super({ n, self, disk, switches }, (context) => createReplica(context, rules, options));
+  }
+
+  override step(event: Event<PbftMessage>): readonly PbftEffect[] {
+    const effects = super.step(event);
+    checkOnWire(pbft, this.state.self, effects);
+    return effects;
+  }
+
+  /** Requests of the replica's own client, by their numbers. */
+  request(...seqs: number[]): readonly PbftEffect[] {
+    return this.step({ type: 'request', requests: seqs.map((seq) => signedRequest(seq)) });
   }
 
   timeout(timer: 'request' | 'new view' | 'status' | 'answers'): readonly PbftEffect[] {

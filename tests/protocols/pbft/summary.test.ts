@@ -1,12 +1,25 @@
 /** What screens show of a PBFT replica. Tests replica 1 of four alone, a backup in view 0. */
-import { expect, test } from 'vitest';
-import { r } from '../fixtures/ids.ts';
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { logTailMax } from '#protocols/contract/summary.ts';
+import { emptyHistory } from '#protocols/slots/execution.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import { digestOf } from '#protocols/slots/messages.ts';
-import { detailOf } from '#protocols/pbft/summary.ts';
+import { counts, detailOf, detailSchema } from '#protocols/pbft/summary.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
+import { r, roster } from '../fixtures/ids.ts';
 import { Bench } from './bench.ts';
-import { batch, carrying, certificate, commit, prepare, viewChange } from './statements.ts';
+import { beginning, inView, leaving, otherState, status, stopped } from './situations.ts';
+import {
+  batch,
+  carrying,
+  certificate,
+  checkpoint,
+  commit,
+  prepare,
+  prePrepare,
+  viewChange,
+} from './statements.ts';
 
 const slot = (bench: Bench) => detailOf(pbft.summarize(bench.state))?.slots[0];
 const none = { counted: [], early: [], late: [], conflicting: [] };
@@ -85,4 +98,164 @@ test('[P7, P9] votes that were not needed are shown as late, and do not count', 
     commits: { ...none, counted: [0, 1, 2], late: [3] },
   });
   expect(bench.state.slots.get(1)?.late).toHaveLength(2);
+});
+
+describe('the summary of', () => {
+  test('a new backup', () => {
+    expect(pbft.summarize(new Bench().state)).toEqual({
+      role: 'follower',
+      term: 0,
+      leader: r(0),
+      votedFor: null,
+      votes: [],
+      commitIndex: 0,
+      lastIndex: 0,
+      log: [],
+      match: {},
+      snapshotIndex: 0,
+      configuration: { voters: roster(4), votersOld: [], learners: [] },
+      assumptionBroken: null,
+      executed: { n: 0, history: emptyHistory },
+      detail: { quorum: 3, slots: [] },
+    });
+  });
+
+  test('a primary has the slot of each backup', () => {
+    const bench = new Bench({ self: r(0) });
+    bench.prepare([2], 0, 5, []);
+    const { role, match } = pbft.summarize(bench.state);
+    expect([role, match]).toEqual(['leader', { [r(1)]: 0, [r(2)]: 5, [r(3)]: 0 }]);
+  });
+
+  test('a replica that changes the view has no leader, and names those that ask for the same view', () => {
+    const bench = leaving();
+    bench.receive(carrying(viewChange(r(2), 1)));
+    bench.receive(carrying(viewChange(r(3), 2)));
+    const { role, leader, votes, match } = pbft.summarize(bench.state);
+    expect([role, leader, votes, match]).toEqual(['candidate', null, [r(1), r(2)], {}]);
+  });
+
+  test('a replica that stopped says why', () => {
+    expect(pbft.summarize(stopped().state)).toMatchObject({
+      role: 'stopped',
+      assumptionBroken: expect.any(String),
+    });
+  });
+
+  test('a log has the accepted and the decided slots, each with its view; a slot with only votes has no entry', () => {
+    const bench = inView(2);
+    const commits = [0, 2, 3].map((i) => commit(r(i), 1, 1, batch(1)));
+    bench.receive({ type: 'DECIDED', batch: batch(1), commits });
+    for (const n of [2, 3]) bench.prePrepare(2, n, batch(n));
+    bench.commit([3], 2, 4, batch(4));
+    const summary = pbft.summarize(leaving(bench).state);
+    expect(summary).toMatchObject({ commitIndex: 1, lastIndex: 3 });
+    expect(summary.log.map(({ index, term, text }) => [index, term, text])).toEqual([
+      [1, 1, 'put x=1'],
+      [2, 2, 'put x=2'],
+      [3, 2, 'put x=3'],
+    ]);
+    const rows = detailOf(summary)?.slots ?? [];
+    expect(rows[0]).toMatchObject({
+      digest: digestOf(batch(1)).slice(0, 8),
+      commits: { counted: [0, 2, 3] },
+    });
+    expect(rows[1]).toMatchObject({ view: 2, executed: false });
+    expect(rows[3]).toEqual({
+      n: 4,
+      view: 3,
+      digest: '',
+      text: '',
+      prePrepared: false,
+      prepares: none,
+      commits: { ...none, early: [3] },
+      executed: false,
+    });
+  });
+
+  test('a slot that prepared in an earlier view keeps that view and batch', () => {
+    const bench = new Bench();
+    bench.prePrepare(0, 1, batch(1));
+    bench.prepare([2], 0, 1, batch(1));
+    expect(slot(inView(2, {}, bench))).toMatchObject({
+      view: 0,
+      text: 'put x=1',
+      prePrepared: false,
+    });
+  });
+
+  test('a long log has its newest slots, marks the tentative one, and passes the schema', () => {
+    const bench = new Bench({ switches: ['tentative-execution'] });
+    for (let n = 1; n <= 32; n++) bench.prePrepare(0, n, batch(n));
+    bench.prepare([2], 0, 1, batch(1));
+    const { log, detail } = pbft.summarize(bench.state);
+    expect([log.length, log.at(-1)?.index]).toEqual([Math.min(32, logTailMax), 32]);
+    expect(v.parse(detailSchema, detail).slots.at(-1)).not.toHaveProperty('tentative');
+    const short = new Bench({ switches: ['tentative-execution'] });
+    short.prePrepare(0, 1, batch(1));
+    short.prepare([2], 0, 1, batch(1));
+    expect(v.parse(detailSchema, pbft.summarize(short.state).detail).slots).toMatchObject([
+      { tentative: true },
+    ]);
+  });
+
+  test('a late vote shows only under its own kind and view', () => {
+    const bench = new Bench();
+    bench.prePrepare(0, 1, batch(1));
+    const late = [
+      prepare(r(3), 0, 1, batch(1)),
+      prepare(r(2), 0, 1, batch(1)),
+      commit(r(2), 4, 1, batch(1)),
+    ];
+    for (const one of late)
+      bench.step({ type: 'unverified', from: one.signer, message: carrying(one) });
+    expect(slot(bench)).toMatchObject({ prepares: { late: [2, 3] }, commits: none });
+  });
+});
+
+test.each<[PbftMessage, number | null, string, boolean, string]>([
+  [
+    { type: 'PRE-PREPARE', statement: prePrepare(2, 1, []), batch: [] },
+    2,
+    'request',
+    true,
+    'PRE-PREPARE',
+  ],
+  [carrying(prepare(r(0), 2, 1, [])), 2, 'granted', true, 'PREPARE'],
+  [carrying(commit(r(0), 2, 1, [])), 2, 'granted', true, 'COMMIT'],
+  [carrying(viewChange(r(0), 2)), 2, 'request', true, 'view change'],
+  [beginning(2), 2, 'request', true, 'view change'],
+  [carrying(checkpoint(r(0), 2, otherState)), null, 'granted', false, 'checkpoint'],
+  [{ type: 'REQUEST', requests: [] }, null, 'request', true, 'client'],
+  [status({ view: 2 }), 2, 'request', false, 'help'],
+  [{ type: 'DECIDED', batch: [], commits: [] }, null, 'request', true, 'help'],
+  [{ type: 'BATCH', n: 1, batch: [] }, null, 'request', true, 'help'],
+  [{ type: 'FETCH-BATCH', n: 1, digest: otherState }, null, 'request', false, 'help'],
+  [{ type: 'STABLE', checkpoints: [] }, null, 'request', true, 'help'],
+  [{ type: 'FETCH-DECIDED', stable: 0, executed: 0 }, null, 'request', false, 'help'],
+  [{ type: 'FETCH', n: 1, pieces: [] }, null, 'request', false, 'help'],
+  [{ type: 'STATE', checkpoints: [], pieces: [] }, null, 'request', true, 'help'],
+  [{ type: 'DATA', n: 1, piece: 0, data: '' }, null, 'request', true, 'help'],
+])('screens draw and count $type', (message, ...expected) => {
+  const [term, shape, heavy, counted] = expected;
+  expect(pbft.summarizeMessage(message)).toEqual({ name: message.type, term, shape, heavy });
+  expect(counts.sorter().sort(r(1), message)).toBe(counted);
+  expect([...counts.kinds, ...counts.apart]).toContainEqual({
+    id: counted,
+    title: expect.stringMatching(/./),
+  });
+});
+
+test('a vote counts once for each kind, receiver and slot, and then as repeated', () => {
+  const sorter = counts.sorter();
+  const votes = [
+    [1, prepare, 40],
+    [2, prepare, 40],
+    [1, commit, 40],
+    [1, prepare, 1],
+    [1, prepare, 40],
+  ] as const;
+  const sorted = votes.map(([to, vote, n]) => sorter.sort(r(to), carrying(vote(r(0), 0, n, []))));
+  expect(sorted).toEqual(['PREPARE', 'PREPARE', 'COMMIT', 'PREPARE', 'again']);
+  expect(counts.apart.map(({ id }) => id)).toContain('again');
 });

@@ -28,7 +28,7 @@ import {
   preparedLongAgo,
   prepareTwice,
   secondProposal,
-  sevenGoodViews,
+  manyGoodViews,
   usurper,
 } from './schedules.ts';
 
@@ -459,12 +459,12 @@ const waiting: readonly PbftBug[] = [
   bug(
     {
       name: 'patience-never-reset',
-      title: 'Each view change doubles the timeout, and progress never resets it.',
+      title: 'View changes double the timeout, and progress never resets it.',
       seenIn: 'P19; classic mistake 11',
       breaks: 'liveness',
     },
     { fruitlessAfterProgress: ({ fruitlessViewChanges }) => fruitlessViewChanges },
-    [sevenGoodViews],
+    [manyGoodViews],
   ),
 ];
 

@@ -68,29 +68,35 @@ export const falseCheckpoint: Script = {
   until: 4_000,
 };
 
+/** With seven replicas, timers that are never reset are 64 times as long after so many views. */
+const goodViews = 22;
+
+/** When the primary of `view` is cut off. Each view has time for a timer that has doubled with every third one. */
+const beginOf = (view: number): number =>
+  view === 0 ? 600 : beginOf(view - 1) + 2_000 + 600 * 2 ** Math.floor((view - 1) / 3);
+
 /** Seven machines. One primary after the other is cut off, but each view makes progress. Then two in a row crash. */
-export const sevenGoodViews: Script = {
-  title: 'seven view changes, each followed by progress, and then two crashed primaries in a row',
+export const manyGoodViews: Script = {
+  title: 'many view changes, each followed by progress, and then two crashed primaries in a row',
   protocol: 'pbft',
   bug: 'patience-never-reset',
   world: { ...quietWorld, nodes: 7, clients: 7 },
   steps: [
-    ...Array.from({ length: 7 }, (_, view): Step[] => {
-      const at = 2_000 * view + 600 * 2 ** view;
-      const others = Array.from({ length: 7 }, (__, i) => i).filter((i) => i !== view);
-      const until = 2_000 * (view + 1) + 600 * 2 ** (view + 1) - 500;
+    ...Array.from({ length: goodViews }, (_, view): Step[] => {
+      const [primary, at] = [view % 7, beginOf(view)];
+      const others = Array.from({ length: 7 }, (__, i) => i).filter((i) => i !== primary);
       return [
-        { type: 'cut', at, from: [view], to: others, bothWays: true },
+        { type: 'cut', at, from: [primary], to: others, bothWays: true },
         ...puts(at + 10, (view + 1) % 7),
-        { type: 'mend', at: until, from: [view], to: others },
+        { type: 'mend', at: beginOf(view + 1) - 500, from: [primary], to: others },
       ];
     }).flat(),
-    { type: 'crash', at: 91_000, machine: 0, write: 'lost' },
-    { type: 'crash', at: 91_000, machine: 1, write: 'lost' },
-    ...puts(91_010, 3),
-    { type: 'heal', at: 91_100, core: [2, 3, 4, 5, 6] },
+    { type: 'crash', at: beginOf(goodViews), machine: 1, write: 'lost' },
+    { type: 'crash', at: beginOf(goodViews), machine: 2, write: 'lost' },
+    ...puts(beginOf(goodViews) + 10, 3),
+    { type: 'heal', at: beginOf(goodViews) + 100, core: [0, 3, 4, 5, 6] },
   ],
-  until: 91_100,
+  until: beginOf(goodViews) + 100,
 };
 
 // Schedules in which one machine lies. The honest rules refuse the lie; without the check it is accepted.

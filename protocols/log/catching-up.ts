@@ -11,9 +11,9 @@ import type { Write } from '../contract/replica.ts';
 import { replaceFrom } from './durable.ts';
 import { baseWhileLending, lendEntries, type Lender, lendPiece, type Wanted } from './lending.ts';
 import {
+  bytesOfEntries,
   entriesFrom,
   entryAt,
-  entryBytes,
   lastIndexOf,
   latestConfiguration,
   type LogEntry,
@@ -87,7 +87,7 @@ export function partFor(lender: Lender, asker: ReplicaId, wanted: Wanted): Part 
   if (!snapshot || wanted.after >= log.baseIndex) {
     const part = partAfter(lender.state, wanted.after);
     const { after, entries } = part;
-    const bytes = entries.reduce((sum, entry) => sum + entryBytes(entry), 0);
+    const bytes = () => bytesOfEntries(entries);
     return lendEntries(lender, asker, { after, last: after + entries.length, bytes }) ? part : null;
   }
   const lent = lendPiece(lender, asker, wanted, { position: snapshot.lastIncludedIndex, snapshot });

@@ -1,18 +1,13 @@
 /**
- * A replica gives its history to others that ask for it. Two rules hold, whatever the messages look like:
- *
- * - A transfer that was begun can be finished while people write. The asker gets all pieces of one snapshot, even if
- *   there is a newer one, and the log keeps the entries that follow it.
- * - K11: an asker gets each entry and each piece once as fast as it asks. All that it gets again counts against a quota
- *   for each period. The content of the answer counts, so a question in other words brings nothing more.
- *
- * A *position* is an index of the log, or a slot in Paxos.
+ * A replica gives its history to others that ask for it, within their quotas. A transfer that was begun can be finished
+ * while people write: the asker gets all pieces of one snapshot, even if there is a newer one, and the log keeps the
+ * entries that follow it.
  */
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
 import { periodOf } from '../kit/answers.ts';
-import { bytesOfText } from '../kit/batches.ts';
 import { type Piece, pieceOf } from './pieces.ts';
+import { type Given, mayGiveEntries, mayGivePiece, nothingGiven, type Span } from './quota.ts';
 import { arm, type Core, type LogState, type Snapshot } from './state.ts';
 
 /** The part that a replica needs next. */
@@ -39,14 +34,9 @@ interface Transfer {
   idlePeriods: number;
 }
 
-/** What one other replica was given since this one started. */
+/** One for each replica that has asked since this one started. */
 interface Loan {
-  /** The highest entry, the newest snapshot, and how far into that. They never fall. */
-  entry: number;
-  snapshot: number;
-  offset: number;
-  /** An upper bound for the bytes that it was given again in this period. */
-  repeatedBytes: number;
+  readonly given: Given;
   /** The timer of the period runs as long as any loan has one. */
   transfer: Transfer | null;
 }
@@ -63,16 +53,10 @@ export const loansTimer = 'loans';
 /** An asker repeats its question in each period. After this many without one, it has finished or is gone. */
 export const idlePeriodsMax = 4;
 
-/** Whether `asker` may get the entries after the position `after` up to `last`. If so, they count as given. */
-export function lendEntries(
-  lender: Lender,
-  asker: ReplicaId,
-  { after, last, bytes }: { readonly after: number; readonly last: number; readonly bytes: number },
-): boolean {
-  const loan = renew(lender, asker, { position: after, snapshot: null, idlePeriods: 0 });
-  if (after < loan.entry && !mayRepeat(loan, bytes)) return false;
-  loan.entry = Math.max(loan.entry, last);
-  return true;
+/** Whether `asker` may get these entries. If so, they count as given. */
+export function lendEntries(lender: Lender, asker: ReplicaId, span: Span): boolean {
+  const { given } = renew(lender, asker, { position: span.after, snapshot: null, idlePeriods: 0 });
+  return mayGiveEntries(given, span);
 }
 
 /** The piece for an asker that needs entries which are gone; `null` if it has used up its quota. */
@@ -88,21 +72,16 @@ export function lendPiece(
     begun?.snapshot && begun.position > wanted.after
       ? { position: begun.position, snapshot: begun.snapshot }
       : newest;
-  const loan = renew(lender, asker, { position, snapshot, idlePeriods: 0 });
+  const { given } = renew(lender, asker, { position, snapshot, idlePeriods: 0 });
   const offset = wanted.snapshot === position ? wanted.offset : 0;
   const piece = pieceOf(snapshot.data, offset, limits.pieceCharactersMax);
-  // `position` is never below `loan.snapshot`: that was the newest snapshot once.
-  if (position > loan.snapshot || offset >= loan.offset) {
-    loan.snapshot = position;
-    loan.offset = offset + piece.data.length;
-  } else if (!mayRepeat(loan, bytesOfText([piece.data]))) return null;
-  return { position, snapshot, piece };
+  return mayGivePiece(given, position, piece) ? { position, snapshot, piece } : null;
 }
 
 function renew(lender: Lender, asker: ReplicaId, transfer: Transfer): Loan {
   const { loans } = lender.state;
   if (!isLending(loans)) beginPeriod(lender);
-  const loan = loans.get(asker) ?? { entry: 0, snapshot: 0, offset: 0, repeatedBytes: 0, transfer };
+  const loan = loans.get(asker) ?? { given: nothingGiven(), transfer };
   loan.transfer = transfer;
   loans.set(asker, loan);
   return loan;
@@ -110,12 +89,6 @@ function renew(lender: Lender, asker: ReplicaId, transfer: Transfer): Loan {
 
 function beginPeriod(lender: Lender): void {
   arm(lender, loansTimer, periodOf(lender.context.timing));
-}
-
-function mayRepeat(loan: Loan, bytes: number): boolean {
-  if (loan.repeatedBytes + bytes > limits.repeatedBytesAnsweredMax) return false;
-  loan.repeatedBytes += bytes;
-  return true;
 }
 
 function isLending(loans: Loans): boolean {
@@ -126,7 +99,7 @@ function isLending(loans: Loans): boolean {
 export function endPeriod(lender: Lender): void {
   const { loans } = lender.state;
   for (const loan of loans.values()) {
-    loan.repeatedBytes = 0;
+    loan.given.repeatedBytes = 0;
     if (loan.transfer && ++loan.transfer.idlePeriods > idlePeriodsMax) loan.transfer = null;
   }
   if (isLending(loans)) beginPeriod(lender);

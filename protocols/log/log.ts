@@ -172,8 +172,13 @@ export function entriesFrom(log: Log, index: number): readonly LogEntry[] {
   return log.entries.slice(start, stop);
 }
 
+/** An upper bound for the bytes of `entries` as JSON text. */
+export function bytesOfEntries(entries: readonly LogEntry[]): number {
+  return entries.reduce((sum, entry) => sum + entryBytes(entry), 0);
+}
+
 /** An upper bound for the bytes of `entry` as JSON text: an id takes 35 in a list. */
-export function entryBytes(entry: LogEntry): number {
+function entryBytes(entry: LogEntry): number {
   switch (entry.kind) {
     case 'command':
       return requestBytes(entry.request);

@@ -52,7 +52,7 @@ function sendVotes(paxos: Paxos, to: ReplicaId, slot: number): void {
     votes.push(vote);
   }
   const after = slot - 1;
-  if (!lendEntries(paxos, to, { after, last: after + votes.length, bytes })) return;
+  if (!lendEntries(paxos, to, { after, last: after + votes.length, bytes: () => bytes })) return;
   send(paxos, [to], { type: 'Decided', votes, decidedUpTo });
 }
 

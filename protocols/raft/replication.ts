@@ -7,13 +7,14 @@ import { applyCommitted } from '../log/execution.ts';
 import {
   appendTo,
   entriesFrom,
-  entryBytes,
+  bytesOfEntries,
   lastIndexOf,
   type LogEntry,
   type LogPosition,
   placedAt,
   termAt,
 } from '../log/log.ts';
+import { mayGiveEntries } from '../log/quota.ts';
 import { initialLeading, type Office } from '../log/state.ts';
 import type { RaftNote } from './events.ts';
 import type { AppendEntries, AppendEntriesResponse, InstallSnapshotResponse } from './messages.ts';
@@ -32,7 +33,6 @@ import {
   hasRoom,
   initialProgress,
   type Leader,
-  mayRepeat,
   type Progress,
   type Raft,
   recordMatch,
@@ -250,19 +250,16 @@ function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]):
       sendPieces(raft, target, progress);
     }
     let { nextIndex } = progress;
-    const { given } = progress;
     while (nextIndex <= lastIndex && hasRoom(progress)) {
-      const isRepeated = nextIndex <= given.entry;
-      if (isRepeated && !mayRepeat(progress)) break;
-      const message = post(raft, outbox, target, {
-        nextIndex,
-        entries: postedAt(outbox, nextIndex)?.message.entries ?? entriesFrom(state.log, nextIndex),
-        leaderCommit: state.commitIndex,
-      });
-      nextIndex += message.entries.length;
-      if (isRepeated) for (const entry of message.entries) given.repeatedBytes += entryBytes(entry);
-      given.entry = Math.max(given.entry, nextIndex - 1);
-      recordSent(progress, nextIndex - 1);
+      const entries =
+        postedAt(outbox, nextIndex)?.message.entries ?? entriesFrom(state.log, nextIndex);
+      const after = nextIndex - 1;
+      const last = after + entries.length;
+      if (!mayGiveEntries(progress.given, { after, last, bytes: () => bytesOfEntries(entries) }))
+        break;
+      post(raft, outbox, target, { nextIndex, entries, leaderCommit: state.commitIndex });
+      nextIndex = last + 1;
+      recordSent(progress, last);
       progress.commitSent = state.commitIndex;
     }
   }
@@ -339,12 +336,12 @@ function post(
   outbox: Outbox,
   target: ReplicaId,
   append: { nextIndex: number; entries: readonly LogEntry[]; leaderCommit: number },
-): AppendEntries {
+): void {
   const { nextIndex, entries, leaderCommit } = append;
   const posted = postedAt(outbox, nextIndex);
   if (posted) {
     posted.to.push(target);
-    return posted.message;
+    return;
   }
   const prevLogIndex = nextIndex - 1;
   const leader = state.role.name === 'leader' ? state.role : null;
@@ -367,7 +364,6 @@ function post(
   const to = [target];
   outbox.push({ nextIndex, to, message });
   effects.push({ type: 'send', to, message });
-  return message;
 }
 
 // The follower's half of log replication (§5.3).

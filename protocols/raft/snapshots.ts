@@ -1,10 +1,10 @@
 /** A leader sends its snapshot to followers that lack the entries it replaced (§7; dissertation, chapter 5). */
 import type { ReplicaId } from '../contract/ids.ts';
 import { limits } from '../contract/limits.ts';
-import { bytesOfText } from '../kit/batches.ts';
-import { sliceOf } from '../kit/slices.ts';
 import { applyCommitted } from '../log/execution.ts';
 import { type Configuration, type LogPosition, termAt } from '../log/log.ts';
+import { collect, type Collected, pieceOf } from '../log/pieces.ts';
+import { mayGivePiece } from '../log/quota.ts';
 import { replaceAll } from '../log/snapshots.ts';
 import type { Snapshot } from '../log/state.ts';
 import type { RaftNote } from './events.ts';
@@ -17,7 +17,6 @@ import {
   follow,
   followersOf,
   followTerm,
-  mayRepeat,
   type Progress,
   type Raft,
   refuseStale,
@@ -26,14 +25,11 @@ import {
 } from './state.ts';
 
 /** A snapshot that has arrived in part, in order. */
-export interface Incoming {
+export interface Incoming extends Collected {
   readonly from: ReplicaId;
   readonly term: number;
   readonly position: LogPosition;
   readonly configuration: Configuration;
-  readonly pieces: string[];
-  /** Characters of all pieces. */
-  length: number;
 }
 
 /**
@@ -76,16 +72,9 @@ export function sendPieces({ state, effects }: Raft, to: ReplicaId, progress: Pr
   const { lastIncludedIndex, lastIncludedTerm, configuration, data } = snapshot;
   const windowEnd = transfer.held + limits.chunksInFlightMax * limits.chunkCharactersMax;
   while (transfer.sent < data.length && transfer.sent < windowEnd) {
-    const offset = transfer.sent;
-    const piece = sliceOf(data, offset, limits.chunkCharactersMax);
-    const isRepeated = lastIncludedIndex === given.snapshot && offset < given.offset;
-    if (isRepeated && !mayRepeat(progress)) return;
-    transfer.sent += piece.length;
-    if (isRepeated) given.repeatedBytes += bytesOfText([piece]);
-    else {
-      given.snapshot = lastIncludedIndex;
-      given.offset = transfer.sent;
-    }
+    const piece = pieceOf(data, transfer.sent, limits.chunkCharactersMax);
+    if (!mayGivePiece(given, lastIncludedIndex, piece)) return;
+    transfer.sent += piece.data.length;
     if (state.role.name === 'leader') transfer.sentRound = state.role.round;
     const message: InstallSnapshot = {
       type: 'InstallSnapshot',
@@ -93,9 +82,7 @@ export function sendPieces({ state, effects }: Raft, to: ReplicaId, progress: Pr
       lastIncludedIndex,
       lastIncludedTerm,
       configuration,
-      offset,
-      data: piece,
-      done: transfer.sent === data.length,
+      ...piece,
     };
     effects.push({ type: 'send', to: [to], message });
   }
@@ -178,30 +165,23 @@ export function onInstallSnapshot(raft: Raft, from: ReplicaId, message: InstallS
     return respond(raft, from, message, { installed: true });
   }
   const incoming = take(raft, from, message);
-  if (!incoming || !message.done || incoming.length !== message.offset + message.data.length) {
-    return respond(raft, from, message, { installed: false });
-  }
+  if (!incoming?.done) return respond(raft, from, message, { installed: false });
   install(raft, from, message, incoming);
 }
 
 /** Adds the piece if it is the next one. Returns what has arrived of this snapshot, or `null` if it is not accepted. */
 function take({ state }: Raft, from: ReplicaId, message: InstallSnapshot): Incoming | null {
-  const { term, offset, data, configuration } = message;
+  const { term, offset, configuration } = message;
   if (!isOf(state.incoming, from, message)) {
     if (offset !== 0) return null;
     const position = { index: message.lastIncludedIndex, term: message.lastIncludedTerm };
     // Of two snapshots of one leader, the newer one is kept. A new leader's snapshot replaces any other.
     const held = state.incoming;
     if (held?.term === term && held.position.index > position.index) return null;
-    state.incoming = { from, term, position, configuration, pieces: [], length: 0 };
+    state.incoming = { from, term, position, configuration, data: '', done: false };
   }
   const { incoming } = state;
-  if (!incoming) return null;
-  const isNext = offset === incoming.length && data.length > 0;
-  if (isNext && offset + data.length <= limits.snapshotCharactersMax) {
-    incoming.pieces.push(data);
-    incoming.length += data.length;
-  }
+  if (incoming) collect(incoming, message);
   return incoming;
 }
 
@@ -223,10 +203,9 @@ function install(
   raft: Raft,
   from: ReplicaId,
   message: InstallSnapshot,
-  { position, configuration, pieces }: Incoming,
+  { position, configuration, data }: Incoming,
 ): void {
   const { state, rules, effects } = raft;
-  const data = pieces.join('');
   const snapshot: Snapshot = {
     lastIncludedIndex: position.index,
     lastIncludedTerm: position.term,
@@ -254,7 +233,7 @@ function respond(
     type: 'InstallSnapshotResponse',
     term,
     lastIncludedIndex: message.lastIncludedIndex,
-    offset: isOf(incoming, from, message) ? (incoming?.length ?? 0) : 0,
+    offset: isOf(incoming, from, message) ? (incoming?.data.length ?? 0) : 0,
     installed,
   } as const;
   effects.push({ type: 'send', to: [from], message: response });

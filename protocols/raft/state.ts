@@ -5,6 +5,7 @@ import type { ReplicaContext } from '../contract/protocol.ts';
 import type { Effect } from '../contract/replica.ts';
 import { stoppedWrite } from '../log/durable.ts';
 import { type Configuration, latestConfiguration, type NextMembers } from '../log/log.ts';
+import { type Given, nothingGiven } from '../log/quota.ts';
 import {
   arm,
   commitNewsTicks,
@@ -135,16 +136,6 @@ export interface Transfer {
   stalled: number;
 }
 
-/** K11: a follower gets each entry and each piece once as fast as it answers, and again only within a quota. */
-interface Given {
-  /** The highest entry, the newest snapshot, and how far into that. They never fall. */
-  entry: number;
-  snapshot: number;
-  offset: number;
-  /** Bytes that it was sent again. Each heartbeat takes some off. */
-  repeatedBytes: number;
-}
-
 export interface Progress {
   mode: 'probe' | 'replicate' | 'snapshot';
   /** Up to this index the follower's log is known to be equal and durable. Only R42 lowers it within a term. */
@@ -178,7 +169,7 @@ export function initialProgress(lastIndex: number, round = 0): Progress {
     heardRound: round,
     transfer: null,
     round: 0,
-    given: { entry: 0, snapshot: 0, offset: 0, repeatedBytes: 0 },
+    given: nothingGiven(),
   };
 }
 
@@ -186,11 +177,6 @@ export function initialProgress(lastIndex: number, round = 0): Progress {
 export function hasRoom({ mode, inFlight }: Progress): boolean {
   if (mode === 'snapshot') return false;
   return inFlight.length < (mode === 'probe' ? 1 : limits.appendsInFlightMax);
-}
-
-/** K11: whether the follower may be sent something that it was sent before. */
-export function mayRepeat({ given }: Progress): boolean {
-  return given.repeatedBytes < limits.repeatedBytesAnsweredMax;
 }
 
 /** Entries up to `last` were sent. A probe does not move `nextIndex`, because it tests that very index. */

@@ -91,7 +91,7 @@ describe('lending', () => {
     snapshot: { data: 'x'.repeat(4 * size) } as Snapshot,
   });
   const entries = (lender: Follower, from: number, last: number, bytes: number = quota) =>
-    lendEntries(lender, r(1), { after: from, last, bytes });
+    lendEntries(lender, r(1), { after: from, last, bytes: () => bytes });
 
   /** Asks for piece `nth` of the snapshot `of`. Returns `position/number` of the piece that it gets. */
   function piece(lender: Follower, [of, nth]: [number, number], newest: number, has = 0) {
@@ -117,7 +117,7 @@ describe('lending', () => {
       entries(lender, 8, 10, 1),
     ]).toEqual([true, false, true]);
     expect([entries(lender, 9, 11), entries(lender, 10, 11)]).toEqual([false, true]);
-    expect(lendEntries(lender, r(2), { after: 0, last: 5, bytes: quota })).toBe(true);
+    expect(lendEntries(lender, r(2), { after: 0, last: 5, bytes: () => quota })).toBe(true);
     endPeriod(lender);
     expect([entries(lender, 0, 1), entries(lender, 3, 4)]).toEqual([true, false]);
   });
@@ -145,10 +145,10 @@ describe('lending', () => {
     entries(lender, 3, 4);
     endPeriod(lender);
     piece(lender, [0, 0], 5);
-    lendEntries(lender, r(2), { after: 8, last: 9, bytes: 1 });
+    lendEntries(lender, r(2), { after: 8, last: 9, bytes: () => 1 });
     expect(lender.effects.splice(0)).toEqual([timer, timer]);
     for (let i = 0; i < idlePeriodsMax; i++) endPeriod(lender);
-    lendEntries(lender, r(2), { after: 9, last: 10, bytes: 1 });
+    lendEntries(lender, r(2), { after: 9, last: 10, bytes: () => 1 });
     expect(baseWhileLending(lender.state.loans, 20, 20)).toBe(5);
     endPeriod(lender);
     expect(baseWhileLending(lender.state.loans, 20, 20)).toBe(9);

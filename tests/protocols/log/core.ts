@@ -1,8 +1,10 @@
 /** The layer without a protocol: a follower whose effects are collected. */
+import * as v from 'valibot';
+import { eventTable } from '#protocols/contract/events.ts';
 import type { Effect, Json, Write } from '#protocols/contract/replica.ts';
 import { Service } from '#protocols/contract/service.ts';
 import { profiles } from '#protocols/contract/timing.ts';
-import type { LogNote } from '#protocols/log/events.ts';
+import { logEvents, type LogNote } from '#protocols/log/events.ts';
 import { applyCommitted } from '#protocols/log/execution.ts';
 import { replaceFrom } from '#protocols/log/durable.ts';
 import type { Lender } from '#protocols/log/lending.ts';
@@ -14,6 +16,8 @@ import { initialLogState, type Office } from '#protocols/log/state.ts';
 import { applyWrites } from '#lib/host/storage.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { entriesAfter } from '../fixtures/log-desk.ts';
+
+const { schema } = eventTable(logEvents('leader'));
 
 export class Follower implements Lender {
   readonly context = {
@@ -45,7 +49,7 @@ export class Follower implements Lender {
   notes(): LogNote[] {
     return this.effects
       .splice(0)
-      .flatMap((effect) => (effect.type === 'note' ? [effect.note] : []));
+      .flatMap((effect) => (effect.type === 'note' ? [v.parse(schema, effect.note)] : []));
   }
 
   write(writes: readonly Write[] | null): void {

@@ -14,12 +14,12 @@ import {
   stoppedWrite,
 } from '#protocols/log/durable.ts';
 import {
+  bytesOfEntries,
   compactTo,
   type Configuration,
   configurationSchema,
   entriesFrom,
   entryAt,
-  entryBytes,
   lastPositionOf,
   lastPositionWithin,
   latestConfiguration,
@@ -137,14 +137,14 @@ describe('the log', () => {
     ]);
     const long = holding(put('x', 'x'.repeat(limits.valueCharactersMax)));
     const { log } = new Follower().append(Array<LogEntry>(20).fill(long)).state;
-    expect(entriesFrom(log, 1)).toHaveLength(Math.floor(listBytesMax / entryBytes(long)));
+    expect(entriesFrom(log, 1)).toHaveLength(Math.floor(listBytesMax / bytesOfEntries([long])));
   });
 
   test.each([noop, config(of(1)), config(widest), holding(put('\u0001', '\u0001'))])(
     'the size of a $kind entry is not underestimated',
     (one) => {
       const { length } = JSON.stringify({ ...one, term: limits.integerMax });
-      expect(entryBytes(one)).toBeGreaterThanOrEqual(length);
+      expect(bytesOfEntries([one, one])).toBeGreaterThanOrEqual(2 * length);
     },
   );
 

@@ -177,7 +177,7 @@ describe('follower', () => {
     for (let i = 0; i < count + 5; i++) {
       bench.receive(ben, { ...first, offset: i * data.length, data, done: false });
     }
-    expect(bench.state.incoming?.length).toBe(limits.snapshotCharactersMax);
+    expect(bench.state.incoming?.data.length).toBe(limits.snapshotCharactersMax);
   });
 
   test('a stop within the epoch survives its snapshot', () => {

@@ -96,6 +96,14 @@ describe('a primary', () => {
     ]);
   });
 
+  test('commits an inherited entry that holds no request', () => {
+    const desk = changing(1, [1, 0]);
+    desk.receive(2, offer(1, 0, part(0, [0], { entries: [{ kind: 'noop', term: 0 }] })));
+    desk.loopback();
+    desk.receive(2, ok(1, 1));
+    expect(desk.state.lastApplied).toBe(1);
+  });
+
   test('[VR5] announces a commit by itself only if no Prepare has carried it', () => {
     const desk = primary([0]);
     desk.receive(0, ok(1, 1));

@@ -58,7 +58,7 @@ function onNewSignedOrder(step: Step, message: OrderMessage): void {
 function onNewOralOrder(step: Step, sender: number, message: OrderMessage): void {
   const { state, rules } = step;
   const number = message.instance;
-  const path = message.path.join('');
+  const path = `${commander}`;
   if (sender === commander && isTooOld(step, number, path)) return;
   wait(step, sender, message);
   const witnesses = state.waiting.filter((waiting) => waiting.has(number));

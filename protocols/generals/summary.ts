@@ -34,6 +34,14 @@ const resultOf = ({ number, heard, decision, round }: Instance) => ({
   input: heard.find(({ path }) => path === '')?.order ?? null,
 });
 
+/** The generals whose oral messages of this round have not come. */
+function missingIn({ round, heard }: Instance, { place, voters }: Readonly<GeneralsState>) {
+  const missing = pathsOf(round, place)
+    .filter((path) => heard.every((one) => one.path !== path))
+    .map((path) => generalsOn(path).at(-1));
+  return voters.filter((_, i) => missing.includes(i));
+}
+
 export function summarize(state: Readonly<GeneralsState>): ReplicaSummary {
   const { instances, voters, place, isSigned } = state;
   const newest = instances.at(-1);
@@ -44,10 +52,7 @@ export function summarize(state: Readonly<GeneralsState>): ReplicaSummary {
     : { instance: next, input: null, decision: null, phase: 0 };
   const past = instances.filter((one) => one !== current).slice(-limits.instancesKept);
   const isListening = current && !isSigned && place.self !== commander;
-  const missing = (isListening ? pathsOf(current.round, place) : [])
-    .filter((path) => current?.heard.every((one) => one.path !== path))
-    .map((path) => generalsOn(path).at(-1));
-  const waitsFor = voters.filter((_, i) => missing.includes(i));
+  const waitsFor = isListening ? missingIn(current, state) : [];
   const wantsInput = nextInstance(state) !== null;
   const decided = newestDecided(instances);
   const heard = newest?.heard.map(({ path, order }) => ({ path, order })) ?? [];

@@ -61,7 +61,12 @@ test.each([
   expect(text).toContain(on.length > 0 ? 'Liars need' : 'Lies tolerated: none');
 });
 
+test('a lobby with one seat says so', () => {
+  expect(benOr.terms.size(1).figures[0]?.meaning).toBe('seat');
+});
+
 test('people give inputs and flip coins, and read nothing', () => {
+  expect(benOr.switches.map(({ name }) => name)).toEqual(['byzantine', 'toss-by-hand']);
   expect([benOr.operations, benOr.reads([])]).toEqual([['propose', 'toss'], []]);
   expect(benOr).toMatchObject({ name: 'benor', signed: true, instances: { inputs: 'all' } });
 });

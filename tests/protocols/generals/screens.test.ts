@@ -40,7 +40,12 @@ test.each<[number, string[], number, string]>([
   expect(size.text).toContain(text);
 });
 
+test('a lobby with one seat has one general', () => {
+  expect(generals.terms.size(1).figures[0]?.meaning).toBe('general');
+});
+
 test('only the first seat gives an input, and nobody reads', () => {
+  expect(generals.switches.map(({ name }) => name)).toEqual(['signed', 'two-liars']);
   expect([generals.operations, generals.reads([])]).toEqual([['propose'], []]);
   expect(generals).toMatchObject({
     name: 'generals',
@@ -170,6 +175,16 @@ test.each<[GeneralsNote, string, string]>([
     tone,
     text: expect.stringContaining(text),
   });
+});
+
+test('screens tell a late order once for each sender, and an order that is not begun once', () => {
+  const scene = { who: r(1), nameOf: () => '', waited: '' };
+  const notes: GeneralsNote[] = [
+    { note: 'late', ...told, about: null },
+    { note: 'notBegun', instance: 2, reason: 'old' },
+  ];
+  const topics = notes.map((note) => generals.events.tell(note, scene)?.topic);
+  expect(topics).toEqual([`late 2 ${r(2)}`, 'notBegun 2']);
 });
 
 describe('[E1] evidence', () => {

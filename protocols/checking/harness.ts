@@ -5,6 +5,7 @@ import type { Checker, DiskOf, Violation } from './checker.ts';
 import type { ReplicaId } from '../contract/ids.ts';
 import type { Protocol, ReplicaContext } from '../contract/protocol.ts';
 import type { Replica } from '../contract/replica.ts';
+import type { Repeat } from './repeats.ts';
 import type { Scenario } from './scenario.ts';
 import type { Script, World } from './schedule.ts';
 import { ServiceInvariants } from './service-invariants.ts';
@@ -32,6 +33,16 @@ export type Variant<M, S, N> = Pick<Bug<M, S, N>, 'name' | 'title' | 'create'>;
 export const variantNamed = ({ bugs, variants }: AnyHarness, name: string | null) =>
   [...bugs, ...variants].find((one) => one.name === name);
 
+/** A state in which bugs live, and which short or calm runs never reach. A campaign counts the runs that reach it. */
+export interface DeepState<S, N> {
+  /** In a few words, for example `a lock opened`. */
+  readonly title: string;
+  /** Whether an honest replica has reached it, if it reports `note` in a step that ends in `state`. */
+  isReachedBy(note: N, state: Readonly<S>): boolean;
+  /** Whether it exists when the switches `on` are on. Absent: always. */
+  existsWith?(on: readonly string[]): boolean;
+}
+
 /** A harness whose messages, state and notes are opaque. */
 export type AnyHarness = TestHarness<unknown, unknown, unknown>;
 
@@ -43,6 +54,11 @@ export interface TestHarness<M, S, N> {
   readonly messageNames: readonly string[];
   /** The names of requests for missing data. A timer may repeat them, an answer must not. */
   readonly questions: readonly string[];
+  /** The names of the messages that propose a value and begin a phase of votes. */
+  readonly proposals: readonly string[];
+  /** Every number that an answer repeats from its question: rounds, offsets and nonces. */
+  readonly repeats: readonly Repeat<NoInfer<M>>[];
+  readonly deepStates: readonly DeepState<S, N>[];
   readonly bugs: readonly Bug<M, S, N>[];
   /** Replaced rules that break nothing. A script names one like a bug. */
   readonly variants: readonly Variant<M, S, N>[];
@@ -63,6 +79,12 @@ export interface TestHarness<M, S, N> {
    * a replica that has ever crashed is not correct.
    */
   readonly timing: 'partially synchronous' | 'asynchronous' | 'synchronous';
+  /**
+   * How long a client may wait for an answer once all faults have ended, in longest election timeouts (I17).
+   *
+   * @param failed the number of machines that lie, or stay down or cut off
+   */
+  answerTimeoutsMax(failed: number): number;
   /** If it ends only with probability 1: an instance takes more phases than this in less than one of 10^9 cases. */
   phasesMax?(n: number, on: readonly string[]): number;
   /** Whether a crash erases a replica's state when the switches `on` are on. It then counts as failed until it has recovered. */
@@ -104,6 +126,9 @@ export function harnessOf<M, S, N>(
     create: (context) => protocol.create(context),
     messageNames: typesIn(protocol.message),
     questions: [],
+    proposals: [],
+    repeats: [],
+    deepStates: [],
     bugs: [],
     variants: [],
     scenarios: [],
@@ -113,6 +138,7 @@ export function harnessOf<M, S, N>(
     liarsTolerated: () => 0,
     faultsTolerated: (n, on) => n - protocol.quorum(n, on),
     timing: 'partially synchronous',
+    answerTimeoutsMax: () => 60,
     forgets: () => false,
     convergence: 'all',
     createChecker: equalStates,

@@ -48,7 +48,11 @@ export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
  * - `mend`: undoes `cut`
  * - `clog`: messages from one machine to the other wait for `ticks` (F5, F10)
  * - `filter`: drops messages of one name between two machines; `null` stands for all (F9)
- * - `unfilter`: removes all filters
+ * - `unfilter`: removes all filters and blocks
+ * - `block`: for `ticks`, messages of these names are lost when they arrive from any of `from` at any of `to`; `null`
+ *   stands for all names
+ * - `echo`: the packets sent from one endpoint to the other in the ticks `since` to `until` arrive now, also if they were
+ *   lost, and also across a cut. The network remembers at least the last 400 packets of a path
  * - `calm`: from now on the network loses, duplicates and delays nothing unusual
  * - `link`: replaces the cuts between `machine` and `peers`, and the faults of what `machine` sends there. As in a room,
  *   this also hits the clients of both: client i belongs to machine i
@@ -63,7 +67,8 @@ export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
  * - `ring`: a running timer of the machine expires now
  * - `retry`: the client repeats its unanswered requests now
  * - `heal`: all faults end for good in the `core`, which must come to rest (I17, F26). With `writeEvery`, the clients
- *   take turns to write every so many ticks until the core is level; it needs to rest only then
+ *   take turns to write every so many ticks until the core is level; it needs to rest only then. With `isTangled`,
+ *   machines outside may have any links to the core, and even lead it: then only the clients' answers count
  */
 export const stepSchema = v.variant('type', [
   v.strictObject({ type: v.literal('request'), at, client: count, command: commandSchema }),
@@ -128,6 +133,15 @@ export const stepSchema = v.variant('type', [
     message: v.string(),
   }),
   v.strictObject({ type: v.literal('unfilter'), at }),
+  v.strictObject({
+    type: v.literal('block'),
+    at,
+    from: machines,
+    to: machines,
+    messages: v.nullable(v.array(v.string())),
+    ticks: count,
+  }),
+  v.strictObject({ type: v.literal('echo'), at, from: machine, to: machine, since: at, until: at }),
   v.strictObject({ type: v.literal('calm'), at }),
   v.strictObject({
     type: v.literal('link'),
@@ -160,6 +174,7 @@ export const stepSchema = v.variant('type', [
     at,
     core: machines,
     writeEvery: v.optional(v.pipe(count, v.minValue(1))),
+    isTangled: v.optional(v.boolean()),
   }),
 ]);
 export type Step = v.InferOutput<typeof stepSchema>;
@@ -228,6 +243,11 @@ export const worldSchema = v.strictObject({
   switches: v.optional(v.array(v.string()), []),
   /** The timeouts, and the extra delay between machines; `fast` by default. */
   pace: v.exactOptional(paceSchema),
+  /**
+   * Whether a random timeout depends only on its machine and roughly on the time at which it is set. Otherwise it
+   * depends on how many timers were set before, so removing one step of a script changes who wins all later elections.
+   */
+  hasSteadyTimers: v.exactOptional(v.boolean()),
   /** What screens call the machines; `S1`, `S2` … by default. */
   names: v.exactOptional(v.array(v.pipe(v.string(), v.maxLength(256)))),
   /** The world continues a real room: the initial state of its epoch, and one life for each machine. */

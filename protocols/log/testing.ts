@@ -1,8 +1,12 @@
 /** What the tests of all protocols on the layer share. */
+import type { DeepState } from '../checking/harness.ts';
+import { repeatsIn } from '../checking/repeats.ts';
 import type { World } from '../checking/schedule.ts';
 import type { ClientRequest } from '../contract/client.ts';
 import type { ClientId } from '../contract/ids.ts';
+import type { LogNote } from './events.ts';
 import type { Log, LogEntry } from './log.ts';
+import type { ForClients } from './messages.ts';
 import type { LogRules } from './rules.ts';
 import type { LogState } from './state.ts';
 
@@ -36,3 +40,24 @@ export function withoutForwarded<M extends { readonly type: string }>(
   );
   return requests.length > 0 ? { ...message, requests } : null;
 }
+
+/** A follower answers its reads at the index that comes back with this context. */
+export const readIndexRepeat = repeatsIn<ForClients>()('ReadIndex', 'ReadIndexResponse', [
+  'context',
+]);
+
+/** A deep state that one of the layer's notes reports. It fits any protocol whose notes include them. */
+type LogDeepState = DeepState<unknown, { readonly note: string }>;
+
+export const logTruncated: LogDeepState = {
+  title: 'a log truncated',
+  isReachedBy: ({ note }) => note === 'truncated',
+};
+
+export const snapshotInstalled: LogDeepState = {
+  title: 'a state installed from another replica',
+  isReachedBy(told) {
+    const note = told as LogNote;
+    return note.note === 'snapshotRestored' && note.from !== null;
+  },
+};

@@ -1,6 +1,7 @@
 /** The layer's share of a protocol's harness: its invariants, its milestones and its corrupted messages. */
 import type { Violation } from '../checking/checker.ts';
-import type { Milestone } from '../checking/harness.ts';
+import type { DeepState, Milestone } from '../checking/harness.ts';
+import type { Repeat } from '../checking/repeats.ts';
 import { ServiceInvariants } from '../checking/service-invariants.ts';
 import { limits } from '../contract/limits.ts';
 import type { Effect } from '../contract/replica.ts';
@@ -104,6 +105,24 @@ export function slotMilestoneOf(told: { readonly note: string }): Milestone | nu
     ? { type: 'snapshotInstalled' }
     : null;
 }
+
+export const stateInstalled: DeepState<unknown, { readonly note: string }> = {
+  title: 'a state installed from another replica',
+  isReachedBy: (note) => slotMilestoneOf(note)?.type === 'snapshotInstalled',
+};
+
+/** A piece of a state names the checkpoint and the place that were asked for. */
+export const pieceRepeat: Repeat<unknown> = {
+  askedIn(received) {
+    const message = received as SlotMessage;
+    if (message.type !== 'FETCH') return [];
+    return message.pieces.map((piece) => `FETCH with n ${message.n}, piece ${piece}`);
+  },
+  answeredIn(sent) {
+    const message = sent as SlotMessage;
+    return message.type === 'DATA' ? `FETCH with n ${message.n}, piece ${message.piece}` : null;
+  },
+};
 
 /** The layer's share of a `Mutator`: the message with a corrupted piece of state; `null` if it carries none. */
 export function corruptState<M extends { readonly type: string }>(sent: M): M | null {

@@ -13,6 +13,7 @@ test('the defaults are sensible', async () => {
     eventsMax: 20_000,
     liars: 'tolerated',
     switches: [],
+    tactics: 'drawn',
   });
   expect([bug, checkers]).toEqual([null, null]);
 });
@@ -50,7 +51,7 @@ test.each([
 });
 
 test('the bug lab takes one bug or all', async () => {
-  expect((await bugsArguments(['--only', 'log-not-compared'])).bugs).toHaveLength(1);
-  expect((await bugsArguments([])).bugs.length).toBeGreaterThan(20);
+  expect((await bugsArguments(['--only', 'log-not-compared'])).planted).toHaveLength(1);
+  expect((await bugsArguments([])).planted.length).toBeGreaterThanOrEqual(196);
   await expect(bugsArguments(['--only', 'x'])).rejects.toThrow(BadArguments);
 });

@@ -37,7 +37,7 @@ test('the random runs have every fault, elections and commits', () => {
   const sum = noFaults();
   let leaders = 0;
   let commits = 0;
-  const onRequestOnly: FaultId[] = ['turned', 'refused', 'lies'];
+  const onRequestOnly: FaultId[] = ['echoed', 'turned', 'refused', 'lies'];
   const missing = () => Object.entries(sum).flatMap(([id, count]) => (count === 0 ? id : []));
   const isEnough = () =>
     missing().length <= onRequestOnly.length && leaders > 100 && commits > 1_000;

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import type { Step } from '#protocols/checking/schedule.ts';
 import { lie, scriptOf, write } from '#protocols/honeybadger/testing/schedules.ts';
-import { hunt } from '#lib/simulator/bug-lab.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { harnessOf } from '../protocols/fixtures/harnesses.ts';
+import { violationBy } from '../protocols/fixtures/bugs.ts';
 
 const harness = harnessOf('honeybadger');
 
@@ -50,8 +50,7 @@ const foundBy: Readonly<Record<string, string>> = {
 };
 
 test.each(harness.bugs)('$name is found, and the honest protocol passes its schedules', (bug) => {
-  const seedsMax = bug.scripts.length > 0 ? 0 : 3;
-  const { killedBy } = hunt({ harness, bug, secondsMax: 1, seedsMax, clock: () => 0 });
+  const killedBy = violationBy(harness, bug);
   expect(killedBy?.id).toBe(foundBy[bug.name] ?? 'some invariant');
   for (const script of bug.scripts) expect(runScript({ harness }, script).violation).toBeNull();
 });

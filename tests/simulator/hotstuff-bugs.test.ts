@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { harnessOf } from '../protocols/fixtures/harnesses.ts';
 import { bugNamed } from '#lib/simulator/cli/arguments.ts';
-import { hunt } from '#lib/simulator/bug-lab.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
+import { violationBy } from '../protocols/fixtures/bugs.ts';
 
 const harness = harnessOf('hotstuff');
 
@@ -26,8 +26,8 @@ describe('planted mistakes', () => {
     ['prunes-above-checkpoint', 'C14'],
   ])('%s is found within a few seeds, by %s', (name, id) => {
     const bug = bugNamed(harness, name);
-    const found = hunt({ harness, bug, secondsMax: 1, seedsMax: 6, clock: () => 0 });
-    expect(found.killedBy?.id).toBe(id);
+    const found = violationBy(harness, bug);
+    expect(found?.id).toBe(id);
   });
 
   const scripted = harness.bugs.flatMap((bug) =>

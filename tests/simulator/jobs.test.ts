@@ -5,14 +5,14 @@ import { campaign } from '#lib/simulator/campaign.ts';
 import { campaignOver } from '#lib/simulator/cli/jobs.ts';
 
 test('two processes that share the seeds give the same sums and failures as one', async () => {
-  const args = ['--protocol', 'raft', '--nodes', '3', '--seeds', '1..201', '--events', '100'];
+  const args = ['--protocol', 'raft', '--nodes', '3', '--seeds', '1..21', '--events', '1000'];
   args.push('--mode', 'safety', '--bug', 'votes-twice-in-a-term');
   const { harness, bug, plan } = await simulateArguments(args);
   const alone = campaign({ harness, bug }, plan, () => undefined);
   const heard: number[] = [];
   const { summaries, cpu } = await campaignOver(2, args, plan, ({ runs }) => heard.push(runs));
   expect(summaries).toEqual(alone);
-  expect(summaries.map(({ runs }) => runs)).toEqual([201]);
+  expect(summaries.map(({ runs }) => runs)).toEqual([21]);
   expect(summaries[0]?.failures).not.toEqual([]);
   expect(heard).toHaveLength(2);
   expect(cpu).toBeGreaterThan(0);

@@ -66,6 +66,7 @@ test('[I17] if voters change, the healed core has a majority of every requested 
       convergence: 'all',
       liars: [],
       isBusy: false,
+      tactics: [],
     });
     let core: readonly number[] = [];
     while (healing.next < Infinity) {

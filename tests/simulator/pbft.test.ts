@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { harnessOf } from '../protocols/fixtures/harnesses.ts';
 import { bugNamed } from '#lib/simulator/cli/arguments.ts';
-import { hunt } from '#lib/simulator/bug-lab.ts';
 import { runScript, runSeed, type Mode } from '#lib/simulator/run.ts';
+import { violationBy } from '../protocols/fixtures/bugs.ts';
 
 const harness = harnessOf('pbft');
 
@@ -60,13 +60,6 @@ describe('planted mistakes', () => {
     expect(run(seed, 4, mode, name).violation?.id).toBe(id);
   });
 
-  /** The search begins at the seed that found the bug last time, if that was a late one. */
-  const firstSeeds: Readonly<Record<string, number>> = {
-    'client-table-left-out': 18,
-    'timer-starts-again': 11,
-    'left-view-counted': 9,
-  };
-
   test.each([
     ['primary-counted-twice', 'P7'],
     ['commits-for-prepares', 'P7'],
@@ -84,9 +77,8 @@ describe('planted mistakes', () => {
     ['joins-nobody', 'I17'],
   ])('%s is found within a few seeds, by %s', (name, id) => {
     const bug = bugNamed(harness, name);
-    const firstSeed = firstSeeds[name] ?? 1;
-    const found = hunt({ harness, bug, secondsMax: 1, seedsMax: 20, firstSeed, clock: () => 0 });
-    expect(found.killedBy?.id).toBe(id);
+    const found = violationBy(harness, bug);
+    expect(found?.id).toBe(id);
   });
 
   const scripted = harness.bugs.flatMap((bug) =>

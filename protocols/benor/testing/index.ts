@@ -10,12 +10,14 @@ import { modelOf } from '../setting.ts';
 import type { BenOrState } from '../state.ts';
 import { bugs, variants } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
+import { deepStates } from './hunting.ts';
 import { BenOrInvariants } from './invariants.ts';
 import { findLivelock } from './livelock.ts';
 import { scenarios } from './scenarios.ts';
 
 export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr, {
   questions: ['STATUS'],
+  deepStates,
   bugs,
   variants,
   scenarios,

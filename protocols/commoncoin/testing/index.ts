@@ -10,11 +10,13 @@ import type { CoinState } from '../state.ts';
 import { findLivelock } from './attack.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
+import { deepStates } from './hunting.ts';
 import { CoinInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 
 export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoin, {
   questions: ['AGAIN'],
+  deepStates,
   bugs,
   scenarios,
   behaviours,

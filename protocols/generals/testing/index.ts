@@ -5,6 +5,7 @@ import { generals } from '../protocol.ts';
 import { tolerated } from '../setting.ts';
 import { bugs } from './bugs.ts';
 import { behaviours, cards } from './byzantine.ts';
+import { deepStates } from './hunting.ts';
 import { GeneralsInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 
@@ -15,6 +16,7 @@ export const generalsHarness = harnessOf(generals, {
   cards,
   milestoneOf: (note) => milestoneOf(note),
   messageNames: ['ATTACK', 'RETREAT'],
+  deepStates,
   plots: [['GL5'], ['GL5', 'GL7'], ['GL1', 'GL7'], ['GL1', 'GL2', 'GL3']],
   liarsTolerated: tolerated,
   timing: 'synchronous',

@@ -2,19 +2,23 @@
 import { harnessOf } from '../../checking/harness.ts';
 import { faultsTolerated } from '../../contract/quorum.ts';
 import { checkpointing } from '../../slots/setting.ts';
-import { slotMilestoneOf } from '../../slots/testing.ts';
+import { pieceRepeat, slotMilestoneOf } from '../../slots/testing.ts';
 import type { BadgerNote } from '../events.ts';
 import { honeyBadger } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
+import { deepStates } from './hunting.ts';
 import { createChecker } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 
 export const badgerHarness = harnessOf(honeyBadger, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+  proposals: ['VAL'],
   questions: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  deepStates,
+  repeats: [pieceRepeat],
   ...{ bugs, scenarios, behaviours, createChecker },
   cards: ['AL1', 'AL2', 'AL4', 'AL5', 'AL6', 'AL8', 'G13', 'G11', 'G1', 'G3', 'G9', 'G10'],
   plots: [

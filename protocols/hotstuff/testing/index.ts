@@ -7,6 +7,7 @@ import { basicBugs, bugs, type HotStuffBug, onlyTheLock } from './bugs.ts';
 import { type FirstVote, hotStuffBehaviours, hotStuffPlots } from './byzantine.ts';
 import { saidIn } from '../certificates.ts';
 import * as chainedRules from '../chained.ts';
+import { deepStates } from './hunting.ts';
 import { ClusterInvariants } from './invariants.ts';
 import * as jolteonRules from '../jolteon.ts';
 import type { HotStuffNote } from '../events.ts';
@@ -53,7 +54,9 @@ function harnessWith(
 ): HotStuffHarness {
   return harnessOf(protocol, {
     create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+    proposals: ['PROPOSAL'],
     questions: ['FETCH', 'FETCH-STATE'],
+    deepStates,
     bugs,
     variants: protocol === hotStuff ? [onlyTheLock] : [],
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),

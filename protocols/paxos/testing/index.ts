@@ -8,6 +8,7 @@ import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugsOf, compacting } from './bugs.ts';
 import { paxosBehaviours } from './byzantine.ts';
+import { deepStatesOf, repeats } from './hunting.ts';
 import { PaxosInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 
@@ -23,7 +24,10 @@ export function paxosHarness(protocol: PaxosProtocol) {
     create: (context, snapshots) =>
       createReplica(context, settingOf(name, context), compacting(rules, snapshots)),
     messageNames: [...typesIn(messageSchema), 'Heartbeat', 'HeartbeatResponse'],
+    proposals: ['Accept', 'Propose'],
     questions: ['Fetch'],
+    repeats,
+    deepStates: deepStatesOf(name),
     bugs: bugsOf(name),
     scenarios: scenarios.filter(({ script }) => script.protocol === name),
     behaviours: paxosBehaviours,

@@ -2,10 +2,11 @@
 import { genericCards } from '../../byzantine/menu.ts';
 import { harnessOf, type Milestone } from '../../checking/harness.ts';
 import { faultsTolerated } from '../../contract/quorum.ts';
-import { slotMilestoneOf } from '../../slots/testing.ts';
+import { pieceRepeat, slotMilestoneOf } from '../../slots/testing.ts';
 import { bugs } from './bugs.ts';
 import { pbftBehaviours, pbftPlots } from './byzantine.ts';
 import type { PbftNote } from '../events.ts';
+import { deepStates } from './hunting.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 import { pbft } from '../protocol.ts';
@@ -15,7 +16,10 @@ import { checkpointing } from '../../slots/setting.ts';
 
 export const pbftHarness = harnessOf(pbft, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+  proposals: ['PRE-PREPARE', 'NEW-VIEW'],
   questions: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  deepStates,
+  repeats: [pieceRepeat],
   bugs,
   scenarios,
   behaviours: pbftBehaviours,

@@ -8,6 +8,7 @@ import { raft } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import { bugs } from './bugs.ts';
 import { raftBehaviours } from './byzantine.ts';
+import { deepStates, repeats } from './hunting.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 import * as rules from '../rules.ts';
@@ -16,7 +17,10 @@ export const raftHarness = harnessOf(raft, {
   create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
   // Pre-votes have their own names.
   messageNames: [...typesIn(messageSchema), 'PreVote', 'PreVoteResponse'],
+  proposals: ['AppendEntries'],
   questions: ['InstallSnapshot'],
+  deepStates,
+  repeats,
   bugs,
   scenarios,
   behaviours: raftBehaviours,

@@ -3,19 +3,23 @@ import { genericCards } from '../../byzantine/menu.ts';
 import { harnessOf } from '../../checking/harness.ts';
 import { faultsTolerated } from '../../contract/quorum.ts';
 import { checkpointing } from '../../slots/setting.ts';
-import { slotMilestoneOf } from '../../slots/testing.ts';
+import { pieceRepeat, slotMilestoneOf } from '../../slots/testing.ts';
 import { tendermint } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugs } from './bugs.ts';
 import { behaviours, plots } from './byzantine.ts';
+import { deepStates } from './hunting.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { findLivelock } from './livelock.ts';
 import { scenarios } from './scenarios.ts';
 
 export const tendermintHarness = harnessOf(tendermint, {
   create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+  proposals: ['PROPOSAL'],
   questions: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  deepStates,
+  repeats: [pieceRepeat],
   bugs,
   scenarios,
   behaviours,

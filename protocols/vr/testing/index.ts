@@ -8,12 +8,16 @@ import { createReplica } from '../replica.ts';
 import { memoryOnly } from '../state.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
+import { deepStates, repeats } from './hunting.ts';
 import { VrInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 
 export const vrHarness = harnessOf(vr, {
   create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+  proposals: ['Prepare', 'StartView'],
   questions: ['GetState', 'Recovery'],
+  deepStates,
+  repeats,
   bugs,
   scenarios,
   behaviours,

@@ -7,12 +7,16 @@ import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
+import { deepStates, repeats } from './hunting.ts';
 import { ZabInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 
 export const zabHarness = harnessOf(zab, {
   create: (context, snapshots) => createReplica(context, compacting(rules, snapshots)),
+  proposals: ['Propose', 'NewLeader'],
   questions: ['GetHistory'],
+  deepStates,
+  repeats,
   bugs,
   scenarios,
   behaviours,

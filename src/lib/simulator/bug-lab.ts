@@ -2,76 +2,84 @@
 import type { Violation } from '#protocols/checking/checker.ts';
 import type { AnyHarness, Bug } from '#protocols/checking/harness.ts';
 import { votersMinOf } from '#protocols/contract/switches.ts';
-import { runScript, runSeed, type Outcome } from './run.ts';
+import { Random } from './random.ts';
+import { runScript, runSeed, type SeedOptions } from './run.ts';
+
+/** Only `random faults` know nothing of the bug. A schedule and a search for livelocks were written for it. */
+export type Finder = 'random faults' | 'a written schedule' | 'the search for livelocks';
+
+export interface Finding {
+  readonly by: Finder;
+  /** The options of `npm run simulate` that repeat the run, or the title of the schedule. */
+  readonly where: string;
+  readonly violation: Violation;
+}
 
 export interface Hunt {
   readonly bug: string;
   readonly title: string;
   readonly seenIn: string;
-  /** The violation that exposed it; `null`: it survived. */
-  readonly killedBy: Violation | null;
-  /** `seed 3, 5 nodes`, or the title of the schedule that led to it. */
-  readonly by: string;
+  /** `null`: the bug survived. */
+  readonly found: Finding | null;
+  /** Runs with random faults, and their events. */
   readonly seeds: number;
   readonly events: number;
-  readonly seconds: number;
 }
 
 export interface HuntOptions {
   readonly harness: AnyHarness;
   readonly bug: Bug<unknown, unknown, unknown>;
-  readonly secondsMax: number;
-  readonly seedsMax: number;
-  /** The seed to try first. After `seedsMax` comes 1. */
+  /** How many events the random faults get. Then the lab plays what was written for the bug. */
+  readonly eventsMax: number;
   readonly firstSeed?: number;
-  /** Seconds spent since any fixed start. */
-  readonly clock: () => number;
 }
 
-/** Small clusters first and most often, because there a quorum forms and breaks quickly. */
-const sizes = [3, 5, 3, 4, 5, 7] as const;
-const eventsPerSeed = 10_000;
-/** The part of the time for random runs, before the bug's own schedules are tried. */
-const chancePart = 0.25;
-
-export function hunt(options: HuntOptions): Hunt {
-  const { harness, bug, secondsMax, seedsMax, firstSeed = 1, clock } = options;
-  const begun = clock();
+/** @throws if the honest protocol fails in the same run as the bug: then that run proves nothing about the bug */
+export function hunt({ harness, bug, eventsMax, firstSeed = 1 }: HuntOptions): Hunt {
   let events = 0;
   let seeds = 0;
-  const told = (killedBy: Violation | null, by: string): Hunt => {
-    const { name, title, seenIn } = bug;
-    const seconds = clock() - begun;
-    return { bug: name, title, seenIn, killedBy, by, seeds, events, seconds };
-  };
-  const findLivelock = bug.breaks === 'liveness' ? harness.findLivelock : undefined;
-  const isChanceAll = bug.scripts.length === 0 && !findLivelock;
-  const timeForChance = isChanceAll ? secondsMax : secondsMax * chancePart;
-  while (seeds < seedsMax && clock() - begun < timeForChance) {
-    const seed = 1 + ((firstSeed - 1 + seeds++) % seedsMax);
-    const size = sizes[seed % sizes.length] as number;
-    const nodes = Math.max(size, bug.switches ? votersMinOf(harness.protocol, bug.switches) : 0);
-    // Liars expose some bugs and hide others. So every second round has liars, if the protocol tolerates them.
-    const liars = Math.floor(seed / sizes.length) % 2 === 0 ? 0 : 'tolerated';
-    const outcome = runSeed(
-      { harness, bug },
-      {
-        seed,
-        nodes,
-        mode: bug.breaks,
-        eventsMax: eventsPerSeed,
-        liars,
-        switches: bug.switches ?? [],
-      },
-    );
+  let found: Finding | null = null;
+  while (found === null && events < eventsMax) {
+    const run = runFor(harness, bug, firstSeed + seeds++);
+    const { violation, ...outcome } = runSeed({ harness, bug }, run);
     events += outcome.events;
-    if (outcome.violation) return told(outcome.violation, `seed ${seed}, ${nodes} nodes`);
+    if (violation === null || events > eventsMax) continue;
+    found = { by: 'random faults', where: optionsOf(run), violation };
+    const honest = runSeed({ harness }, run).violation;
+    if (honest) throw new Error(`The honest protocol fails with ${found.where}: ${honest.text}`);
   }
+  found ??= byWriting(harness, bug);
+  return { bug: bug.name, title: bug.title, seenIn: bug.seenIn, found, seeds, events };
+}
+
+/** A run that knows only what kind of promise the bug breaks, and which switches it needs. */
+function runFor(harness: AnyHarness, bug: HuntOptions['bug'], seed: number): SeedOptions {
+  const { protocol, liarsTolerated, faultsTolerated } = harness;
+  const switches = bug.switches ?? [];
+  const random = new Random(seed, 'lab');
+  let smallest = votersMinOf(protocol, switches);
+  while (faultsTolerated(smallest, switches) < 1) smallest++;
+  // Small clusters most often, because there a quorum forms and breaks quickly.
+  const nodes = Math.min(protocol.votersMax, smallest + random.pick([0, 0, 0, 0, 1, 2, 2, 3]));
+  // Liars expose some bugs and hide others.
+  const liars = random.chance(700) ? liarsTolerated(nodes, switches) : 0;
+  const eventsMax = random.pick(
+    bug.breaks === 'safety' ? [2_000, 4_000, 8_000] : [300, 1_000, 3_000],
+  );
+  return { seed, nodes, mode: bug.breaks, eventsMax, liars, switches, tactics: 'drawn' };
+}
+
+function optionsOf({ seed, nodes, mode, eventsMax, liars, switches = [] }: SeedOptions): string {
+  const on = switches.length === 0 ? '' : ` --switches ${switches.join(',')}`;
+  return `--seeds ${seed} --nodes ${nodes} --mode ${mode} --events ${eventsMax} --liars ${liars}${on}`;
+}
+
+function byWriting(harness: AnyHarness, bug: HuntOptions['bug']): Finding | null {
   for (const script of bug.scripts) {
-    const outcome: Outcome = runScript({ harness, bug }, script);
-    events += outcome.events;
-    if (outcome.violation) return told(outcome.violation, script.title);
+    const { violation } = runScript({ harness, bug }, script);
+    if (violation) return { by: 'a written schedule', where: script.title, violation };
   }
-  const livelock = findLivelock?.(bug.create) ?? null;
-  return told(livelock, livelock ? 'an adversary who orders what is said' : '');
+  const violation = bug.breaks === 'liveness' ? harness.findLivelock?.(bug.create) : null;
+  const where = 'an adversary who orders what is said';
+  return violation ? { by: 'the search for livelocks', where, violation } : null;
 }

@@ -1,6 +1,8 @@
 /** Runs many seeds in order and sums up the results. The first failure is reduced to a short script and explained. */
+import type { AnyHarness } from '#protocols/checking/harness.ts';
 import type { Script } from '#protocols/checking/schedule.ts';
 import type { Outsiders } from './faults/healing.ts';
+import type { Tactic } from './faults/strategy.ts';
 import { modes, runScript, runSeed, type Mode, type RunOptions } from './run.ts';
 import { shrink } from './shrink.ts';
 import { lineOf, shortIds } from './story.ts';
@@ -15,6 +17,7 @@ export interface Plan {
   readonly eventsMax: number;
   readonly liars: number | 'tolerated';
   readonly switches: readonly string[];
+  readonly tactics: readonly Tactic[] | 'drawn';
 }
 
 export function modeOf({ mode }: Pick<Plan, 'mode'>, seed: number): Mode {
@@ -43,7 +46,21 @@ export function campaign(
   });
 }
 
-/** The same for one script. */
+/** How many runs of `summaries` reached each deep state that exists with the switches `on`, by its title. */
+export function reachedIn(
+  { deepStates }: AnyHarness,
+  on: readonly string[],
+  summaries: readonly Summary[],
+): Record<string, number> {
+  const titles = deepStates
+    .filter((deep) => deep.existsWith?.(on) ?? true)
+    .map(({ title }) => title);
+  const runsOf = (title: string) =>
+    summaries.reduce((sum, { reached }) => sum + (reached[title] ?? 0), 0);
+  return Object.fromEntries(titles.map((title) => [title, runsOf(title)]));
+}
+
+/** Plays one script, and sums it up like a campaign. */
 export function replay(options: RunOptions, script: Script): Summary {
   const { nodes, seed } = script.world;
   const summary = emptySummary(nodes);

@@ -194,6 +194,14 @@ export class Clients {
     return this.#seats.reduce((sum, seat) => sum + unansweredIn(seat), 0);
   }
 
+  /** When the oldest of these requests was made; `Infinity` if there is none. */
+  waitingSince(): Ticks {
+    const oldest = this.#seats.flatMap(({ asked, queried }) =>
+      [asked, queried].map((open) => open.values().next().value?.calledAt ?? Infinity),
+    );
+    return Math.min(...oldest);
+  }
+
   #record(
     { id: client }: Seat,
     asked: { readonly seq: number; readonly command: Command; readonly served: Served },

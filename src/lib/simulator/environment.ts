@@ -13,7 +13,7 @@ export interface Surroundings {
   readonly clock: SkewedClock;
   readonly disk: SimulatedDisk;
   /** For the timers. */
-  readonly random: Random;
+  readonly random: Pick<Random, 'next'>;
   /** Draws the next flip. */
   readonly flip: () => number;
   /** The delay of everything on this machine (F13). */

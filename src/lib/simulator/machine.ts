@@ -31,7 +31,7 @@ export interface MachineContext {
   readonly clock: SkewedClock;
   readonly disk: SimulatedDisk;
   /** For the timers, and for the flips. */
-  readonly random: Random;
+  readonly random: Pick<Random, 'next'>;
   readonly flips: Random;
   /** Creates a new replica with `service`. */
   readonly create: (service: Service) => Replica<unknown, unknown, unknown>;

@@ -4,8 +4,9 @@
  */
 import type { PathFaults, Step, World } from '#protocols/checking/schedule.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
+import type { Envelope } from '#lib/host/environment.ts';
 import type { FaultCounts } from './faults/counts.ts';
-import { pickFrom, type Packet, type Transit } from './packets.ts';
+import { pickFrom, type Packet, type Sent, type Transit } from './packets.ts';
 import type { EventQueue } from './queue.ts';
 import { Random } from './random.ts';
 
@@ -31,7 +32,19 @@ interface Path {
   readonly transit: Transit[];
   /** The latest arrival so far. A packet that arrives earlier has overtaken another. */
   lastArrival: number;
+  /** The newest packets that were sent, also those that were lost; the oldest first. */
+  readonly sent: Sent[];
+  blocks: Block[];
 }
+
+interface Block {
+  /** `null`: all messages. */
+  readonly messages: readonly string[] | null;
+  readonly until: Ticks;
+}
+
+/** A path remembers at least so many packets, and at most twice as many. */
+const rememberedMin = 400;
 
 /** A reordered packet is up to this late, as in a room. */
 const reorderTicks = 120;
@@ -64,6 +77,7 @@ export class Network {
   /** Whether they arrive in spite of the freeze, each after one tick. */
   isFlowing = false;
   #sent = 0;
+  readonly #listeners: ((from: number, envelope: Envelope<unknown>) => void)[] = [];
 
   constructor(options: NetworkOptions, context: NetworkContext) {
     this.options = options;
@@ -81,6 +95,8 @@ export class Network {
         faults: null,
         transit: [],
         lastArrival: 0,
+        sent: [],
+        blocks: [],
       };
     });
   }
@@ -89,6 +105,7 @@ export class Network {
     const { counts } = this.#context;
     const { lossPerMille, repeatPerMille } = this.options;
     const path = this.#path(from, to);
+    this.#remember(path, packet);
     const passed = this.#filters.length > 0 ? this.#filtered(path, packet) : packet;
     if (!passed) return;
     if (path.random.chance(lossPerMille + (path.faults?.loss ?? 0))) {
@@ -186,8 +203,41 @@ export class Network {
     this.#filters.push(filter);
   }
 
+  /** Ends all filters and blocks. */
   unfilter(): void {
     this.#filters = [];
+    for (const path of this.#paths) path.blocks = [];
+  }
+
+  block({ from, to, messages, ticks }: Extract<Step, { type: 'block' }>): void {
+    const { now } = this.#context.queue;
+    for (const path of this.#between(from, to)) {
+      path.blocks = path.blocks.filter(({ until }) => until > now);
+      path.blocks.push({ messages, until: now + ticks });
+    }
+  }
+
+  /** Old packets arrive, again or at last. They had passed the place of any later cut. */
+  echo({ from, to, since, until }: Extract<Step, { type: 'echo' }>): void {
+    const { queue, counts, deliver } = this.#context;
+    const dueAt = queue.now;
+    for (const { at: sentAt, packet } of this.sentOn(from, to)) {
+      if (sentAt < since || sentAt > until) continue;
+      const ticks = dueAt - sentAt;
+      const one = { id: ++this.#sent, from, to, packet, sentAt, ticks, dueAt, isHeld: false };
+      counts.echoed++;
+      queue.at(dueAt, () => deliver(one));
+    }
+  }
+
+  /** What the path remembers, the oldest packet first. */
+  sentOn(from: number, to: number): readonly Sent[] {
+    return this.#between([from], [to])[0]?.sent ?? [];
+  }
+
+  /** `listener` gets every packet between machines when it is sent. */
+  listen(listener: (from: number, envelope: Envelope<unknown>) => void): void {
+    this.#listeners.push(listener);
   }
 
   /** Ends all faults. The minimum delay stays, up to a limit with which elections still succeed. */
@@ -211,6 +261,13 @@ export class Network {
 
   #waits(one: Transit): boolean {
     return one.isHeld || (this.frozenAt !== null && !this.isFlowing && this.#isInner(one));
+  }
+
+  #remember({ from, sent }: Path, packet: Packet): void {
+    if (sent.length >= 2 * rememberedMin) sent.splice(0, rememberedMin);
+    sent.push({ at: this.#context.queue.now, packet });
+    if (packet.type !== 'envelope') return;
+    for (const listener of this.#listeners) listener(from, packet.envelope);
   }
 
   #carry(path: Path, packet: Packet): void {
@@ -271,20 +328,36 @@ export class Network {
 
   #land(path: Path, one: Transit): boolean {
     this.#remove(one);
-    if (path.cut) this.#context.counts.cut++;
-    return !path.cut && this.#context.deliver(one);
+    if (path.cut) {
+      this.#context.counts.cut++;
+      return false;
+    }
+    if (path.blocks.length === 0) return this.#context.deliver(one);
+    const packet = this.#unblocked(path, one.packet);
+    return packet !== null && this.#context.deliver({ ...one, packet });
   }
 
-  /** The packet without filtered messages; `null` if nothing is left. */
   #filtered(path: Path, packet: Packet): Packet | null {
-    if (packet.type !== 'envelope') return packet;
-    const { nameOf, counts } = this.#context;
-    const { envelope } = packet;
     const stopped = this.#filters
       .filter(({ from, to }) => (from ?? path.from) === path.from && (to ?? path.to) === path.to)
       .map(({ message }) => message);
-    if (stopped.length === 0) return packet;
-    const messages = envelope.messages.filter((message) => !stopped.includes(nameOf(message)));
+    return this.#without(packet, (name) => stopped.includes(name));
+  }
+
+  #unblocked({ blocks }: Path, packet: Packet): Packet | null {
+    const { now } = this.#context.queue;
+    return this.#without(packet, (name) =>
+      blocks.some(({ messages, until }) => until > now && (messages?.includes(name) ?? true)),
+    );
+  }
+
+  /** The packet without the messages whose names are stopped; `null` if nothing is left. */
+  #without(packet: Packet, isStopped: (name: string) => boolean): Packet | null {
+    if (packet.type !== 'envelope') return packet;
+    const { nameOf, counts } = this.#context;
+    const { envelope } = packet;
+    const messages = envelope.messages.filter((message) => !isStopped(nameOf(message)));
+    if (messages.length === envelope.messages.length) return packet;
     counts.F9 += envelope.messages.length - messages.length;
     return messages.length === 0 ? null : { ...packet, envelope: { ...envelope, messages } };
   }

@@ -23,6 +23,12 @@ export interface Transit {
   readonly isHeld: boolean;
 }
 
+/** A packet of the past. */
+export interface Sent {
+  readonly at: Ticks;
+  readonly packet: Packet;
+}
+
 type Where = Extract<Step, { type: 'pick' }>['where'];
 
 /** The content of the least deeply nested field of this name in `objects`. */

@@ -2,6 +2,7 @@
 import { variantNamed, type AnyHarness } from '#protocols/checking/harness.ts';
 import type { Script, Step } from '#protocols/checking/schedule.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
+import type { Answers } from './checks/answers.ts';
 import { Convergence } from './checks/convergence.ts';
 import { Forensics } from './checks/forensics.ts';
 import { Termination } from './checks/termination.ts';
@@ -47,6 +48,8 @@ export class Playback {
   readonly source: Source;
   /** Set from a `heal` until the core has come to rest, or has failed to. */
   convergence: Convergence | Termination | null = null;
+  /** Set from a `heal` on, if the waits of clients are judged. */
+  answers: Answers | null = null;
 
   constructor(options: PlaybackOptions, sourceFor: (simulation: Simulation) => Source) {
     const rules = options.hasForensics ? options.harness.protocol.accountability : null;
@@ -76,15 +79,22 @@ export class Playback {
       step = source.take();
       if (!step) return null;
       simulation.inject(step);
-      if (step.type === 'heal') {
-        this.convergence = simulation.options.harness.protocol.instances
-          ? new Termination(simulation, step.core)
-          : new Convergence(simulation, step);
-      }
+      if (step.type === 'heal') this.#judgeAfter(step);
     } else simulation.runNext();
     const rest = simulation.watch.violation ? null : this.convergence?.look();
     if (rest !== 'waiting') this.convergence = null;
     if (rest && typeof rest === 'object') simulation.watch.found([rest]);
     return step;
+  }
+
+  #judgeAfter(heal: Extract<Step, { type: 'heal' }>): void {
+    const { simulation } = this;
+    if (simulation.options.harness.protocol.instances) {
+      this.convergence = new Termination(simulation, heal.core);
+      return;
+    }
+    const convergence = new Convergence(simulation, heal);
+    this.convergence = convergence;
+    this.answers = convergence.answers;
   }
 }

@@ -59,6 +59,15 @@ export class Random {
   }
 }
 
+/** For so many ticks, {@link steadyRandom} gives the same number. */
+const steadyTicks = 256;
+
+/** Random 32-bit unsigned integers that depend on the time, not on how many were drawn before. */
+export function steadyRandom(seed: number, path: string, now: () => number): Pick<Random, 'next'> {
+  const base = hash(seed, path);
+  return { next: () => hash(base + Math.floor(now() / steadyTicks), '') >>> 0 };
+}
+
 /** FNV-1a of the path, then the finalizer of MurmurHash3, so that every input bit affects every bit of the result. */
 function hash(seed: number, path: string): number {
   let h = 0x811c9dc5 ^ seed ^ Math.floor(seed / 2 ** 32);

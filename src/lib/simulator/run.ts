@@ -8,6 +8,8 @@ import { drawConspiracy } from './faults/conspiracy.ts';
 import type { FaultCounts } from './faults/counts.ts';
 import { recordOf, type ForensicRecord } from './checks/forensics.ts';
 import { Healing, type Outsiders } from './faults/healing.ts';
+import { drawTactics, usable, withSentries, withTactics, type Tactic } from './faults/strategy.ts';
+import { startTactics } from './faults/tactics.ts';
 import { judgeHistory, staleReads } from './checks/history.ts';
 import { Playback, sourceOf, type PlaybackOptions } from './playback.ts';
 import type { Simulation, SimulationOptions } from './simulation.ts';
@@ -39,6 +41,8 @@ export interface SeedOptions {
   readonly liars?: number | 'tolerated';
   /** The names of the protocol's switches that are on. */
   readonly switches?: readonly string[];
+  /** Faults that look at the cluster; `drawn`: the seed chooses them, but none in busy mode. By default, there are none. */
+  readonly tactics?: readonly Tactic[] | 'drawn';
 }
 
 export type RunOptions = Omit<SimulationOptions, 'world'>;
@@ -60,9 +64,13 @@ export interface Outcome {
   readonly snapshotsInstalled: number;
   /** Committed membership changes. */
   readonly memberships: number;
+  /** The titles of the protocol's deep states that an honest replica reached. */
+  readonly reached: readonly string[];
   /** Executed entries, or decided instances. */
   readonly commits: number;
   readonly requests: number;
+  /** The longest wait for an answer after the healing, in longest election timeouts; 0 if none was judged. */
+  readonly longestWait: number;
   /** Local reads that were stale: some client had already seen a newer state. */
   readonly staleReads: number;
   /** Whether the linearizability check gave up, or never started. */
@@ -79,7 +87,8 @@ export interface Outcome {
 export function runSeed(options: RunOptions, told: SeedOptions): Outcome {
   const { seed, nodes, mode, eventsMax, outsiders = 'meddling', liars: count = 0 } = told;
   const { harness } = options;
-  const swarm = swarmFor(harness, told);
+  const tactics = tacticsFor(harness, told);
+  const swarm = swarmFor(harness, told, tactics);
   const { switches } = swarm.world;
   const { liars, turns } = drawConspiracy(harness, { seed, nodes, count, switches });
   const faultsMax = harness.faultsTolerated(nodes, switches);
@@ -95,6 +104,8 @@ export function runSeed(options: RunOptions, told: SeedOptions): Outcome {
     convergence,
     liars,
     isBusy: mode === 'busy',
+    // Without a log, there are no clients.
+    tactics: harness.protocol.instances ? [] : tactics,
   };
   const sourceFor = (simulation: Simulation) => {
     // In the synchronous model, a machine that has crashed once counts as faulty for the whole run.
@@ -113,9 +124,10 @@ export function runSeed(options: RunOptions, told: SeedOptions): Outcome {
           : !forgets || withoutMemory(simulation, machine) <= faultsMax,
     };
     const chaos = new Chaos(swarm, view, { names, faultsMax: forgets ? 0 : mayLose, turns });
+    startTactics(simulation, chaos.agenda, tactics);
     return mode === 'safety' ? chaos : new Healing(chaos, swarm.world, healing);
   };
-  const all = optionsFor(options, swarm.world, turns);
+  const all = optionsFor(options, withSentries(swarm.world, tactics), turns);
   return play(new Playback(all, sourceFor), all, { eventsMax, until: Infinity });
 }
 
@@ -143,12 +155,20 @@ function optionsFor(options: RunOptions, world: World, steps: readonly Step[]): 
   };
 }
 
+function tacticsFor(harness: AnyHarness, told: SeedOptions): readonly Tactic[] {
+  const { seed, mode, tactics = [], switches = [] } = told;
+  const run = { harness, switches, isHealed: mode !== 'safety' };
+  if (tactics !== 'drawn') return usable(tactics, run);
+  return mode === 'busy' ? [] : drawTactics(seed, run);
+}
+
 /** Removes faults and orders that the protocol does not support. */
 function swarmFor(
   { protocol: { operations, instances }, timing }: AnyHarness,
   { seed, nodes, mode, outsiders, switches = [] }: SeedOptions,
+  tactics: readonly Tactic[],
 ): Swarm {
-  const drawn = drawSwarm(seed, nodes);
+  const drawn = withTactics(drawSwarm(seed, nodes), tactics);
   let swarm = withSwitches(mode === 'busy' ? busy(drawn) : drawn, switches);
   if (!operations.includes('transferLeadership')) swarm = without(swarm, 'transfer');
   if (!operations.includes('changeMembership')) {
@@ -207,8 +227,10 @@ function play(
     snapshotsTaken: watch.snapshotsTaken,
     snapshotsInstalled: watch.snapshotsInstalled,
     memberships: watch.memberships,
+    reached: watch.reached,
     commits: watch.applied.length + watch.decided.size,
     requests: clients.history.length,
+    longestWait: (playback.answers?.longest ?? 0) / simulation.timing.electionTicksMax,
     staleReads: judged ? staleReads(clients.history) : 0,
     historyOpen: history === 'open',
     liars: simulation.liars.size,

@@ -1,8 +1,12 @@
 /**
- * Shrinks a failing script: delta debugging (Zeller and Hildebrandt 2002) on its steps, then a simpler world, then less
- * time. A change is kept if the script still violates the same invariant.
+ * Shrinks a failing script. A change is kept if the script still violates the same invariant.
+ *
+ * Removing a step changes when later messages leave, and so which random delays they get. A failure that needs exact
+ * timing is then lost. So the search first tries large changes that need only one lucky run each: a simpler world,
+ * no steps of one kind, no early steps. Delta debugging (Zeller and Hildebrandt 2002) then removes what is left.
  */
 import type { Script, Step, World } from '#protocols/checking/schedule.ts';
+import type { Ticks } from '#protocols/contract/replica.ts';
 import { runScript, type Outcome, type RunOptions } from './run.ts';
 
 export interface Shrunk {
@@ -16,6 +20,9 @@ export interface ShrinkOptions {
   /** Limit for all tests together, because a run may be long. */
   readonly eventsMax: number;
 }
+
+/** Time for a first election, before the steps that were moved to the start. */
+const warmUpTicks = 800;
 
 /** Simpler worlds with one change each, the largest change first. */
 const plainer: readonly ((world: World) => World)[] = [
@@ -34,9 +41,15 @@ const plainer: readonly ((world: World) => World)[] = [
 /** @param script a script whose run violates an invariant */
 export function shrink(options: RunOptions, script: Script, limits: ShrinkOptions): Shrunk {
   const search = new Search(options, script, limits);
-  search.dropSteps();
-  for (const change of plainer) search.tryWorld(change);
-  search.dropSteps();
+  search.dropEnd();
+  let before = Infinity;
+  while (search.steps < before) {
+    before = search.steps;
+    for (const change of plainer) search.tryWorld(change);
+    search.dropKinds();
+    search.dropBeginning();
+    search.dropSteps();
+  }
   return search.result();
 }
 
@@ -63,29 +76,53 @@ class Search {
     return { script: this.#script, outcome: this.#outcome, runs: this.#runs };
   }
 
-  /** Tries to remove parts of the steps, from halves down to single steps. */
-  dropSteps(): void {
-    let size = Math.ceil(this.#script.steps.length / 2);
-    while (size > 0) {
-      let dropped = false;
-      for (let from = 0; from < this.#script.steps.length;) {
-        const { steps } = this.#script;
-        const healAt = steps.find(({ type }) => type === 'heal')?.at ?? Infinity;
-        // Keep the healing and all later steps: without them, the cluster need not converge.
-        const mustStay = ({ at }: Step): boolean => at >= healAt;
-        const dropping = steps.slice(from, from + size);
-        const kept = [
-          ...steps.slice(0, from),
-          ...dropping.filter(mustStay),
-          ...steps.slice(from + size),
-        ];
-        if (kept.length < steps.length && this.#try({ ...this.#script, steps: kept })) {
-          dropped = true;
-        } else from += size;
-        if (!this.#hasTime()) return;
+  get steps(): number {
+    return this.#script.steps.length;
+  }
+
+  /** A history is judged only at the end of its run. This finds about the earliest end at which it fails. */
+  dropEnd(): void {
+    for (let ticks = this.#script.until >> 1; ticks > 0; ticks >>= 1) {
+      const until = this.#script.until - ticks;
+      const steps = this.#script.steps.filter((step) => step.at <= until || this.#mustStay(step));
+      this.#try({ ...this.#script, steps, until });
+    }
+  }
+
+  /** Tries to remove all steps of one kind, the most frequent kind first; then the older half of them, and so on. */
+  dropKinds(): void {
+    const ofKind = (kind: Step['type']) => this.#script.steps.filter(({ type }) => type === kind);
+    const kinds = [...new Set(this.#script.steps.map(({ type }) => type))];
+    for (const kind of kinds.sort((a, b) => ofKind(b).length - ofKind(a).length)) {
+      for (let kept = 0; kept < ofKind(kind).length; kept = 2 * kept + 1) {
+        const all = ofKind(kind);
+        if (this.#tryWithout(all.slice(0, all.length - kept))) break;
       }
-      if (size === 1 && !dropped) return;
-      size = size > 1 ? Math.ceil(size / 2) : 1;
+    }
+  }
+
+  /** Tries to keep only the last few steps, and to begin with them soon after the start. */
+  dropBeginning(): void {
+    for (let kept = 4; kept < this.steps; kept = Math.ceil(1.5 * kept)) {
+      const { steps, until } = this.#script;
+      const last = steps.slice(-kept);
+      const saved = (last[0] as Step).at - warmUpTicks;
+      if (saved <= 0 || steps.slice(0, -kept).some((step) => this.#mustStay(step))) continue;
+      const moved = last.map((step) => earlier(step, saved));
+      if (this.#try({ ...this.#script, steps: moved, until: until - saved })) return;
+    }
+  }
+
+  /** Tries to remove parts of the steps, from halves down to single steps. The last ones first: they change least. */
+  dropSteps(): void {
+    for (
+      let size = Math.ceil(this.steps / 2);
+      size > 0;
+      size = size > 1 ? Math.ceil(size / 2) : 0
+    ) {
+      for (let end = this.steps; end > 0; end = Math.min(end - size, this.steps)) {
+        this.#tryWithout(this.#script.steps.slice(Math.max(0, end - size), end));
+      }
     }
   }
 
@@ -95,8 +132,19 @@ class Search {
     this.#try({ ...this.#script, world });
   }
 
+  /** The healing and all later steps stay: without them, the cluster need not converge. */
+  #mustStay({ at }: Step): boolean {
+    return at >= (this.#script.steps.findLast(({ type }) => type === 'heal')?.at ?? Infinity);
+  }
+
+  #tryWithout(some: readonly Step[]): boolean {
+    const dropped = new Set(some.filter((step) => !this.#mustStay(step)));
+    const steps = this.#script.steps.filter((step) => !dropped.has(step));
+    return dropped.size > 0 && this.#try({ ...this.#script, steps });
+  }
+
   #try(script: Script): boolean {
-    if (!this.#hasTime()) return false;
+    if (this.#events >= this.#limits.eventsMax) return false;
     this.#runs++;
     const outcome = runScript(this.#options, script);
     this.#events += outcome.events;
@@ -105,13 +153,15 @@ class Search {
     this.#outcome = outcome;
     return true;
   }
-
-  #hasTime(): boolean {
-    return this.#events < this.#limits.eventsMax;
-  }
 }
 
 /** Removes everything after the violation. */
 function untilViolation(script: Script, { ticks, steps }: Outcome): Script {
   return { ...script, steps: [...steps], until: ticks };
+}
+
+function earlier(step: Step, ticks: Ticks): Step {
+  const moved = (at: Ticks): Ticks => Math.max(0, at - ticks);
+  if (step.type !== 'echo') return { ...step, at: moved(step.at) };
+  return { ...step, at: moved(step.at), since: moved(step.since), until: moved(step.until) };
 }

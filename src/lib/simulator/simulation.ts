@@ -24,7 +24,7 @@ import { Network } from './network.ts';
 import type { Transit } from './packets.ts';
 import { continued, RealSignatures } from './past.ts';
 import { EventQueue } from './queue.ts';
-import { Random } from './random.ts';
+import { Random, steadyRandom } from './random.ts';
 import { SymbolicKeys } from './symbolic.ts';
 import { Texts } from './texts.ts';
 import { Watch } from './checks/watch.ts';
@@ -218,7 +218,9 @@ export class Simulation {
       queue: this.queue,
       clock,
       disk,
-      random: new Random(seed, `timers/${i}`),
+      random: world.hasSteadyTimers
+        ? steadyRandom(seed, `timers/${i}`, () => this.queue.now)
+        : new Random(seed, `timers/${i}`),
       flips: new Random(seed, `flips/${i}`),
       create: (service) => {
         const born = { self, voters, timing, switches };

@@ -26,10 +26,14 @@ export interface Summary {
   memberships: number;
   commits: number;
   requests: number;
+  /** The longest wait for an answer after a healing, in longest election timeouts. */
+  longestWait: number;
   /** Stale local reads, which are allowed. */
   staleReads: number;
   /** Runs whose linearizability check did not finish. */
   historiesOpen: number;
+  /** How many runs reached each deep state, by its title. */
+  readonly reached: Record<string, number>;
   readonly faults: FaultCounts;
   /** Runs with liars, and how often each behaviour changed or dropped a message. */
   liars: number;
@@ -58,8 +62,10 @@ export function emptySummary(nodes: number): Summary {
     memberships: 0,
     commits: 0,
     requests: 0,
+    longestWait: 0,
     staleReads: 0,
     historiesOpen: 0,
+    reached: {},
     faults: noFaults(),
     liars: 0,
     lies: {},
@@ -85,7 +91,9 @@ export function add(summary: Summary, outcome: Outcome): void {
   summary.staleReads += outcome.staleReads;
   summary.commits += outcome.commits;
   summary.requests += outcome.requests;
+  summary.longestWait = Math.max(summary.longestWait, outcome.longestWait);
   if (outcome.historyOpen) summary.historiesOpen++;
+  for (const title of outcome.reached) addCounts(summary.reached, { [title]: 1 });
   addFaults(summary.faults, outcome.faults);
   addCounts(summary.lies, outcome.lies);
   const { forensics } = outcome;
@@ -102,7 +110,9 @@ export function add(summary: Summary, outcome: Outcome): void {
 /** Adds another summary for the same cluster size. */
 export function addSummary(sum: Summary, more: Summary): void {
   for (const name of counted) sum[name] += more[name];
+  sum.longestWait = Math.max(sum.longestWait, more.longestWait);
   addFaults(sum.faults, more.faults);
+  addCounts(sum.reached, more.reached);
   addCounts(sum.lies, more.lies);
   addCounts(sum.evidence, more.evidence);
   addCounts(sum.forks, more.forks);

@@ -21,11 +21,11 @@ import { profiles } from '#protocols/contract/timing.ts';
 import { say } from '#protocols/kit/signed.ts';
 import { Tally } from '#lib/host/tally.ts';
 import type { TraceEvent } from '#lib/host/trace.ts';
-import { hunt } from '#lib/simulator/bug-lab.ts';
 import { playbackOf } from '#lib/simulator/playback.ts';
 import { runSeed } from '#lib/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { r, roster } from '../fixtures/ids.ts';
+import { violationBy } from '../fixtures/bugs.ts';
 
 const harness = harnessOf('benor');
 const byzantine = ['byzantine'];
@@ -343,20 +343,8 @@ describe('random runs', () => {
     expect([violation, 'G5' in lies]).toEqual([null, true]);
   });
 
-  const firstSeeds: Readonly<Record<string, number>> = {
-    'crash-thresholds-for-liars': 8,
-    'one-announcement-believed': 22,
-  };
   test.each(harness.bugs)('the bug $name is found', (bug) => {
-    const firstSeed = firstSeeds[bug.name] ?? 1;
-    const { killedBy } = hunt({
-      harness,
-      bug,
-      secondsMax: 1,
-      seedsMax: 30,
-      firstSeed,
-      clock: () => 0,
-    });
+    const killedBy = violationBy(harness, bug);
     expect(killedBy?.id).toMatch(bug.breaks === 'liveness' ? /I17/ : /BOI|K2/);
     if (bug.name === 'coin-is-own-value') expect(killedBy?.text).toContain('unlucky or stuck');
   });

@@ -12,9 +12,9 @@ import type { CoinMessage } from '#protocols/commoncoin/messages.ts';
 import { counts } from '#protocols/commoncoin/summary.ts';
 import type { Bit } from '#protocols/contract/instances.ts';
 import type { TraceEvent } from '#lib/host/trace.ts';
-import { hunt } from '#lib/simulator/bug-lab.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
+import { violationBy } from '../fixtures/bugs.ts';
 
 const harness = harnessOf('commoncoin');
 const proposing = (values: readonly Bit[]): Action[] =>
@@ -126,24 +126,21 @@ test.each([
 });
 
 describe('a planted bug is found', () => {
-  /** By the check, and from the seed on. 0: by its schedule or by the lasso. */
-  const found: Readonly<Record<string, readonly [id: string, seed: number]>> = {
-    'no-conf': ['CCS1', 0],
-    'coin-without-instance': ['CC10', 1],
-    'aux-for-both': ['CCI6', 1],
-    'bval-not-passed-on': ['CCI3', 1],
-    'bval-of-liars-passed-on': ['CCI2', 8],
-    'decides-without-coin': ['CCI1', 0],
-    'believes-f': ['CCI1', 9],
-    'decided-counts-for-nothing': ['I17', 11],
-    'repeated-message-throws': ['K12', 1],
-    'votes-not-persisted': ['K2', 1],
+  const found: Readonly<Record<string, string>> = {
+    'no-conf': 'CCS1',
+    'coin-without-instance': 'CC10',
+    'aux-for-both': 'CCI6',
+    'bval-not-passed-on': 'CCI3',
+    'bval-of-liars-passed-on': 'CCI2',
+    'decides-without-coin': 'CCI1',
+    'believes-f': 'CCI1',
+    'decided-counts-for-nothing': 'I17',
+    'repeated-message-throws': 'K12',
+    'votes-not-persisted': 'K2',
   };
 
   test.each(harness.bugs)('$name', (bug) => {
-    const [id, firstSeed = 0] = found[bug.name] ?? [];
-    const seedsMax = firstSeed === 0 ? 0 : firstSeed + 5;
-    const { killedBy } = hunt({ harness, bug, secondsMax: 1, seedsMax, firstSeed, clock: () => 0 });
-    expect(killedBy?.id).toBe(id);
+    const killedBy = violationBy(harness, bug);
+    expect(killedBy?.id).toBe(found[bug.name] ?? 'some invariant');
   });
 });

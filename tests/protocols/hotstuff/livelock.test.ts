@@ -8,8 +8,8 @@ import {
 } from '#protocols/hotstuff/testing/index.ts';
 import { Adversary, findLivelock } from '#protocols/hotstuff/testing/livelock.ts';
 import { bugNamed } from '#lib/simulator/cli/arguments.ts';
-import { hunt } from '#lib/simulator/bug-lab.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
+import { violationBy } from '../fixtures/bugs.ts';
 
 const twoPhases = basicHotStuffHarness.bugs.find(
   ({ name }) => name === 'two-phases',
@@ -45,6 +45,6 @@ describe('[HI9] every honest message arrives in time, in an order that an advers
 test('the bug lab finds it', () => {
   const harness = harnessOf('basichotstuff');
   const bug = bugNamed(harness, 'two-phases');
-  const found = hunt({ harness, bug, secondsMax: 1, seedsMax: 2, clock: () => 0 });
-  expect(found.killedBy?.id).toBe('HI9');
+  const found = violationBy(harness, bug);
+  expect(found?.id).toBe('HI9');
 });

@@ -411,7 +411,7 @@ export const small: Protocol<Message, State, Note> = {
   reads: () => [],
   operations: [],
   create: (context) => new SmallReplica(context),
-  harness: () => Promise.resolve(harnessOf(small, { milestoneOf })),
+  harness: () => Promise.resolve(harnessOf(small, { milestoneOf, deepStates })),
   summarize,
   summarizeMessage: ({ type: name, ...message }) => ({
     name,
@@ -422,3 +422,11 @@ export const small: Protocol<Message, State, Note> = {
 };
 
 const milestoneOf = ({ note }: Note) => (note === 'leads' ? ({ type: 'leader' } as const) : null);
+
+const deepStates = [
+  {
+    title: 'a leader after an earlier ballot',
+    isReachedBy: (note: Note, state: State) =>
+      note.note === 'leads' && note.ballot >= 2 * state.voters.length,
+  },
+];

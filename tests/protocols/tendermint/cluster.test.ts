@@ -7,11 +7,11 @@ import type { TendermintNote } from '#protocols/tendermint/events.ts';
 import { messagesPer } from '#protocols/tendermint/summary.ts';
 import { tendermintHarness } from '#protocols/tendermint/testing/index.ts';
 import { Adversary, findLivelock } from '#protocols/tendermint/testing/livelock.ts';
-import { hunt } from '#lib/simulator/bug-lab.ts';
 import { playbackOf } from '#lib/simulator/playback.ts';
 import { runScript, runSeed } from '#lib/simulator/run.ts';
 import { countByKind, inTotal } from '../fixtures/counts.ts';
 import { put } from '../fixtures/ids.ts';
+import { violationBy } from '../fixtures/bugs.ts';
 
 const harness = tendermintHarness as AnyHarness;
 const delay = 10;
@@ -166,8 +166,7 @@ test.each(['proof-not-handed-on', 'next-round-at-once', 'proposes-its-lock'])(
 );
 
 test.each(harness.bugs)('the planted bug $name is found', (bug) => {
-  const seedsMax = bug.scripts.length > 0 || bug.name === 'proof-not-handed-on' ? 0 : 8;
-  expect(hunt({ harness, bug, secondsMax: 1, seedsMax, clock: () => 0 }).killedBy).not.toBeNull();
+  expect(violationBy(harness, bug)).not.toBeNull();
   for (const script of bug.scripts)
     expect(runScript({ harness, bug: null }, script).violation).toBeNull();
 });

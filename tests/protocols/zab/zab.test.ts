@@ -4,7 +4,6 @@ import { stepsAt, type Script } from '#protocols/checking/schedule.ts';
 import { profiles } from '#protocols/contract/timing.ts';
 import { zabHarness } from '#protocols/zab/testing/index.ts';
 import * as schedules from '#protocols/zab/testing/schedules.ts';
-import { hunt } from '#lib/simulator/bug-lab.ts';
 import { modes, runScript, runSeed } from '#lib/simulator/run.ts';
 import { measure } from '#lib/view/world/comparison.ts';
 import { faults } from '#lib/view/world/faults.ts';
@@ -12,6 +11,7 @@ import { logsOf, played } from '../../view/world/played.ts';
 import { ClusterWorld } from '../fixtures/cluster-world.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { r } from '../fixtures/ids.ts';
+import { violationBy } from '../fixtures/bugs.ts';
 
 const harness = harnessOf('zab');
 const { byHand, crash, deliver, deliverAll, dropAll, restart, ring, write } = schedules;
@@ -185,8 +185,7 @@ const foundBy: Readonly<Record<string, string>> = {
 };
 
 test.each(harness.bugs)('the bug $name is found', (bug) => {
-  const seedsMax = bug.scripts.length > 0 ? 0 : 5;
-  const { killedBy } = hunt({ harness, bug, seedsMax, secondsMax: 1, clock: () => 0 });
+  const killedBy = violationBy(harness, bug);
   expect(killedBy?.id).toBe(foundBy[bug.name]);
 });
 

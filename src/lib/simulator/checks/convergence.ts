@@ -6,6 +6,7 @@ import type { Ticks } from '#protocols/contract/replica.ts';
 import type { Step } from '#protocols/checking/schedule.ts';
 import { Load } from '../load.ts';
 import type { Simulation } from '../simulation.ts';
+import { Answers } from './answers.ts';
 
 /** Time limit for convergence. All limits are counted in longest election timeouts. */
 const boundTimeouts = 60;
@@ -15,9 +16,15 @@ const boundTimeouts = 60;
 const levelTimeouts = 50;
 /** How long it must stay converged: no leader may lose its place without a reason. */
 const stableTimeouts = 4;
+/** How long a core with tangled links must serve its clients. */
+const servedTimeouts = 12;
 const lookEvery = 100;
 
 export class Convergence {
+  /** `null` under load, where an answer takes as long as the requests before it. */
+  readonly answers: Answers | null;
+  /** With tangled links: from when on it is enough that all requests have their answers; else `null`. */
+  readonly #servedAt: Ticks | null;
   readonly #simulation: Simulation;
   readonly #core: readonly number[];
   #deadline: Ticks;
@@ -29,10 +36,13 @@ export class Convergence {
   /** Clients that write until all replicas have caught up; `null`: no load, or all have caught up. */
   #load: Load | null;
 
-  constructor(simulation: Simulation, { core, writeEvery }: Extract<Step, { type: 'heal' }>) {
+  constructor(simulation: Simulation, heal: Extract<Step, { type: 'heal' }>) {
+    const { core, writeEvery, isTangled } = heal;
     this.#simulation = simulation;
     this.#core = core;
     this.#load = writeEvery === undefined ? null : new Load(simulation, writeEvery);
+    this.answers = this.#load ? null : new Answers(simulation, core.length);
+    this.#servedAt = isTangled ? simulation.queue.now + this.#ticks(servedTimeouts) : null;
     this.#looksAt = simulation.queue.now;
     this.#deadline = simulation.queue.now + this.#ticks(this.#load ? levelTimeouts : boundTimeouts);
     this.#planLook();
@@ -44,6 +54,12 @@ export class Convergence {
     if (now < this.#looksAt) return 'waiting';
     this.#looksAt = now + lookEvery;
     if (this.#load) return this.#getLevel(this.#load);
+    const late = this.answers?.look();
+    if (late) return late;
+    if (this.#servedAt !== null) {
+      const isServed = now >= this.#servedAt && this.#simulation.clients.unanswered() === 0;
+      return isServed ? 'reached' : 'waiting';
+    }
     const { leader, missing } = this.#look();
     if (missing !== null) this.#rest = null;
     else if (this.#rest?.leader !== leader) this.#rest = { leader, since: now };

@@ -2,10 +2,11 @@
 import type { Checker, Violation } from '#protocols/checking/checker.ts';
 import type { Command, Result } from '#protocols/contract/client.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { AnyHarness, Milestone } from '#protocols/checking/harness.ts';
+import type { AnyHarness, DeepState, Milestone } from '#protocols/checking/harness.ts';
 import type { Effect, Event, Replica } from '#protocols/contract/replica.ts';
 import type { Outgoing } from '#lib/host/environment.ts';
 import { Questions } from './questions.ts';
+import { Repeats } from './repeats.ts';
 
 export interface Applied {
   readonly command: Command | null;
@@ -19,6 +20,8 @@ export class Watch {
   violation: Violation | null = null;
   /** The decided instances, in a protocol without a log. */
   readonly decided = new Set<number>();
+  /** The titles of the deep states reached so far. */
+  readonly reached: string[] = [];
   steps = 0;
   leaders = 0;
   snapshotsTaken = 0;
@@ -27,16 +30,20 @@ export class Watch {
   readonly #checker: Checker<unknown, unknown, unknown> | null;
   readonly #milestoneOf: (note: unknown) => Milestone | null;
   readonly #questions: Questions;
+  readonly #repeats: Repeats;
+  #unreached: readonly DeepState<unknown, unknown>[];
   /** Log indices of committed membership changes. */
   readonly #memberships = new Set<number>();
 
   constructor(
     checker: Checker<unknown, unknown, unknown> | null,
-    { milestoneOf, questions }: Pick<AnyHarness, 'milestoneOf' | 'questions'>,
+    { milestoneOf, questions, repeats, deepStates }: AnyHarness,
   ) {
     this.#checker = checker;
     this.#milestoneOf = milestoneOf;
     this.#questions = new Questions(questions);
+    this.#repeats = new Repeats(repeats);
+    this.#unreached = deepStates;
   }
 
   /** Number of committed membership changes. */
@@ -61,10 +68,11 @@ export class Watch {
         const effects = replica.step(event);
         this.steps++;
         if (this.#liars.has(self)) return effects;
-        for (const effect of effects) this.#note(effect);
+        for (const effect of effects) this.#note(effect, state);
         if (!this.#checker || this.violation) return effects;
         this.found(this.#checker.check(state, effects, event));
         this.violation ??= this.#questions.look(self, event, effects);
+        this.violation ??= this.#repeats.look(self, event, effects);
         return effects;
       },
     };
@@ -91,14 +99,21 @@ export class Watch {
     this.#checker?.markByzantine(self);
   }
 
-  #note(effect: Effect<unknown, unknown>): void {
+  #note(effect: Effect<unknown, unknown>, state: Readonly<unknown>): void {
     if (effect.type === 'apply') {
       const { index, command, result } = effect;
       if (index > this.applied.length) this.applied[index - 1] = { command, result };
-    } else if (effect.type === 'note') this.#reach(this.#milestoneOf(effect.note));
+    }
+    if (effect.type !== 'note') return;
+    this.#count(this.#milestoneOf(effect.note));
+    for (const deep of this.#unreached) {
+      if (!deep.isReachedBy(effect.note, state)) continue;
+      this.reached.push(deep.title);
+      this.#unreached = this.#unreached.filter((other) => other !== deep);
+    }
   }
 
-  #reach(milestone: Milestone | null): void {
+  #count(milestone: Milestone | null): void {
     if (milestone === null) return;
     switch (milestone.type) {
       case 'leader':

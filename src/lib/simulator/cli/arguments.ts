@@ -7,6 +7,7 @@ import { switchesProblem, votersMinOf } from '#protocols/contract/switches.ts';
 import { defaultProtocol, protocolNamed, protocolNames } from '#protocols/registry.ts';
 import type { Plan } from '../campaign.ts';
 import { BadArguments, integer, oneOf, parsed, range, type Told } from './command-line.ts';
+import { tacticNames } from '../faults/strategy.ts';
 import { modes } from '../run.ts';
 import { readScript } from './script-file.ts';
 
@@ -36,6 +37,7 @@ const ofSeeds = [
   'outsiders',
   'liars',
   'switches',
+  'tactics',
   'save',
   'jobs',
 ] as const;
@@ -111,7 +113,16 @@ function planOf(harness: AnyHarness, told: SimulateOptions): Plan {
     eventsMax: integer('--events', told.events ?? '20000', 1, 1e9),
     liars,
     switches,
+    tactics: tacticsNamed(told.tactics ?? 'drawn'),
   };
+}
+
+/** @param list `drawn`, `none`, or names with commas between them */
+function tacticsNamed(list: string): Plan['tactics'] {
+  if (list === 'drawn') return list;
+  return list === 'none'
+    ? []
+    : list.split(',').map((name) => oneOf('--tactics', name, tacticNames));
 }
 
 /** The requested bug, or the bug with which the script was found. */
@@ -137,21 +148,31 @@ function bugOf(
 }
 
 export interface BugsArguments {
-  readonly harness: AnyHarness;
-  readonly bugs: readonly AnyBug[];
-  readonly secondsMax: number;
+  /** The bugs to plant, each with the harness of its protocol. */
+  readonly planted: readonly { readonly harness: AnyHarness; readonly bug: AnyBug }[];
+  readonly eventsMax: number;
+  readonly firstSeed: number;
+  readonly jobs: number;
   readonly json: boolean;
 }
 
 export async function bugsArguments(args: readonly string[]): Promise<BugsArguments> {
-  const told = parsed(args, ['protocol', 'only', 'seconds', 'json'], ['json']);
-  const harness = await harnessNamed(told.protocol ?? defaultProtocol);
-  const { bugs, protocol } = harness;
-  if (bugs.length === 0) throw new BadArguments(`${protocol.title} has no planted bugs.`);
+  const told = parsed(args, ['protocol', 'only', 'events', 'seed', 'jobs', 'json'], ['json']);
+  const { protocol, only } = told;
+  const chosen = protocol?.split(',') ?? (only === undefined ? protocolNames : [defaultProtocol]);
+  const harnesses = await Promise.all(chosen.map(harnessNamed));
+  const planted = harnesses.flatMap((harness) => {
+    const bugs = only?.split(',').map((name) => bugNamed(harness, name)) ?? harness.bugs;
+    return bugs.map((bug) => ({ harness, bug }));
+  });
+  if (planted.length === 0) {
+    throw new BadArguments(`${harnesses[0]?.protocol.title} has no planted bugs.`);
+  }
   return {
-    harness,
-    bugs: told.only === undefined ? bugs : [bugNamed(harness, told.only)],
-    secondsMax: integer('--seconds', told.seconds ?? '60', 1, 86_400),
+    planted,
+    eventsMax: integer('--events', told.events ?? '1000000', 0, 1e9),
+    firstSeed: integer('--seed', told.seed ?? '1', 0, 1e9),
+    jobs: integer('--jobs', told.jobs ?? '1', 1, 64),
     json: told.json !== undefined,
   };
 }

@@ -1,42 +1,59 @@
 /**
- * `npm run bugs`: plants each classic bug of a protocol and prints which checker found it.
+ * `npm run bugs`: plants each classic bug, and prints whether random faults found it, or only what was written for it.
  *
- *   --protocol raft     the protocol
- *   --only NAME         only this bug
- *   --seconds 60        time limit for each bug
+ *   --protocol raft,vr  only the bugs of these protocols; by default, those of all
+ *   --only A,B          only these bugs, of one protocol
+ *   --events 1000000    how many events the random faults get for each bug
+ *   --seed 1            the first seed
+ *   --jobs 2            number of processes
  *   --json              one JSON list instead of a table
  */
 import { bugsArguments } from './arguments.ts';
-import { hunt, type Hunt } from '../bug-lab.ts';
+import type { Finder } from '../bug-lab.ts';
+import type { Hunted } from './bugs-job.ts';
 import { runCommand } from './command-line.ts';
+import { workOver } from './jobs.ts';
 import { shortIds } from '../story.ts';
 
+const worker = new URL('./bugs-job.ts', import.meta.url);
+
 async function main(): Promise<number> {
-  const { harness, bugs, secondsMax, json } = await bugsArguments(process.argv.slice(2));
-  const hunts: Hunt[] = [];
-  for (const bug of bugs) {
-    const clock = () => performance.now() / 1e3;
-    const found = hunt({ harness, bug, secondsMax, seedsMax: Infinity, clock });
-    hunts.push(found);
-    if (!json) console.log(lineOf(found));
-  }
-  const survivors = hunts.filter(({ killedBy }) => killedBy === null);
-  if (json) console.log(JSON.stringify(hunts));
-  else console.log(summaryOf(hunts.length, survivors));
-  return survivors.length > 0 ? 1 : 0;
+  const args = process.argv.slice(2);
+  const { planted, eventsMax, jobs, json } = await bugsArguments(args);
+  const hunts: Hunted[] = [];
+  const places = planted.map((_, place) => ({ place }));
+  await workOver({ jobs, worker, args }, places.values(), (hunted: Hunted) => {
+    hunts.push(hunted);
+    if (!json) console.log(lineOf(hunted));
+  });
+  hunts.sort((a, b) => a.place - b.place);
+  console.log(json ? JSON.stringify(hunts) : summaryOf(hunts, eventsMax));
+  return hunts.some(({ found }) => found === null) ? 1 : 0;
 }
 
-function lineOf({ bug, killedBy, by, seeds, events, seconds }: Hunt): string {
-  const spent = `${seeds} seeds, ${events} events, ${seconds.toFixed(2)} s`;
-  const name = bug.padEnd(32);
-  if (killedBy === null) return `${name} SURVIVED ${spent}`;
-  return `${name} ${killedBy.id.padEnd(4)} ${spent}; ${by}: ${shortIds(killedBy.text)}`;
+function lineOf({ protocol, bug, found, events }: Hunted): string {
+  const name = `${protocol} ${bug}`.padEnd(46);
+  if (found === null) return `${name} SURVIVED ${events} events`;
+  const { by, where, violation } = found;
+  const how = by === 'random faults' ? `${by}, after ${events} events` : `ONLY ${by}`;
+  return `${name} ${how} (${where}): ${violation.id}: ${shortIds(violation.text)}`;
 }
 
-function summaryOf(count: number, survivors: readonly Hunt[]): string {
-  const names = survivors.map(({ bug }) => bug).join(', ');
-  const killed = `${count - survivors.length} of ${count} killed`;
-  return survivors.length === 0 ? killed : `${killed}; survived: ${names}`;
+function summaryOf(hunts: readonly Hunted[], eventsMax: number): string {
+  const foundBy = (by: Finder | undefined) => hunts.filter(({ found }) => found?.by === by);
+  const listed = (what: string, some: readonly Hunted[]): string => {
+    const names = some.map(({ protocol, bug }) => `${protocol} ${bug}`).join(', ');
+    return `${some.length} ${what}${names && `: ${names}`}`;
+  };
+  const byChance = foundBy('random faults').length;
+  const share = Math.floor((100 * byChance) / hunts.length);
+  return [
+    '',
+    `${byChance} of ${hunts.length} (${share} %) found by random faults, within ${eventsMax} events each`,
+    listed('found only by a written schedule', foundBy('a written schedule')),
+    listed('found only by the search for livelocks', foundBy('the search for livelocks')),
+    listed('survived', foundBy(undefined)),
+  ].join('\n');
 }
 
 await runCommand(main);

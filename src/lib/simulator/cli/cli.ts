@@ -1,6 +1,6 @@
 /**
  * `npm run simulate`: simulates clusters under a virtual clock, with random faults, and checks every invariant of the
- * protocol after every step.
+ * protocol after every step. A campaign of several seeds also fails if no run reaches one of the protocol's deep states.
  *
  *   --protocol raft     the protocol
  *   --nodes 3,5         cluster sizes, one after the other
@@ -16,6 +16,7 @@
  *   --liars 2           number of liars; by default, a random number that the protocol tolerates
  *   --jobs 2            number of processes
  *   --switches A,B      turns on optional features of the protocol
+ *   --tactics A,B       faults that look at the cluster (`faults/strategy.ts`), or `none`; by default, each seed draws its own
  *   --checkers off      turns the checkers off, to measure their cost
  *   --json              one JSON object instead of text
  */
@@ -41,9 +42,9 @@ async function main(): Promise<number> {
   if (told.save !== null && failure?.script) {
     writeFileSync(told.save, `${JSON.stringify(failure.script, null, 2)}\n`);
   }
-  if (told.json) console.log(JSON.stringify(figuresOf(told, summaries, took)));
-  else console.log(reportOf(told, summaries, took));
-  return failure ? 1 : 0;
+  const figures = figuresOf(told, summaries, took);
+  console.log(told.json ? JSON.stringify(figures) : reportOf(told, summaries, took));
+  return figures.failed > 0 ? 1 : 0;
 }
 
 /** Returns the summaries, and the processor time of other processes in seconds. */

@@ -17,7 +17,7 @@ export interface Share {
   readonly cpu: number;
 }
 
-const portionSeeds = 200;
+const portionSeeds = 20;
 const worker = new URL('./job.ts', import.meta.url);
 
 /**

@@ -1,7 +1,7 @@
 /** Reports of a campaign: text for people, and JSON. */
 import type { AnyHarness } from '#protocols/checking/harness.ts';
 import type { SimulateArguments } from './arguments.ts';
-import { modeOf } from '../campaign.ts';
+import { modeOf, reachedIn } from '../campaign.ts';
 import { faultTitles, type FaultId } from '../faults/counts.ts';
 import { linkTo } from '../script-link.ts';
 import { shortIds } from '../story.ts';
@@ -23,14 +23,18 @@ export function figuresOf(
   const events = sum((summary) => summary.events);
   const simulatedSeconds = sum(({ ticks }) => ticks) / 1_000;
   const failed = sum(({ failures }) => failures.length);
+  const runs = sum((summary) => summary.runs);
+  const switches = played?.script.world.switches ?? plan.switches;
+  const reached = reachedIn(harness, switches, summaries);
+  // A single run is asked for because of what happens in it. Only a campaign is meant as evidence.
+  const isCampaign = !played && plan.seeds[0] < plan.seeds[1];
+  const unreached = isCampaign ? Object.keys(reached).filter((title) => reached[title] === 0) : [];
   return {
     protocol: harness.protocol.name,
     bug: bug?.name ?? null,
     ...(played ? { script: played.file } : plan),
     checkers,
-    models: summaries.map(({ nodes }) =>
-      modelOf(harness, nodes, played?.script.world.switches ?? plan.switches),
-    ),
+    models: summaries.map(({ nodes }) => modelOf(harness, nodes, switches)),
     events,
     eventsPerSecond: Math.round(events / wall),
     eventsPerProcessorSecond: Math.round(events / cpu),
@@ -38,8 +42,11 @@ export function figuresOf(
     timesRealTime: Math.round(simulatedSeconds / wall),
     wallSeconds: wall,
     processorSeconds: cpu,
-    passed: sum(({ runs }) => runs) - failed,
-    failed,
+    runs,
+    reached,
+    unreached,
+    passed: runs - failed,
+    failed: failed + unreached.length,
     summaries,
   };
 }
@@ -63,11 +70,20 @@ export function reportOf(
     `${figures.simulatedSeconds.toFixed(0)} s simulated: ${figures.timesRealTime} times real time`,
     ...figures.models.map((model) => `  model: ${model}`),
     ...summaries.map(protocol.instances ? instancesLine : sizeLine),
+    ...summaries.flatMap(waitLines),
+    `  Deep states, and how many of ${figures.runs} runs reached each:`,
+    ...Object.entries(figures.reached).map(
+      ([title, runs]) => `${String(runs).padStart(16)} ${title}`,
+    ),
+    '  Faults that happened:',
     ...faultLines(summaries),
     ...summaries.flatMap(forensicLines),
     ...summaries
       .flatMap(({ failures }) => failures)
       .flatMap((failure) => failureLines(told, failure)),
+    ...figures.unreached.map(
+      (title) => `FAILED: no run reached "${title}", so these runs say nothing about it.`,
+    ),
     `${figures.passed} passed, ${figures.failed} failed`,
   ];
   return lines.join('\n');
@@ -104,11 +120,17 @@ function sizeLine(summary: Summary): string {
   );
 }
 
+function waitLines({ nodes, longestWait }: Summary): string[] {
+  if (longestWait === 0) return [];
+  const timeouts = `${longestWait.toFixed(1)} election timeouts`;
+  return [`  ${nodes} nodes: after a healing, the longest wait for an answer was ${timeouts}`];
+}
+
 function faultLines(summaries: readonly Summary[]): string[] {
   const ids = Object.keys(faultTitles) as FaultId[];
   return ids.flatMap((id) => {
     const count = summaries.reduce((total, { faults }) => total + faults[id], 0);
-    return count === 0 ? [] : [`  ${id.padEnd(4)} ${String(count).padStart(9)} ${faultTitles[id]}`];
+    return count === 0 ? [] : [`  ${id.padEnd(7)}${String(count).padStart(7)} ${faultTitles[id]}`];
   });
 }
 
@@ -156,10 +178,11 @@ function replayCommand(
   const planted = bug ? ` --bug ${bug.name}` : '';
   const command = `npm run simulate -- --protocol ${harness.protocol.name}${planted}`;
   if (played) return `${command} --script ${played.file}`;
-  const { eventsMax, outsiders, liars, switches } = plan;
+  const { eventsMax, outsiders, liars, switches, tactics } = plan;
+  const hunted = tactics === 'drawn' ? '' : ` --tactics ${tactics.join(',') || 'none'}`;
   const lying = liars === 'tolerated' ? '' : ` --liars ${liars}`;
   const excluded = outsiders === 'meddling' ? '' : ` --outsiders ${outsiders}`;
   const on = switches.length === 0 ? '' : ` --switches ${switches.join(',')}`;
   const run = `--nodes ${nodes} --seeds ${seed} --events ${eventsMax} --mode ${modeOf(plan, seed)}`;
-  return `${command} ${run}${excluded}${lying}${on}`;
+  return `${command} ${run}${excluded}${lying}${on}${hunted}`;
 }

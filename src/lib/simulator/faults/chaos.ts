@@ -2,6 +2,7 @@
 import type { Ticks } from '#protocols/contract/replica.ts';
 import type { Step } from '#protocols/checking/schedule.ts';
 import { Random } from '../random.ts';
+import { Agenda } from './agenda.ts';
 import { troubles, type Swarm, type Trouble } from './swarm.ts';
 import { Workload } from '../workload.ts';
 
@@ -29,19 +30,14 @@ export interface Fitting {
 /** With more of the longest texts in flight, a client could fill the table of stored results. */
 const textsAtOnceMax = 64;
 
-interface Planned {
-  readonly at: Ticks;
-  /** `null`: the planned step is skipped. */
-  draw(): Step | null;
-}
-
 export class Chaos {
+  /** Tactics add their own steps here. */
+  readonly agenda = new Agenda();
   readonly #swarm: Swarm;
   readonly #view: View;
   readonly #fitting: Fitting;
   readonly #random: Random;
   readonly #workload: Workload;
-  readonly #planned: Planned[] = [];
   readonly #lost = new Set<number>();
   /** When the absent machine returns. */
   #backAt: Ticks = 0;
@@ -56,7 +52,7 @@ export class Chaos {
     this.#workload = new Workload(new Random(seed, 'workload'), clients);
     this.#voterSets = [Array.from({ length: nodes - newcomers }, (_, i) => i)];
     for (const trouble of troubles) this.#planNext(trouble, 0);
-    for (const step of fitting.turns) this.#plan(step.at, () => step);
+    for (const step of fitting.turns) this.agenda.add(step);
     this.#planRequest(0);
   }
 
@@ -72,11 +68,11 @@ export class Chaos {
 
   /** Time of the next step. */
   get next(): Ticks {
-    return this.#planned[0]?.at ?? Infinity;
+    return this.agenda.next;
   }
 
   take(): Step | null {
-    const step = this.#planned.shift()?.draw() ?? null;
+    const step = this.agenda.drawNext();
     return step?.type === 'crash' && this.#view.mayCrash?.(step.machine) === false ? null : step;
   }
 
@@ -84,16 +80,9 @@ export class Chaos {
     return false;
   }
 
-  #plan(at: Ticks, draw: () => Step | null): void {
-    const planned = this.#planned;
-    let place = planned.length;
-    while (place > 0 && (planned[place - 1] as Planned).at > at) place--;
-    planned.splice(place, 0, { at, draw });
-  }
-
   #planRequest(now: Ticks): void {
     const at = now + 1 + this.#workload.random.exponential(this.#swarm.requestEvery);
-    this.#plan(at, () => {
+    this.agenda.plan(at, () => {
       this.#planRequest(at);
       const { wantsInput } = this.#view;
       if (!wantsInput) {
@@ -101,7 +90,7 @@ export class Chaos {
         return this.#view.mayAsk(step.client) ? step : null;
       }
       for (const step of this.#workload.drawInputs(at, this.#swarm.world.nodes)) {
-        this.#plan(step.at, () => (wantsInput(step.machine) ? step : null));
+        this.agenda.plan(step.at, () => (wantsInput(step.machine) ? step : null));
       }
       return null;
     });
@@ -111,7 +100,7 @@ export class Chaos {
     const { every } = this.#swarm.rates[trouble];
     if (every === 0) return;
     const at = now + 1 + this.#random.exponential(every);
-    this.#plan(at, () => {
+    this.agenda.plan(at, () => {
       this.#planNext(trouble, at);
       return this.#begin(trouble, at);
     });
@@ -125,20 +114,20 @@ export class Chaos {
     const end = at + 1 + random.exponential(this.#swarm.rates[trouble].lasts);
     switch (trouble) {
       case 'crash': {
-        this.#plan(end, () => ({ type: 'restart', at: end, machine }));
+        this.agenda.add({ type: 'restart', at: end, machine });
         const write = random.pick(['lost', 'lost', 'torn', 'kept'] as const);
         return { type: 'crash', at, machine, write };
       }
       case 'pause':
-        this.#plan(end, () => ({ type: 'wake', at: end, machine }));
+        this.agenda.add({ type: 'wake', at: end, machine });
         return { type: 'pause', at, machine };
       case 'slow':
-        this.#plan(end, () => ({ type: 'slow', at: end, machine, ticks: 0 }));
+        this.agenda.add({ type: 'slow', at: end, machine, ticks: 0 });
         return { type: 'slow', at, machine, ticks: random.between(5, 250) };
       case 'jump':
         return { type: 'jump', at, machine, ticks: random.between(1, 5_000) };
       case 'drift': {
-        this.#plan(end, () => ({ type: 'drift', at: end, machine, millionths: 0 }));
+        this.agenda.add({ type: 'drift', at: end, machine, millionths: 0 });
         const millionths = random.between(-500_000, 1_000_000);
         return { type: 'drift', at, machine, millionths };
       }
@@ -175,12 +164,12 @@ export class Chaos {
     const random = this.#random;
     const machine = this.#victim();
     if (random.chance(500)) {
-      this.#plan(end, () => ({ type: 'restart', at: end, machine }));
+      this.agenda.add({ type: 'restart', at: end, machine });
       return { type: 'crash', at, machine, write: 'lost' };
     }
     const others = Array.from({ length: this.#swarm.world.nodes }, (_, i) => i);
     others.splice(machine, 1);
-    this.#plan(end, () => ({ type: 'mend', at: end, from: [machine], to: others }));
+    this.agenda.add({ type: 'mend', at: end, from: [machine], to: others });
     return { type: 'cut', at, from: [machine], to: others, bothWays: true };
   }
 
@@ -189,7 +178,7 @@ export class Chaos {
     const random = this.#random;
     const client = random.between(0, this.#swarm.world.clients - 1);
     const texts = random.between(textsAtOnceMax / 4, textsAtOnceMax);
-    if (random.chance(500)) this.#plan(end, () => ({ type: 'vanish', at: end, client }));
+    if (random.chance(500)) this.agenda.add({ type: 'vanish', at: end, client });
     return { type: 'flood', at, client, texts };
   }
 
@@ -226,7 +215,7 @@ export class Chaos {
     else from = [this.#victim()];
     const to = all.filter((i) => !from.includes(i));
     const bothWays = random.chance(600);
-    this.#plan(end, () => ({ type: 'mend', at: end, from, to }));
+    this.agenda.add({ type: 'mend', at: end, from, to });
     return random.chance(500)
       ? { type: 'cut', at, from, to, bothWays }
       : { type: 'cut', at, from: to, to: from, bothWays };
@@ -246,7 +235,7 @@ export class Chaos {
       const begins = at + random.between(0, ticks);
       const lasts = at + ticks + random.between(1, ticks + 1) - begins;
       const [from, to] = random.chance(500) ? [machine, other] : [other, machine];
-      this.#plan(begins, () => ({ type: 'clog', at: begins, from, to, ticks: lasts }));
+      this.agenda.add({ type: 'clog', at: begins, from, to, ticks: lasts });
     }
     return null;
   }
@@ -257,7 +246,7 @@ export class Chaos {
     const random = this.#random;
     const [from, to] = this.#link();
     const everywhere = random.chance(500);
-    this.#plan(end, () => ({ type: 'unfilter', at: end }));
+    this.agenda.add({ type: 'unfilter', at: end });
     const message = random.pick(names);
     return {
       type: 'filter',

@@ -18,6 +18,7 @@ export const faultTitles = {
   F17: 'disks lost for good',
   F19: 'operations by persons',
   F21: 'client repeats and vanished clients',
+  echoed: 'old packets that came back',
   turned: 'machines told to lie',
   refused: 'messages refused by hosts',
   cut: 'packets stopped by a cut',

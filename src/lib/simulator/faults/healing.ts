@@ -4,6 +4,7 @@ import type { Ticks } from '#protocols/contract/replica.ts';
 import type { Step, World } from '#protocols/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/checking/harness.ts';
 import type { Chaos } from './chaos.ts';
+import type { Tactic } from './strategy.ts';
 import { Random } from '../random.ts';
 
 /** Produces the steps of a run. */
@@ -40,13 +41,17 @@ export interface HealingOptions {
   readonly liars: readonly number[];
   /** Whether clients go on writing after the healing. */
   readonly isBusy: boolean;
+  /** With `tangle`, each link of an outsider is cut or not by itself, whatever `outsiders` says. */
+  readonly tactics: readonly Tactic[];
 }
 
 /**
  * Times of requests after the healing. A request may be answered while one replica is still changing views alone; then
  * only the next request brings the cluster together.
  */
-const requestsAfter = [1, 5_000, 10_000, 15_000, 20_000, 25_000];
+const writesAfter = [1, 5_000, 10_000, 15_000, 20_000, 25_000];
+/** With tangled links, only the answers to these writes show whether the core serves. */
+const tangledWritesAfter = [1, 1_000, 2_000, 3_000, 4_000, 5_000, 6_000];
 
 /** A busy room writes 25 times a second. */
 const writeEvery = 40;
@@ -57,27 +62,17 @@ export class Healing implements Source {
   readonly #random: Random;
   readonly #nodes: number;
   readonly #seed: number;
-  readonly #outsiders: Outsiders;
-  readonly #faultsMax: number;
-  readonly #convergence: HealingOptions['convergence'];
-  readonly #liars: readonly number[];
-  readonly #isBusy: boolean;
+  readonly #clients: number;
+  readonly #options: HealingOptions;
   #healAt: Ticks;
   #after: Step[] | null = null;
 
-  constructor(
-    storm: Chaos,
-    { seed, nodes }: World,
-    { outsiders, faultsMax, convergence, liars, isBusy }: HealingOptions,
-  ) {
+  constructor(storm: Chaos, { seed, nodes, clients }: World, options: HealingOptions) {
     this.#storm = storm;
     this.#nodes = nodes;
     this.#seed = seed;
-    this.#outsiders = outsiders;
-    this.#faultsMax = faultsMax;
-    this.#convergence = convergence;
-    this.#liars = liars;
-    this.#isBusy = isBusy;
+    this.#clients = clients;
+    this.#options = options;
     this.#random = new Random(seed, 'healing');
     this.#healAt = this.#random.between(2_000, 15_000);
   }
@@ -102,34 +97,77 @@ export class Healing implements Source {
 
   #draw(): Step[] {
     const at = this.#healAt;
-    const random = this.#random;
+    const { liars, isBusy, tactics, convergence } = this.#options;
+    const isTangled = tactics.includes('tangle');
     const all = Array.from({ length: this.#nodes }, (_, i) => i);
-    const { lost } = this.#storm;
-    const whole = random.shuffle(all.filter((i) => !lost.has(i) && !this.#liars.includes(i)));
-    const least = Math.min(whole.length, this.#nodes - (this.#isBusy ? 0 : this.#faultsMax));
-    const core =
-      this.#outsiders === 'crashed'
-        ? without(whole, this.#faultsMax - this.#liars.length, this.#seed)
-        : whole.slice(0, random.between(least, whole.length));
-    for (const voters of this.#storm.voterSets) completeMajority(core, voters, whole);
-    core.sort((a, b) => a - b);
-    const outside = all.filter((i) => !core.includes(i) && !this.#liars.includes(i));
+    const core = this.#drawCore(all);
+    const outside = all.filter((i) => !core.includes(i) && !liars.includes(i));
+    if (isTangled) {
+      const cuts = outside.flatMap((machine) => this.#tangle(machine, all));
+      return [...cuts, { type: 'heal', at, core, isTangled }, ...this.#writes(tangledWritesAfter)];
+    }
     const steps = outside.map((machine) => this.#exclude(machine, core));
-    if (this.#isBusy) return [...steps, { type: 'heal', at, core, writeEvery }];
-    const heal = { type: 'heal', at, core } as const;
-    if (this.#convergence !== 'quorum') return [...steps, heal];
+    for (const machine of tactics.includes('babble') ? outside : []) {
+      steps.push({
+        type: 'drift',
+        at,
+        machine,
+        millionths: this.#random.between(1, 4) * 1_000_000,
+      });
+    }
+    for (let client = 0; client < this.#clients && tactics.includes('desert'); client++) {
+      steps.push({ type: 'vanish', at, client });
+    }
+    if (isBusy) return [...steps, { type: 'heal', at, core, writeEvery }];
+    const writes = convergence === 'quorum' ? this.#writes(writesAfter) : [];
+    return [...steps, { type: 'heal', at, core }, ...writes];
+  }
+
+  #drawCore(all: readonly number[]): number[] {
+    const { outsiders, faultsMax, liars, isBusy, tactics } = this.#options;
+    const isSmallest = tactics.includes('tangle') || tactics.includes('babble');
+    const random = this.#random;
+    const { lost } = this.#storm;
+    const whole = random.shuffle(all.filter((i) => !lost.has(i) && !liars.includes(i)));
+    const least = Math.min(whole.length, this.#nodes - (isBusy ? 0 : faultsMax));
+    const core =
+      outsiders === 'crashed'
+        ? without(whole, faultsMax - liars.length, this.#seed)
+        : whole.slice(0, isSmallest ? least : random.between(least, whole.length));
+    for (const voters of this.#storm.voterSets) completeMajority(core, voters, whole);
+    return core.sort((a, b) => a - b);
+  }
+
+  /** The clients take turns to write, so many ticks after the healing. */
+  #writes(after: readonly Ticks[]): Step[] {
     const command = { op: 'put', key: 'healed', value: 'yes' } as const;
-    const asked = requestsAfter.map((ticks): Step => {
-      return { type: 'request', at: at + ticks, client: 0, command };
+    return after.map((ticks, i) => {
+      return { type: 'request', at: this.#healAt + ticks, client: i % this.#clients, command };
     });
-    return [...steps, heal, ...asked];
+  }
+
+  /** Steps that leave `machine` running, with each of its links whole, cut, or cut in one direction. */
+  #tangle(machine: number, all: readonly number[]): Step[] {
+    const at = this.#healAt;
+    const random = this.#random;
+    const others = all.filter((other) => other !== machine);
+    const cuts = others.flatMap((other): Step[] => {
+      if (random.chance(450)) return [];
+      const [from, to] = random.shuffle([machine, other]) as [number, number];
+      return [{ type: 'cut', at, from: [from], to: [to], bothWays: random.chance(600) }];
+    });
+    return [
+      { type: 'restart', at, machine },
+      { type: 'mend', at, from: [machine], to: others },
+      ...cuts,
+    ];
   }
 
   /** The step that keeps `machine` out of the core for good. */
   #exclude(machine: number, core: readonly number[]): Step {
     const random = this.#random;
     const at = this.#healAt;
-    const kind = random.between(0, kindsOfExclusion[this.#outsiders] - 1);
+    const kind = random.between(0, kindsOfExclusion[this.#options.outsiders] - 1);
     const [from, to] = kind === 3 ? [[...core], [machine]] : [[machine], [...core]];
     if (kind === 0) return { type: 'crash', at, machine, write: 'lost' };
     return { type: 'cut', at, from, to, bothWays: kind === 1 };

@@ -57,6 +57,10 @@ export function inject(simulation: Simulation, step: Step): void {
       return network.filter(step);
     case 'unfilter':
       return network.unfilter();
+    case 'block':
+      return network.block(step);
+    case 'echo':
+      return network.echo(step);
     case 'calm':
       return network.calm();
     case 'link':

@@ -47,6 +47,8 @@ const sentences: Readonly<Record<Action['type'], readonly [Tone | null, string]>
   link: ['fault', '{machine} {cut} {peers}'],
   clog: ['fault', 'Messages from {from} to {to} wait for {ticks} ms'],
   filter: ['fault', 'From now on, every {message} from {from} to {to} is lost'],
+  block: ['fault', 'For {ticks} ms, {messages} from {from} to {to} are lost'],
+  echo: ['fault', 'Old messages from {from} reach {to}'],
   unfilter: ['plain', 'All kinds of messages can arrive'],
   calm: ['plain', 'The network calms down'],
   heal: ['room', 'All faults of {core} end'],
@@ -90,6 +92,8 @@ function specialWords(step: Action, script: Script): Readonly<Record<string, str
       return { value: protocolOf(script).instances?.values[step.value] ?? '' };
     case 'pick':
       return { fate: step.fate === 'deliver' ? 'arrives' : 'is lost' };
+    case 'block':
+      return { messages: step.messages ? `the messages ${list(step.messages)}` : 'all messages' };
     case 'drift':
       return { millionths: `${Math.round(100 + step.millionths / 10_000)}` };
     case 'turn':

@@ -1,0 +1,26 @@
+/** The deep states of PBFT. */
+import type { DeepState } from '../../checking/harness.ts';
+import { stateInstalled } from '../../slots/testing.ts';
+import type { PbftNote } from '../events.ts';
+import type { PbftState } from '../state.ts';
+
+export const deepStates: readonly DeepState<PbftState, PbftNote>[] = [
+  {
+    title: 'a view change that carries a prepared batch',
+    isReachedBy: (note) => note.note === 'newViewSaid' && note.slots > 0,
+  },
+  {
+    title: 'a view change that fails, and another after it',
+    isReachedBy: (note) => note.note === 'viewChangeStarted' && note.reason === 'new-view-late',
+  },
+  {
+    title: 'a tentative execution rolled back',
+    isReachedBy: (note) => note.note === 'rolledBack',
+    existsWith: (on) => on.includes('tentative-execution'),
+  },
+  stateInstalled,
+  {
+    title: 'a recovery from a disk with votes',
+    isReachedBy: (note) => note.note === 'recovered' && note.slots > 0,
+  },
+];

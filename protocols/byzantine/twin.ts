@@ -130,7 +130,9 @@ function reordering(): (requests: readonly ClientMessage[]) => readonly ClientMe
 function amnesia(liar: Context): Lie<unknown, unknown> {
   const fresh = liar.another();
   let begun = false;
-  return (event) => {
+  return (event, step) => {
+    // The honest replica must have started, because it goes on when the lie ends.
+    if (event.type === 'start') step(event);
     const effects: Effect<unknown, unknown>[] = [];
     if (!begun) effects.push(...fresh.step({ type: 'start', durable: new Map(), incarnation: 1 }));
     begun = true;

@@ -85,6 +85,8 @@ export interface TestHarness<M, S, N> {
    * @param failed the number of machines that lie, or stay down or cut off
    */
   answerTimeoutsMax(failed: number): number;
+  /** Whether its timeouts grow while nothing is decided. A client may then also wait as long as the faults had lasted. */
+  readonly backsOff: boolean;
   /** If it ends only with probability 1: an instance takes more phases than this in less than one of 10^9 cases. */
   phasesMax?(n: number, on: readonly string[]): number;
   /** Whether a crash erases a replica's state when the switches `on` are on. It then counts as failed until it has recovered. */
@@ -138,7 +140,8 @@ export function harnessOf<M, S, N>(
     liarsTolerated: () => 0,
     faultsTolerated: (n, on) => n - protocol.quorum(n, on),
     timing: 'partially synchronous',
-    answerTimeoutsMax: () => 60,
+    answerTimeoutsMax: (failed) => 5 + 3 * failed,
+    backsOff: false,
     forgets: () => false,
     convergence: 'all',
     createChecker: equalStates,

@@ -63,6 +63,9 @@ function harnessWith(
     behaviours: hotStuffBehaviours(firstVote),
     cards: ['HB1', 'HB2', 'HB6', 'HB3', 'HB12', 'G5', ...genericCards],
     plots: hotStuffPlots,
+    // Each liar can delay its own turn, and then let it time out.
+    answerTimeoutsMax: (failed) => 5 + 6 * failed,
+    backsOff: true,
     liarsTolerated: faultsTolerated,
     convergence: 'quorum',
     createChecker: (diskOf) => new ClusterInvariants(diskOf, chain),

@@ -25,6 +25,9 @@ export const pbftHarness = harnessOf(pbft, {
   behaviours: pbftBehaviours,
   cards: ['PB1', 'PB5', 'PB2', 'PB20', 'PB10', 'G5', ...genericCards],
   plots: pbftPlots,
+  // Each liar can delay its own turn, and then let it time out.
+  answerTimeoutsMax: (failed) => 5 + 6 * failed,
+  backsOff: true,
   liarsTolerated: faultsTolerated,
   convergence: 'quorum',
   createChecker: (diskOf) => new ClusterInvariants(diskOf),

@@ -25,6 +25,9 @@ export const tendermintHarness = harnessOf(tendermint, {
   behaviours,
   cards: ['TL1', 'TL2', 'TL3', 'TL4', 'TL7', 'TL9', ...genericCards],
   plots,
+  // Each liar can delay its own turn, and then let it time out.
+  answerTimeoutsMax: (failed) => 5 + 6 * failed,
+  backsOff: true,
   liarsTolerated: faultsTolerated,
   createChecker: (diskOf) => new ClusterInvariants(diskOf),
   findLivelock,

@@ -63,9 +63,9 @@ function runFor(harness: AnyHarness, bug: HuntOptions['bug'], seed: number): See
   const nodes = Math.min(protocol.votersMax, smallest + random.pick([0, 0, 0, 0, 1, 2, 2, 3]));
   // Liars expose some bugs and hide others.
   const liars = random.chance(700) ? liarsTolerated(nodes, switches) : 0;
-  const eventsMax = random.pick(
-    bug.breaks === 'safety' ? [2_000, 4_000, 8_000] : [300, 1_000, 3_000],
-  );
+  // Short runs try more worlds. That pays if only the end of a run is judged, or if every instance begins anew.
+  const isShort = bug.breaks === 'liveness' || protocol.instances !== undefined;
+  const eventsMax = random.pick(isShort ? [300, 1_000, 3_000] : [2_000, 4_000, 8_000]);
   return { seed, nodes, mode: bug.breaks, eventsMax, liars, switches, tactics: 'drawn' };
 }
 

@@ -13,9 +13,11 @@ export class Answers {
   /** @param core the number of healed machines */
   constructor(simulation: Simulation, core: number) {
     const { harness, world } = simulation.options;
+    const faultsLasted = Math.ceil(simulation.queue.now / simulation.timing.electionTicksMax);
     this.#simulation = simulation;
     this.#healedAt = simulation.queue.now;
-    this.#timeoutsMax = harness.answerTimeoutsMax(world.nodes - core);
+    this.#timeoutsMax =
+      harness.answerTimeoutsMax(world.nodes - core) + (harness.backsOff ? faultsLasted : 0);
   }
 
   look(): Violation | null {

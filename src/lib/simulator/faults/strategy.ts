@@ -104,6 +104,10 @@ function isUseful(tactic: Tactic, { harness, switches, isHealed }: Run): boolean
       return protocol.reads(switches).includes('lease');
     case 'witness':
       return protocol.signed && proposals.length > 0;
+    case 'haste':
+    case 'churn':
+      // Timeouts that double after each early expiry would grow far beyond the length of the run.
+      return !(isHealed && harness.backsOff);
     case 'visit':
       return !protocol.instances;
     case 'babble':

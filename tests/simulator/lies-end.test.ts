@@ -1,0 +1,24 @@
+/** A person can crash a lying replica, restart it, and stop lying: every lie must leave a replica that still runs. */
+import { expect, test } from 'vitest';
+import { quietWorld, stepsAt, type Action } from '#protocols/checking/schedule.ts';
+import { protocolNames } from '#protocols/registry.ts';
+import { runScript } from '#lib/simulator/run.ts';
+import { harnessOf } from '../protocols/fixtures/harnesses.ts';
+
+test.each(protocolNames)('[K12] %s: each lie can end after a restart', (protocol) => {
+  const harness = harnessOf(protocol);
+  const work: Action = harness.protocol.instances
+    ? { type: 'propose', machine: 0, value: 1 }
+    : { type: 'request', client: 0, command: { op: 'put', key: 'k', value: 'v' } };
+  for (const { id: what } of harness.behaviours) {
+    const behaviour = { what, to: null, with: [], when: null };
+    const steps = [
+      ...stepsAt(1, { type: 'turn', machine: 0, behaviour }),
+      ...stepsAt(2, { type: 'crash', machine: 0, write: 'lost' }, { type: 'restart', machine: 0 }),
+      ...stepsAt(3, { type: 'turn', machine: 0, behaviour: null }, work),
+    ];
+    const world = { ...quietWorld, nodes: 4 };
+    const script = { title: what, protocol, bug: null, world, steps, until: 10 };
+    expect(runScript({ harness }, script).violation, what).toBeNull();
+  }
+});

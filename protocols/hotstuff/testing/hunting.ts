@@ -1,5 +1,7 @@
-/** The deep states of HotStuff. */
+/** The deep states of HotStuff, and the numbers that its answers repeat. */
 import type { DeepState } from '../../checking/harness.ts';
+import type { Repeat } from '../../checking/repeats.ts';
+import type { HotStuffMessage } from '../messages.ts';
 import type { HotStuffNote } from '../events.ts';
 import type { HotStuffState } from '../state.ts';
 
@@ -19,5 +21,19 @@ export const deepStates: readonly DeepState<HotStuffState, HotStuffNote>[] = [
   {
     title: 'a recovery from a disk with blocks',
     isReachedBy: (note) => note.note === 'recovered' && note.blocks > 0,
+  },
+];
+
+const pieceOf = (height: number, piece: number) =>
+  `FETCH-STATE with height ${height}, piece ${piece}`;
+
+export const repeats: readonly Repeat<HotStuffMessage>[] = [
+  {
+    askedIn: (message) =>
+      message.type === 'FETCH-STATE'
+        ? message.pieces.map((piece) => pieceOf(message.height, piece))
+        : [],
+    answeredIn: (message) =>
+      message.type === 'DATA' ? pieceOf(message.height, message.piece) : null,
   },
 ];

@@ -7,7 +7,7 @@ import { basicBugs, bugs, type HotStuffBug, onlyTheLock } from './bugs.ts';
 import { type FirstVote, hotStuffBehaviours, hotStuffPlots } from './byzantine.ts';
 import { saidIn } from '../certificates.ts';
 import * as chainedRules from '../chained.ts';
-import { deepStates } from './hunting.ts';
+import { deepStates, repeats } from './hunting.ts';
 import { ClusterInvariants } from './invariants.ts';
 import * as jolteonRules from '../jolteon.ts';
 import type { HotStuffNote } from '../events.ts';
@@ -57,6 +57,7 @@ function harnessWith(
     proposals: ['PROPOSAL'],
     questions: ['FETCH', 'FETCH-STATE'],
     deepStates,
+    repeats,
     bugs,
     variants: protocol === hotStuff ? [onlyTheLock] : [],
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),

@@ -33,6 +33,7 @@ const repeat = repeatsIn<VrMessage>();
 
 export const repeats = [
   repeat('Commit', 'PrepareOk', ['view', 'round'], ({ round }) => round === 0),
+  repeat('GetState', 'NewState', ['view']),
   repeat('Recovery', 'RecoveryResponse', ['nonce']),
   readIndexRepeat,
 ];

@@ -30,6 +30,7 @@ const repeat = repeatsIn<ZabMessage>();
 
 export const repeats = [
   repeat('Ping', 'Ack', ['epoch', 'round'], ({ round }) => round === 0),
+  repeat('Vote', 'WouldFollow', ['round']),
   repeat('NewEpoch', 'AckEpoch', ['epoch']),
   repeat('NewLeader', 'AckNewLeader', ['epoch']),
   readIndexRepeat,

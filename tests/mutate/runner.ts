@@ -18,7 +18,7 @@ const execArgv = [
 const endless: Report = {
   endless: true,
   passed: [],
-  hitsAtLoad: {},
+  load: { cpuMs: 0, hits: {} },
   outside: { cpuMs: 0, hits: {} },
 };
 

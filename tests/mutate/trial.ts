@@ -54,17 +54,22 @@ function batchesFor(id: string, atLoad: boolean, baseline: Baseline): Batch[] {
   return batches.sort((a, b) => a.cpuMs / a.tests.length - b.cpuMs / b.tests.length);
 }
 
-/** Runs a batch with a change. A failure counts only if the same tests pass without the change. */
+/**
+ * Runs a batch with a change. A failure counts only if the same tests pass without the change.
+ *
+ * @param loadMs the time to load all modules, which the batch may have to do first
+ */
 async function attempt(
   runner: Runner,
   batch: Batch,
   change: { readonly id: string; readonly atLoad: boolean },
+  loadMs: number,
 ): Promise<'killed' | 'endless' | 'survived'> {
   const hitsMax = 100 * batch.hits + 1e6;
   const control: Order = {
     file: batch.file,
     tests: batch.tests,
-    cpuMsMax: 10 * batch.cpuMs + 8_000,
+    cpuMsMax: 10 * batch.cpuMs + 2 * loadMs + 8_000,
   };
   const { failure, endless } = await runner.run({ ...control, change: { ...change, hitsMax } });
   if (endless) return 'endless';
@@ -131,6 +136,7 @@ export async function judge(
     outcome: 'unreached',
   }));
   const atLoad = new Set<string>();
+  let loadMs = 0;
 
   async function stage(title: string, files: readonly string[]): Promise<void> {
     const alive = verdicts.filter(isAlive);
@@ -138,8 +144,9 @@ export async function judge(
     const say = (text: string) => progress(`${title}: ${text} (${Math.round(cpuMs() / 1e3)} s)`);
     say(`${files.length} files run on the unchanged code`);
     const baseline = await baselineOf(runners, files, cpuMsPerChange / 2);
-    for (const { hitsAtLoad } of baseline.values()) {
-      for (const id of Object.keys(hitsAtLoad)) atLoad.add(id);
+    for (const { load } of baseline.values()) {
+      for (const id of Object.keys(load.hits)) atLoad.add(id);
+      loadMs += load.cpuMs;
     }
     let tried = 0;
     await share(runners, alive, async (runner, verdict) => {
@@ -150,7 +157,7 @@ export async function judge(
         if (verdict.outcome === 'unreached') verdict.outcome = 'survived';
         if (batch.cpuMs > cpuMsLeft) continue;
         cpuMsLeft -= batch.cpuMs;
-        verdict.outcome = await attempt(runner, batch, { id, atLoad: atLoad.has(id) });
+        verdict.outcome = await attempt(runner, batch, { id, atLoad: atLoad.has(id) }, loadMs);
         if (!isAlive(verdict)) return;
       }
     });

@@ -41,8 +41,8 @@ export interface Report {
   /** The tests reached `hitsMax` or `cpuMsMax`, ran out of memory, or wait for something that cannot come. */
   readonly endless?: true;
   readonly passed: readonly Passed[];
-  /** What the file's imports reached while they were loaded. */
-  readonly hitsAtLoad: Hits;
+  /** What the file's imports reached while they were loaded, and the time that this took. */
+  readonly load: Pick<Passed, 'cpuMs' | 'hits'>;
   /** What the file reached outside its tests, and the time that this took. */
   readonly outside: Pick<Passed, 'cpuMs' | 'hits'>;
 }
@@ -157,6 +157,7 @@ async function carryOut({ file, tests, except, change }: Order): Promise<Report>
   const clock = () => cpuMs() - loading.cpuMs;
   const passed: Passed[] = [];
   const start = clock();
+  const loadingBefore = loading.cpuMs;
   let testStart = start;
   let hasFailed = false;
   const [result] = await startTests([join(setup.root, file)], {
@@ -183,7 +184,7 @@ async function carryOut({ file, tests, except, change }: Order): Promise<Report>
     ...(failure && { failure }),
     ...(failure && change && stryker.hitCount > change.hitsMax && { endless: true }),
     passed,
-    hitsAtLoad: hits['load'] ?? {},
+    load: { cpuMs: loading.cpuMs - loadingBefore, hits: hits['load'] ?? {} },
     outside: { cpuMs: outsideMs, hits: hits['outside'] ?? {} },
   };
 }

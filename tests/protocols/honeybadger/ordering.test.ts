@@ -228,6 +228,11 @@ describe('[HB-8] execution', () => {
     expect(bench.state.slots.get(2)?.executed?.map(({ seq }) => seq)).toEqual([3, 2]);
   });
 
+  test('answers the client, and names no leader', () => {
+    const replies = new Bench().runSlot(batch(1)).filter(({ type }) => type === 'reply');
+    expect(replies).toMatchObject([{ to: c(0), reply: { type: 'done', seq: 1, leader: null } }]);
+  });
+
   test('drops a waiting request that its client has given up', () => {
     const bench = new Bench(inClear);
     bench.request(1);

@@ -41,7 +41,7 @@ const smallVotesBytes = 4_096;
 export function mayReport(paxos: Paxos, asker: ReplicaId, votes: readonly Vote[]): boolean {
   const { state, context } = paxos;
   const bytes = votes.reduce((sum, { value }) => sum + valueBytes(value), 0);
-  if (asker === state.self || bytes <= smallVotesBytes) return true;
+  if (bytes <= smallVotesBytes) return true;
   if (!state.running.has(timers.answers)) arm(paxos, timers.answers, periodOf(context.timing));
   return votes.every(({ slot }) =>
     mayGive(state.answered, asker, `vote ${slot}`, limits.votesReportedMax),

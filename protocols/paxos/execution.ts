@@ -59,7 +59,7 @@ function settle(paxos: Paxos, { slot, value }: Vote): void {
 /** `slot` is decided, so its votes have ended. */
 export function forget({ accepted, tallies, promises, setting }: PaxosState, slot: number): void {
   accepted.delete(slot);
-  if (setting.fastSteps > 0) tallies.delete(slot);
+  tallies.delete(slot);
   if (!setting.isLed) promises.delete(slot);
 }
 

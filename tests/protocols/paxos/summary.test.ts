@@ -93,6 +93,7 @@ describe('the summary of a replica', () => {
       { did: 'want', ...place, ...value },
       { did: 'accept', ...place, ...value },
     ]);
+    expect(v.is(paxos.detail ?? v.never(), details(seat))).toBe(true);
     seat.hear(2, refused(1, 2, 2));
     expect(details(seat)?.backsOff).toBe(true);
     seat.ring(timers.retry);
@@ -268,6 +269,7 @@ test('the three forms: unsigned, one answer is enough, and only Multi-Paxos read
     'Multi-Paxos',
     'Fast Paxos',
   ]);
+  expect(forms.map(({ name }) => name)).toEqual(['paxos', 'multipaxos', 'fastpaxos']);
   expect(forms.map(({ switches }) => switches.map(({ name }) => name))).toEqual([
     [],
     [],

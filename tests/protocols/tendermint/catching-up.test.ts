@@ -1,6 +1,8 @@
 /** TM14, TM19: when a replica asks, what it is given, and what it keeps over a restart. It is replica 3 of four. */
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/contract/limits.ts';
+import { bytesOfBatch } from '#protocols/kit/signed-batch.ts';
+import { statementBytesMax } from '#protocols/slots/setting.ts';
 import { digestOf } from '#protocols/slots/messages.ts';
 import type { TendermintMessage } from '#protocols/tendermint/messages.ts';
 import type { TendermintEffect } from '#protocols/tendermint/state.ts';
@@ -242,6 +244,12 @@ describe('a replica that is asked', () => {
     ]);
   });
 
+  test('[K11] counts the precommits too when it keeps old decisions for others', () => {
+    const bench = new Bench().decideUpTo(16, () => []);
+    bench.confirm(16);
+    expect(bench.state.past[0]?.bytes).toBe(16 * (bytesOfBatch([]) + 3 * statementBytesMax));
+  });
+
   test('gives a batch of its height or a decision, each once in a period [K11]', () => {
     const bench = new Bench().decideUpTo(1);
     bench.proposed(proposal(0, B, [], { by: 1, height: 2 }), B);
@@ -359,6 +367,27 @@ describe('[TM18] the disk', () => {
         { reply: { reason: 'stopped-voting' } },
       ]);
     }
+  });
+
+  test('a replica that stops in the middle of a step signs nothing more', () => {
+    const bench = new Bench(0).decideUpTo(15);
+    bench.request(batch(17));
+    bench.hear(1, { type: 'STABLE', checkpoints: stableAt(16) });
+    const effects = bench.hear(1, decision(16));
+    expect([bench.state.stopped, sent(effects)]).toEqual([expect.any(String), ['CHECKPOINT']]);
+  });
+
+  test('a replica stops if a decision has no precommits', () => {
+    const bench = new Bench().decideUpTo(1);
+    for (const key of bench.disk.keys()) if (key.startsWith('decision/')) bench.disk.set(key, []);
+    expect(bench.restarted().state.stopped).toContain('batch');
+  });
+
+  test('after a restart from a checkpoint, screens get no earlier height', () => {
+    const bench = new Bench().decideUpTo(16);
+    bench.confirm(16);
+    const { previous, current, next } = bench.restarted().state;
+    expect([previous, current.n, next.n]).toEqual([null, 17, 18]);
   });
 
   test('a person cannot choose the proposer', () => {

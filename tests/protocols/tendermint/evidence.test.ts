@@ -175,6 +175,11 @@ describe('evidence that another replica shows', () => {
     expect(kindsFound(parts)).toEqual(['E3']);
   });
 
+  test('[E2] the watch tells the votes of different heights and rounds apart', () => {
+    const others = [precommit(1, 0, A), precommit(1, 1, A, 2), precommit(1, 1, A)];
+    expect(kindsFound([...others, precommit(1, 1, B)])).toEqual(['E2']);
+  });
+
   test('[E2] the watch keeps the votes of round 0 while many later ones come', () => {
     const heights = Array.from({ length: 20 }, (_, i) =>
       by<Prevote>(1, { ...prevote(1, 0, A).body, height: i + 1 }),

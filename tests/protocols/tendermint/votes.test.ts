@@ -6,7 +6,13 @@ import { profiles } from '#protocols/contract/timing.ts';
 import { digestOf } from '#protocols/slots/messages.ts';
 import type { Prevote, TendermintMessage } from '#protocols/tendermint/messages.ts';
 import { tendermint } from '#protocols/tendermint/protocol.ts';
-import { isCertificate, isProven, matches, timeoutOf } from '#protocols/tendermint/rules.ts';
+import {
+  isCertificate,
+  isProven,
+  matches,
+  mayLock,
+  timeoutOf,
+} from '#protocols/tendermint/rules.ts';
 import { missingBatches, relevanceOf } from '#protocols/tendermint/votes.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
@@ -51,6 +57,29 @@ describe('rules', () => {
     ['prevotes of another height', proposal(1, A, atHeight(2))],
   ])('[TM4] %s prove nothing', (_, { body }) => {
     expect(isProven(body, four)).toBe(false);
+  });
+
+  test('[TM7] only a proof of the current round locks, and only in step prevote', () => {
+    const bench = new Bench();
+    bench.drawInto(1);
+    bench.offer(1, A);
+    const locks = (round: number) =>
+      mayLock({ round, digest: digestOf(A), prevotes: proofOf(round, A) }, bench.state.current);
+    expect([0, 1, 2].map(locks)).toEqual([false, true, false]);
+    bench.prevotes([0, 1, 2], 1, null);
+    expect(locks(1)).toBe(false);
+  });
+
+  test('[TM15] the forecast counts one round for each absent proposer in a row', () => {
+    const waitFor = (...absent: number[]) =>
+      tendermint.waitTicks?.({
+        voters: roster(7),
+        absent: new Set(absent.map(r)),
+        leader: null,
+        timing: profiles.fast,
+        switches: [],
+      });
+    expect([waitFor(), waitFor(1, 3), waitFor(6, 0)]).toEqual([0, 450, 900]);
   });
 
   test('[TM15] the timers grow with every f + 1 rounds, by half an election timeout for each', () => {
@@ -274,6 +303,13 @@ describe('[TM12] later rounds', () => {
     expect(bench.state.current.round).toBe(0);
   });
 
+  test('f + 1 in one far round move it, although another replica is in another far round', () => {
+    const bench = new Bench();
+    bench.prevotes([0], 20, null);
+    bench.prevotes([1, 2], 30, null);
+    expect(bench.state.current.round).toBe(30);
+  });
+
   test('a proof of a later round moves it there; the round is on the disk, and never begins again', () => {
     const bench = new Bench();
     expect(notesIn(bench.precommits([0], 2, A, proofOf(2, A)))).toEqual([
@@ -375,6 +411,12 @@ describe('which votes are verified', () => {
       { wanted: 1 },
       { wanted: 2 },
     ]);
+  });
+
+  test('a vote of round 0 counts also in a later round', () => {
+    const bench = new Bench();
+    bench.drawInto(1);
+    expect(of(bench, precommit(0, 0, A))).toMatchObject({ wanted: 3 });
   });
 
   test('votes count for one thing only if they match', () => {

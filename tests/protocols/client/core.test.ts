@@ -151,6 +151,191 @@ describe('retrying', () => {
   });
 });
 
+describe('silence', () => {
+  const watcher = (n = 3, other: Partial<ClientOptions> = {}) =>
+    client(1, n, { own: null, ...other });
+  const learns = (it: Client, leader: ReplicaId) => it.onReply(r(0), [refused(99, leader)]);
+  const write = (it: Client) => sends(it.submit([put('x', '1')]));
+
+  test('a watcher tries one further replica every two periods, and writes there from then on', () => {
+    const it = watcher();
+    expect(write(it)).toEqual([[r(0), [1]]]);
+    expect(sends(it.onTimer())).toEqual([]);
+    expect(sends(it.onTimer())).toEqual([[r(1), [1]]]);
+    expect(it.target).toBe(r(1));
+    expect(sends(it.onTimer())).toEqual([]);
+    expect(sends(it.onTimer())).toEqual([[r(2), [1]]]);
+    expect(sends(timers(it, 2))).toEqual([[r(0), [1]]]);
+  });
+
+  test('with slow messages it waits for four flights more', () => {
+    const it = watcher(3, { retryTicks: 8_000, flightTicks: 600 });
+    write(it);
+    expect(sends(timers(it, 3))).toEqual([]);
+    expect(sends(it.onTimer())).toHaveLength(1);
+  });
+
+  test('an answer to any request ends the silence; a refusal does not', () => {
+    const it = watcher();
+    it.submit([put('x', '1'), put('x', '2')]);
+    it.onTimer();
+    it.onReply(r(0), [done(2)]);
+    expect(sends(it.onTimer())).toEqual([]);
+    it.onReply(r(0), [refused(99)]);
+    expect(sends(it.onTimer())).toEqual([[r(1), [1]]]);
+  });
+
+  test('idle time is no silence', () => {
+    const it = watcher();
+    write(it);
+    it.onReply(r(0), [done(1)]);
+    it.onTimer();
+    write(it);
+    expect(sends(it.onTimer())).toEqual([]);
+  });
+
+  test('only the oldest requests are spread', () => {
+    const it = watcher();
+    it.submit(new Array(limits.requestsSpreadMax + 1).fill(put('x', '1')));
+    const spread = requestsOf(timers(it, 2));
+    expect([spread.length, spread[0]?.seq]).toEqual([limits.requestsSpreadMax, 1]);
+  });
+
+  test('a request that was just repeated is not spread in the same period', () => {
+    const it = watcher();
+    write(it);
+    it.onTimer();
+    it.onReply(r(0), [refused(1)]);
+    expect(sends(it.onTimer())).toEqual([[r(1), [1]]]);
+  });
+
+  test.each([
+    ['a follower', r(2), []],
+    ['the leader', r(0), [[r(1), [1]]]],
+  ])('the tab’s own replica is %s', (_role, leader, spread) => {
+    const it = client();
+    learns(it, leader);
+    expect(write(it)).toEqual([[r(0), [1]]]);
+    expect(sends(timers(it, 2))).toEqual(spread);
+  });
+
+  test.each<[string, (it: Client) => unknown, ReplicaId]>([
+    ['a result', (it) => it.onReply(r(0), [done(1)]), r(0)],
+    ['its restart', (it) => it.onAvailable(r(0)), r(0)],
+    ['a refusal', (it) => it.onReply(r(0), [refused(1)]), r(1)],
+  ])('a silent replica is asked first again, or not, after %s', (_what, event, target) => {
+    const it = watcher();
+    write(it);
+    timers(it, 2);
+    event(it);
+    expect(it.target).toBe(target);
+  });
+
+  test('a watcher avoids the leader, unless there is no other replica', () => {
+    const targets = [3, 1].map((n) => {
+      const it = watcher(n);
+      learns(it, r(0));
+      return it.target;
+    });
+    expect(targets).toEqual([r(1), r(0)]);
+  });
+
+  test('a leader that was silent is not tried next, even if others name it', () => {
+    const it = watcher(4);
+    write(it);
+    timers(it, 2);
+    learns(it, r(0));
+    expect(sends(timers(it, 2))).toEqual([[r(2), [1]]]);
+  });
+
+  test('[P3] if backups must know the request, it goes to all, once before the retry time', () => {
+    const it = client(2, 4, { backupsWatchRequests: true });
+    write(it);
+    expect(sends(timers(it, 2))).toEqual(roster(4).map((id) => [id, [1]]));
+    expect(sends(timers(it, timersPerRetry - 1))).toEqual([]);
+    expect(sends(it.onTimer())).toHaveLength(4);
+  });
+
+  test('a quorum read is with all replicas already', () => {
+    const it = client(2, 4, { backupsWatchRequests: true });
+    it.query('x', 'quorum');
+    expect(sends(timers(it, 2))).toEqual([]);
+    expect(sends(it.onUnavailable(r(0)))).toEqual([]);
+  });
+});
+
+describe('replicas that are away', () => {
+  test('a client needs a replica', () => {
+    expect(() => client(1, 0)).toThrow('needs a replica');
+  });
+
+  test('only the requests that wait at it move', () => {
+    const it = client();
+    it.submit([put('x', '1')]);
+    expect(sends(it.onUnavailable(r(1)))).toEqual([]);
+    expect(sends(it.onUnavailable(r(0)))).toEqual([[r(2), [1]]]);
+  });
+
+  test('if all are away, the client keeps asking the first', () => {
+    const it = client(1, 1);
+    it.submit([put('x', '1')]);
+    expect(sends(it.onUnavailable(r(0)))).toEqual([[r(0), [1]]]);
+    expect(it.target).toBe(r(0));
+  });
+
+  test('a leader that is away is forgotten, and no hint brings it back', () => {
+    const it = client();
+    it.onReply(r(0), [refused(99, r(2))]);
+    it.onUnavailable(r(2));
+    it.submit([put('x', '1')]);
+    expect(sends(it.onReply(r(0), [refused(1, r(2))]))).toEqual([]);
+    expect(sends(it.onTimer())).toEqual([[r(1), [1]]]);
+  });
+});
+
+describe('repeating', () => {
+  test('by hand, everything goes out once more, to the leader if it is known', () => {
+    const it = client();
+    it.submit([put('x', '1'), put('x', '2')]);
+    it.onReply(r(0), [{ ...done(2), leader: r(2) }]);
+    it.submit([put('x', '3')]);
+    expect(sends(it.retry())).toEqual([[r(2), [1, 3]]]);
+  });
+
+  test('a leader that refuses is not asked again at once, nor next', () => {
+    const it = client();
+    it.submit([put('x', '1')]);
+    expect(sends(it.onReply(r(0), [refused(1, r(0))]))).toEqual([]);
+    expect(sends(it.onTimer())).toEqual([[r(1), [1]]]);
+  });
+
+  test('in each period, a request may follow one more hint', () => {
+    const it = client();
+    it.submit([put('x', '1')]);
+    it.onReply(r(0), [refused(1, r(2))]);
+    it.onTimer();
+    expect(sends(it.onReply(r(2), [refused(1, r(1))]))).toEqual([[r(1), [1]]]);
+  });
+
+  test('the timer runs for queries too, and for at least one tick', () => {
+    const it = client(1, 3, { retryTicks: 0 });
+    expect(it.query('x', 'index').at(-1)).toEqual({ type: 'setTimer', ticks: 1 });
+    expect(it.queriesOpen).toBe(1);
+    expect(it.onTimer().at(-1)?.type).toBe('setTimer');
+  });
+
+  test.each([
+    [[done(1), done(1)], false],
+    [new Array<ClientReply>(3).fill({ ...done(1), tentative: 0 } as ClientReply), true],
+  ])('the result says whether it rests on tentative answers', (replies, tentative) => {
+    const it = client(2, 4);
+    it.submit([put('x', '1')]);
+    expect(replies.flatMap((reply, i) => it.onReply(r(i), [reply]))).toEqual([
+      { type: 'settled', seq: 1, command: put('x', '1'), index: 11, result: ok('1'), tentative },
+    ]);
+  });
+});
+
 describe('where replicas may lie', () => {
   test('a result counts when f + 1 distinct replicas say the same', () => {
     const it = client(2, 4);

@@ -1,0 +1,171 @@
+/** What screens show of a Raft replica, of its messages, and of their purposes. */
+import { describe, expect, test } from 'vitest';
+import type { Operation } from '#protocols/contract/replica.ts';
+import type { RaftNote } from '#protocols/raft/events.ts';
+import type { RaftMessage } from '#protocols/raft/messages.ts';
+import { raft } from '#protocols/raft/protocol.ts';
+import { acknowledge, append, ask, Bench, refuse, stale, vote } from '../fixtures/bench.ts';
+import { r, roster } from '../fixtures/ids.ts';
+import { leading } from '../fixtures/reading.ts';
+
+const [ana, ben, eva] = [r(0), r(1), r(2)];
+const preVote = { preVote: true };
+const timeoutNow = { type: 'TimeoutNow', term: 3 } as const;
+const ofSnapshot = { term: 3, lastIncludedIndex: 9, offset: 0 };
+const configuration = { voters: roster(3), votersOld: [], learners: [] };
+const piece: RaftMessage = {
+  type: 'InstallSnapshot',
+  ...ofSnapshot,
+  lastIncludedTerm: 1,
+  configuration,
+  data: '{',
+  done: false,
+};
+const held: RaftMessage = { type: 'InstallSnapshotResponse', ...ofSnapshot, installed: false };
+const context = { incarnation: 1, number: 1 };
+
+describe('a replica', () => {
+  const after = (act: (bench: Bench) => unknown, bench = new Bench()) => {
+    act(bench);
+    return raft.summarize(bench.state);
+  };
+  const plain = { votes: [], match: {}, assumptionBroken: null };
+
+  test('shows its role, its vote, and the votes that it has', () => {
+    const follower = { ...plain, role: 'follower', votedFor: ben };
+    expect(after((bench) => bench.receive(ben, ask(1)))).toEqual(expect.objectContaining(follower));
+    const asking = { role: 'candidate', term: 0, votedFor: null, votes: [ana] };
+    expect(after((bench) => bench.timeout('election'))).toMatchObject(asking);
+    const standing = { role: 'candidate', term: 1, votedFor: ana, votes: [ana] };
+    expect(after((bench) => bench.stand())).toMatchObject(standing);
+  });
+
+  test('shows the match indices if it leads, and the reason if it has stopped', () => {
+    const match = { [ben]: 2, [eva]: 2 };
+    expect(raft.summarize(leading().state)).toEqual(
+      expect.objectContaining({ ...plain, role: 'leader', match }),
+    );
+    expect(raft.summarize(new Bench({ disk: [['term', 'x']] }).state)).toMatchObject({
+      role: 'stopped',
+      assumptionBroken: expect.stringContaining('term'),
+    });
+  });
+});
+
+test.each<[RaftMessage, string, number | null, string, boolean]>([
+  [ask(3), 'RequestVote', 3, 'request', true],
+  [ask(3, [0, 0], preVote), 'PreVote', null, 'request', true],
+  [vote(3), 'RequestVoteResponse', 3, 'granted', true],
+  [vote(3, { ...preVote, voteGranted: false }), 'PreVoteResponse', null, 'refused', true],
+  [append(3, [0, 0], [3]), 'AppendEntries', 3, 'request', true],
+  [append(3, [0, 0]), 'AppendEntries', 3, 'request', false],
+  [acknowledge(3, 1), 'AppendEntriesResponse', 3, 'granted', false],
+  [refuse(3, 1, [0, 0]), 'AppendEntriesResponse', 3, 'refused', true],
+  [piece, 'InstallSnapshot', 3, 'request', true],
+  [held, 'InstallSnapshotResponse', 3, 'granted', false],
+  [timeoutNow, 'TimeoutNow', 3, 'request', true],
+  [stale(3), 'StaleTerm', 3, 'refused', true],
+  [{ type: 'ReadIndex', context, read: 'index' }, 'ReadIndex', null, 'request', true],
+])('message %# is shown by name, term and shape', (message, name, term, shape, heavy) => {
+  expect(raft.summarizeMessage(message)).toEqual({ name, term, shape, heavy });
+});
+
+describe('the purpose of a message', () => {
+  const { counts } = raft;
+  const inRound = (round: number, term = 1) => ({ ...append(term, [0, 0]), round });
+  /** Each append of one stream, its purpose, and that of its answer. */
+  const stream: [RaftMessage, string, string][] = [
+    [append(1, [0, 0], [1, 1]), 'append', 'answer'],
+    [append(1, [2, 1], [1]), 'append', 'answer'],
+    [append(1, [0, 0], [1]), 'again', 'again'],
+    [append(1, [2, 1], [1]), 'again', 'again'],
+    [inRound(0), 'news', 'newsAnswer'],
+    [inRound(2), 'heartbeat', 'heartbeat'],
+    [inRound(1), 'news', 'newsAnswer'],
+    [inRound(2), 'news', 'newsAnswer'],
+    [inRound(1, 2), 'heartbeat', 'heartbeat'],
+    [append(2, [0, 0], [2]), 'append', 'answer'],
+  ];
+
+  test('of an append follows from those before it, for each receiver', () => {
+    const sorter = counts.sorter();
+    for (const [message, purpose] of stream) {
+      expect([sorter.sort(ben, message), sorter.sort(eva, message)]).toEqual([purpose, purpose]);
+    }
+  });
+
+  test('of an answer is that of its append', () => {
+    const sorter = counts.sorter();
+    for (const [message, , purpose] of stream) {
+      sorter.begin({ from: ben, message });
+      sorter.begin({ from: ben, message: ask(9) });
+      sorter.begin(null);
+      expect(sorter.sort(ben, acknowledge(1, 0))).toBe(purpose);
+    }
+  });
+
+  const others: [string, RaftMessage[]][] = [
+    ['election', [ask(1), vote(1), timeoutNow, stale(1)]],
+    ['snapshot', [piece, held]],
+    [
+      'client',
+      [
+        { type: 'ReadIndex', context, read: 'index' },
+        { type: 'ReadIndexResponse', context, success: false },
+        { type: 'ForwardRequests', requests: [] },
+        { type: 'ForwardReplies', replies: [] },
+      ],
+    ],
+  ];
+
+  test.each(others)('is %s by its kind alone', (purpose, messages) => {
+    for (const message of messages) expect(counts.sorter().sort(ben, message)).toBe(purpose);
+  });
+
+  test('has a title on the screens, and no title is without a message', () => {
+    const purposes = [...stream.flatMap(([, ...both]) => both), ...others.map(([one]) => one)];
+    const titled = [...counts.kinds, ...counts.apart].map(({ id }) => id);
+    expect(new Set(titled)).toEqual(new Set(purposes));
+  });
+
+  test('[R20] the formulas count a command by itself, and one of a stream', () => {
+    expect(counts.formulas.map((formula) => formula.perDecision(5))).toEqual([
+      { append: 4, answer: 4, news: 4, newsAnswer: 4 },
+      { append: 4, answer: 4 },
+    ]);
+    expect(counts.decided(raft.summarize(leading().state))).toBe(2);
+  });
+});
+
+describe('a person’s request to the leader', () => {
+  const change: Operation = { type: 'changeMembership', voters: [ana], learners: [] };
+  const transfer: Operation = { type: 'transferLeadership', to: ben };
+  const changed = (promoted: number, removed: number) =>
+    ({ note: 'membershipChanged', promoted: roster(promoted), removed: roster(removed) }) as const;
+
+  // The last two columns: the note comes from the replica that was asked, or from another.
+  test.each<[Operation, Partial<RaftNote>, string | null, string | null]>([
+    [change, { note: 'becameLeader' }, 'goes on', 'goes on'],
+    [change, { note: 'learnersAdded' }, 'goes on', 'goes on'],
+    [change, { note: 'learnerCaughtUp' }, 'goes on', 'goes on'],
+    [change, { note: 'changeAbandoned' }, 'over', 'over'],
+    [change, changed(0, 0), 'goes on', 'goes on'],
+    [change, changed(1, 0), 'over', 'over'],
+    [change, changed(1, 1), 'over', 'over'],
+    [change, { note: 'operationRefused' }, 'goes on', null],
+    [change, { note: 'steppedDown' }, 'goes on', null],
+    [change, { note: 'changeOverwritten' }, 'over', null],
+    [change, { note: 'transferAborted' }, null, null],
+    [transfer, { note: 'becameLeader' }, 'over', 'over'],
+    [transfer, { note: 'operationRefused' }, 'over', null],
+    [transfer, { note: 'transferStarted' }, 'goes on', null],
+    [transfer, { note: 'steppedDown' }, 'goes on', null],
+    [transfer, { note: 'transferAborted' }, 'over', null],
+    [{ type: 'toss' }, { note: 'becameLeader' }, null, null],
+  ])('%j after %j: %s, %s', (operation, note, ofAsked, ofOther) => {
+    const turns = [ana, ben].map((from) =>
+      raft.turnOf?.(note as RaftNote, from, { of: ana, operation }),
+    );
+    expect(turns).toEqual([ofAsked, ofOther]);
+  });
+});

@@ -183,7 +183,7 @@ function onConfigurationCommitted(
   const gone = [...leader.progress.keys()].filter(
     (id) => id !== state.self && !members.includes(id),
   );
-  if (gone.length > 0) sendFarewell(raft, leader, gone);
+  sendFarewell(raft, leader, gone);
   for (const id of gone) leader.progress.delete(id);
   if (isJoint(configuration)) return;
   const before = placedAt(configurations, index - 1).configuration;

@@ -15,7 +15,6 @@ import type {
 } from './messages.ts';
 import {
   follow,
-  followersOf,
   followTerm,
   type Progress,
   type Raft,
@@ -40,11 +39,9 @@ export function newBase({ state, rules, context: { timing } }: Raft): number {
   const { log, lastApplied, role, self } = state;
   const base = rules.baseAfterSnapshot(log, lastApplied);
   if (role.name !== 'leader') return base;
-  const needed = followersOf(role, self).flatMap((id) => {
-    const progress = role.progress.get(id);
-    if (!progress) return [];
-    const silentTicks = (role.round - progress.heardRound) * timing.heartbeatTicks;
-    return silentTicks > timing.electionTicksMax ? [] : [progress.nextIndex - 1];
+  const needed = [...role.progress].flatMap(([id, { heardRound, nextIndex }]) => {
+    const silentTicks = (role.round - heardRound) * timing.heartbeatTicks;
+    return id === self || silentTicks > timing.electionTicksMax ? [] : [nextIndex - 1];
   });
   const lowest = Math.max(log.baseIndex, lastApplied - limits.entriesForFollowersMax);
   return Math.max(lowest, Math.min(base, ...needed));

@@ -47,3 +47,10 @@ test('[K11] only the last answer per replica is kept, so a replica that changes 
   for (let i = 0; i < 100; i++) answers.add(r(0), tentative(i, String(i)), needed);
   expect(answers.size).toBe(1);
 });
+
+test('if no replica lies, one final answer suffices, but not a tentative one', () => {
+  const answer = { index: 1, result: { ok: true, value: null } } as const;
+  const needed = { replies: 1, quorum: 2 };
+  expect(new Answers().add(r(0), answer, needed)).toBe('final');
+  expect(new Answers().add(r(0), { ...answer, tentative: 0 }, needed)).toBeNull();
+});

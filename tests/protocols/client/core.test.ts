@@ -317,6 +317,15 @@ describe('repeating', () => {
     expect(sends(it.onReply(r(2), [refused(1, r(1))]))).toEqual([[r(1), [1]]]);
   });
 
+  test('a get in the log is a command, and queries have their own numbers', () => {
+    const it = client();
+    it.submit([{ op: 'get', key: 'x' }]);
+    it.query('x', 'index');
+    expect(it.nextQuery).toBe(2);
+    expect(it.onTimer().at(-1)?.type).toBe('setTimer');
+    expect(settled(it.onReply(r(0), [done(1)]))).toEqual([1]);
+  });
+
   test('the timer runs for queries too, and for at least one tick', () => {
     const it = client(1, 3, { retryTicks: 0 });
     expect(it.query('x', 'index').at(-1)).toEqual({ type: 'setTimer', ticks: 1 });

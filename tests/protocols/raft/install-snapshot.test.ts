@@ -215,6 +215,17 @@ describe('leader', () => {
       installed,
     }) as const;
 
+  test('[R15] only a follower that has installed the snapshot holds its entries', () => {
+    const bench = leader();
+    bench.receive(ben, refuse(2, 7, [3, 1]));
+    bench.receive(ben, held(5));
+    expect(progressOf(bench, ben)).toMatchObject({ matchIndex: 0, transfer: { held: 5 } });
+    bench.receive(ben, held(limits.snapshotCharactersMax));
+    expect(progressOf(bench, ben).transfer?.held).toBe(5);
+    bench.receive(ben, held(0, true));
+    expect(progressOf(bench, ben)).toMatchObject({ matchIndex: 6, mode: 'probe', transfer: null });
+  });
+
   /** The messages to Ben after he refuses the next heartbeat. */
   function refused(bench: Bench) {
     bench.timeout('heartbeat');

@@ -70,6 +70,18 @@ test.each<[RaftMessage, string, number | null, string, boolean]>([
   expect(raft.summarizeMessage(message)).toEqual({ name, term, shape, heavy });
 });
 
+test('each message of an election or of replication has its own words', () => {
+  const answers = [true, false].flatMap((voteGranted) =>
+    [true, false].map((isPreVote) => vote(1, { voteGranted, preVote: isPreVote })),
+  );
+  const questions = [ask(1), ask(1, [0, 0], preVote), append(1, [0, 0]), append(1, [0, 0], [1])];
+  const messages = [...questions, ...answers, acknowledge(1, 1), refuse(1, 1, [0, 0]), stale(1)];
+  const words = messages.map((message) => raft.terms.says?.(raft.summarizeMessage(message)) ?? '');
+  expect(new Set([...words, '']).size).toBe(messages.length + 1);
+  const refusals = words.filter((text) => /refuses|not/.test(text));
+  expect(refusals).toEqual([6, 7, 9, 10].map((i) => words[i]));
+});
+
 describe('the purpose of a message', () => {
   const { counts } = raft;
   const inRound = (round: number, term = 1) => ({ ...append(term, [0, 0]), round });
@@ -125,6 +137,7 @@ describe('the purpose of a message', () => {
   test('has a title on the screens, and no title is without a message', () => {
     const purposes = [...stream.flatMap(([, ...both]) => both), ...others.map(([one]) => one)];
     const titled = [...counts.kinds, ...counts.apart].map(({ id }) => id);
+    for (const { title } of [...counts.kinds, ...counts.apart]) expect(title).not.toBe('');
     expect(new Set(titled)).toEqual(new Set(purposes));
   });
 

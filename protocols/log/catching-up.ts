@@ -45,6 +45,8 @@ export interface Copy {
   after: number;
   entries: LogEntry[];
   snapshot: (Collected & { readonly term: number }) | null;
+  /** New entries that `from` has sent meanwhile, by index. They join `entries` once these reach them. */
+  readonly ahead: Map<number, LogEntry>;
   /** The copy is complete at this index: the end of the log when its first part was sent. */
   last: number | null;
   commit: number;
@@ -66,7 +68,7 @@ export const partSchema: v.GenericSchema<unknown, Part> = v.strictObject({
 
 /** Up to `after` the replica's log must be known to equal that of `from`, as it does up to its commit index. */
 export function beginCopy(from: ReplicaId, after: number): Copy {
-  return { from, after, entries: [], snapshot: null, last: null, commit: 0 };
+  return { from, after, entries: [], snapshot: null, ahead: new Map(), last: null, commit: 0 };
 }
 
 export function wantedBy({ after, entries, snapshot }: Copy): Wanted {
@@ -105,18 +107,38 @@ export function compactIfDue(lender: Lender): void {
   compact(lender, Math.max(log.baseIndex, base));
 }
 
+/** K11: no honest log is longer than this above its snapshot. */
+const entriesMax = 2 * (limits.uncommittedEntriesMax + limits.entriesPerSnapshot);
+
+/**
+ * Keeps the entries after the index `after`, which the source of the copy has just ordered. Otherwise the replica would
+ * have to ask for them too, one part in each round trip, and people may write faster than that.
+ */
+export function keepAhead({ ahead }: Copy, after: number, entries: readonly LogEntry[]): void {
+  if (ahead.size > entriesMax) return;
+  for (const [i, entry] of entries.entries()) ahead.set(after + 1 + i, entry);
+}
+
 /** Adds what is new in `part`. Returns whether the copy grew or is complete: if not, the part was repeated or early. */
 export function addPart(copy: Copy, part: Part): boolean {
   copy.last ??= part.last;
   copy.commit = Math.max(copy.commit, part.commit);
-  if (part.piece) return addPiece(copy, part.after, part.piece) || isComplete(copy);
-  const held = copy.after + copy.entries.length - part.after;
-  if (held < 0 || copy.snapshot?.done === false) return isComplete(copy);
-  // K11: no honest log is longer than this above its snapshot.
-  if (copy.entries.length > 2 * (limits.uncommittedEntriesMax + limits.entriesPerSnapshot))
-    return false;
-  copy.entries.push(...part.entries.slice(held));
-  return held < part.entries.length || isComplete(copy);
+  const hasGrown = part.piece ? addPiece(copy, part.after, part.piece) : addEntries(copy, part);
+  if (hasGrown) joinAhead(copy);
+  return hasGrown || isComplete(copy);
+}
+
+function addEntries(copy: Copy, { after, entries }: Part): boolean {
+  const held = copy.after + copy.entries.length - after;
+  if (held < 0 || copy.snapshot?.done === false || copy.entries.length > entriesMax) return false;
+  copy.entries.push(...entries.slice(held));
+  return held < entries.length;
+}
+
+function joinAhead({ after, entries, snapshot, ahead }: Copy): void {
+  if (snapshot?.done === false) return;
+  const next = () => ahead.get(after + entries.length + 1);
+  for (let entry = next(); entry; entry = next()) entries.push(entry);
 }
 
 function addPiece(copy: Copy, index: number, piece: SnapshotPiece): boolean {

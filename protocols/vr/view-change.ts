@@ -12,6 +12,7 @@ import {
   beginCopy,
   type Copy,
   isComplete,
+  keepAhead,
   type Part,
   partAfter,
   partFor,
@@ -198,6 +199,9 @@ export function onPrimaryMessage(
   const isFirst = state.copy === null;
   state.copy ??= beginCopy(from, rules.sharedWith(view, state));
   if (message.type === 'StartView') return takePart(vr, message.log, isFirst);
+  if (message.type === 'Prepare') {
+    keepAhead(state.copy, message.op - message.entries.length, message.entries);
+  }
   if (!isFirst) return;
   note(vr, { note: 'stateAsked', of: from, view, reason: isNormal ? 'gap' : 'missed-start' });
   askForMore(vr, state.copy);

@@ -1,6 +1,13 @@
 /** Phases 1 to 3 at a follower. It hears only the replica that it follows. */
 import type { ReplicaId } from '../contract/ids.ts';
-import { addPart, adoptCopy, beginCopy, isComplete, wantedBy } from '../log/catching-up.ts';
+import {
+  addPart,
+  adoptCopy,
+  beginCopy,
+  isComplete,
+  keepAhead,
+  wantedBy,
+} from '../log/catching-up.ts';
 import { appendTo, lastIndexOf, termAt } from '../log/log.ts';
 import type { Of } from './messages.ts';
 import { accept, adopt, arm, become, commitTo, historyOf, note, send } from './state.ts';
@@ -63,18 +70,22 @@ export function onNewLeader(zab: Zab, follower: Follower, message: Of<'NewLeader
   if (!isLabelled) note(zab, { note: 'synchronised', epoch, last: lastIndexOf(state.log) });
 }
 
+type Broadcast = Of<'UpToDate' | 'Propose' | 'Commit' | 'Ping'>;
+
+/** A proposal that does not follow its history yet will follow the copy. */
+function keepForCopy({ copy }: Follower, message: Broadcast): void {
+  if (copy && message.type === 'Propose') keepAhead(copy, message.after, message.entries);
+}
+
 /** ZB6 and ZB7. Only an established leader sends these messages. */
-export function onBroadcast(
-  zab: Zab,
-  follower: Follower,
-  message: Of<'UpToDate' | 'Propose' | 'Commit' | 'Ping'>,
-): void {
+export function onBroadcast(zab: Zab, follower: Follower, message: Broadcast): void {
   const { state, rules, effects } = zab;
   const { log, currentTerm: epoch } = state;
   const { leader } = follower;
   // The same replica has been elected again.
   if (message.epoch > epoch && state.phase === 'broadcast') return follow(zab, leader);
-  if (message.epoch !== epoch || state.currentEpoch !== epoch) return;
+  if (message.epoch !== epoch) return;
+  if (state.currentEpoch !== epoch) return keepForCopy(follower, message);
   state.phase = 'broadcast';
   state.leaderId = leader;
   arm(zab, 'election');
@@ -89,8 +100,9 @@ export function onBroadcast(
   if (message.type === 'Ping') {
     return send(zab, [leader], { type: 'Ack', epoch, index: last, round: message.round });
   }
+  if (hasGap) return keepForCopy(follower, message);
   const entries = message.entries.slice(last - message.after);
-  if (hasGap || entries.length === 0) return;
+  if (entries.length === 0) return;
   // A copy that began before these entries would end before them.
   follower.copy = null;
   appendTo(log, entries);

@@ -9,6 +9,7 @@ import {
   compactIfDue,
   type Copy,
   isComplete,
+  keepAhead,
   type Part,
   partFor,
   partSchema,
@@ -248,6 +249,25 @@ describe('a copy', () => {
     expect(copy).toMatchObject({ entries: [], snapshot: { term: 2, data: 'abab' } });
   });
 
+  test('takes in the new entries that have arrived meanwhile, up to their first gap', () => {
+    const copy = beginCopy(r(1), 0);
+    keepAhead(copy, 2, entriesAfter(2, [1, 1]));
+    keepAhead(copy, 5, entriesAfter(5, [1]));
+    addPart(copy, part(0, [1], { last: 3 }));
+    expect(wantedBy(copy)).toEqual(after(1));
+    addPart(copy, part(1, [1], { last: 3 }));
+    expect([isComplete(copy), copy.entries]).toEqual([true, entriesAfter(0, [1, 1, 1, 1])]);
+  });
+
+  test('takes them in after its snapshot, and drops them for a newer snapshot', () => {
+    const copy = beginCopy(r(1), 0);
+    keepAhead(copy, 4, entriesAfter(4, [2, 2, 2, 2]));
+    addPart(copy, half(5, 0));
+    addPart(copy, half(7, 0));
+    addPart(copy, half(7, 2, true));
+    expect(copy).toMatchObject({ after: 7, entries: [entry(2, 8)] });
+  });
+
   test('is not complete with a part of a snapshot, and begins again with a newer one', () => {
     const copy = copyOf(0, { ...half(5, 0), last: 5 });
     expect(isComplete(copy)).toBe(false);
@@ -266,6 +286,9 @@ describe('a copy', () => {
       addPart(copy, part(index, [1], { last: 2 * length })),
     );
     expect(more).toEqual([true, false]);
+    keepAhead(copy, 0, copy.entries.slice(1));
+    for (const index of [length, length + 1]) keepAhead(copy, index, [entry(1, 1)]);
+    expect(copy.ahead.size).toBe(length + 1);
   });
 
   const noop = (term: number): LogEntry => ({ kind: 'noop', term });

@@ -236,6 +236,14 @@ describe('a backup', () => {
     },
   );
 
+  test('[VR13] needs to fetch only its gap, since it keeps the Prepares that follow it', () => {
+    const desk = backup(2, 1);
+    desk.receive(1, prepare(1, 2, 2));
+    desk.receive(1, prepare(1, 4));
+    expect(desk.receive(1, newState(1, part(0, [1], { last: 3 }))).sent).toMatchObject([ok(1, 4)]);
+    expect(desk.state.log.entries).toEqual(prepare(1, 1, 4).entries);
+  });
+
   test('[VR13] keeps what it has acknowledged when the answer is shorter', () => {
     const desk = backup(2, 1);
     desk.receive(1, prepare(1, 2));

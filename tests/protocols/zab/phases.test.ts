@@ -351,8 +351,23 @@ describe('a follower', () => {
       expect(asks()).toEqual([]);
       expect(desk.terms).toEqual([3]);
       expect(desk.receive(2, newLeader(3, 3, part(1, [3]))).sent).toMatchObject([
-        ackNewLeader(3, 2),
+        ackNewLeader(3, message.type === 'Ping' ? 2 : 4),
       ]);
+    },
+  );
+
+  test.each([promised, follower])(
+    '[ZB6] needs to fetch only its gap, since it keeps the proposals that follow it',
+    (make) => {
+      const desk = make();
+      desk.receive(2, newLeader(3, 0, part(0, [3], { last: 2 })));
+      desk.receive(2, propose(3, 2, 2));
+      desk.receive(2, propose(2, 4));
+      desk.receive(2, commit(3, 0));
+      expect(desk.receive(2, newLeader(3, 3, part(1, [3]))).sent).toMatchObject([
+        ackNewLeader(3, 4),
+      ]);
+      expect(desk.state.log.entries).toEqual(propose(3, 0, 4).entries);
     },
   );
 

@@ -7,7 +7,7 @@ import { hunt } from '#lib/simulator/bug-lab.ts';
 import { campaign } from '#lib/simulator/campaign.ts';
 import { simulateArguments } from '#lib/simulator/cli/arguments.ts';
 import { figuresOf, reportOf } from '#lib/simulator/cli/report.ts';
-import { tacticNames, type Tactic } from '#lib/simulator/faults/strategy.ts';
+import { tacticNames, type Tactic } from '#lib/simulator/faults/tactics/strategy.ts';
 import type { Transit } from '#lib/simulator/packets.ts';
 import { runScript, runSeed, type Outcome, type SeedOptions } from '#lib/simulator/run.ts';
 import { shrink } from '#lib/simulator/shrink.ts';

@@ -2,7 +2,7 @@
 import type { AnyHarness } from '#protocols/checking/harness.ts';
 import type { Script } from '#protocols/checking/schedule.ts';
 import type { Outsiders } from './faults/healing.ts';
-import type { Tactic } from './faults/strategy.ts';
+import type { Tactic } from './faults/tactics/strategy.ts';
 import { modes, runScript, runSeed, type Mode, type RunOptions } from './run.ts';
 import { shrink } from './shrink.ts';
 import { lineOf, shortIds } from './story.ts';

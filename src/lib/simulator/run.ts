@@ -8,8 +8,14 @@ import { drawConspiracy } from './faults/conspiracy.ts';
 import type { FaultCounts } from './faults/counts.ts';
 import { recordOf, type ForensicRecord } from './checks/forensics.ts';
 import { Healing, type Outsiders } from './faults/healing.ts';
-import { drawTactics, usable, withSentries, withTactics, type Tactic } from './faults/strategy.ts';
-import { startTactics } from './faults/tactics.ts';
+import {
+  drawTactics,
+  usable,
+  withSentries,
+  withTactics,
+  type Tactic,
+} from './faults/tactics/strategy.ts';
+import { startTactics } from './faults/tactics/start.ts';
 import { judgeHistory, staleReads } from './checks/history.ts';
 import { Playback, sourceOf, type PlaybackOptions } from './playback.ts';
 import type { Simulation, SimulationOptions } from './simulation.ts';

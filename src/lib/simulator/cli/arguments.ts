@@ -7,7 +7,7 @@ import { switchesProblem, votersMinOf } from '#protocols/contract/switches.ts';
 import { defaultProtocol, protocolNamed, protocolNames } from '#protocols/registry.ts';
 import type { Plan } from '../campaign.ts';
 import { BadArguments, integer, oneOf, parsed, range, type Told } from './command-line.ts';
-import { tacticNames } from '../faults/strategy.ts';
+import { tacticNames } from '../faults/tactics/strategy.ts';
 import { modes } from '../run.ts';
 import { readScript } from './script-file.ts';
 

@@ -16,7 +16,7 @@
  *   --liars 2           number of liars; by default, a random number that the protocol tolerates
  *   --jobs 2            number of processes
  *   --switches A,B      turns on optional features of the protocol
- *   --tactics A,B       faults that look at the cluster (`faults/strategy.ts`), or `none`; by default, each seed draws its own
+ *   --tactics A,B       faults that look at the cluster (`faults/tactics/strategy.ts`), or `none`; by default, each seed draws its own
  *   --checkers off      turns the checkers off, to measure their cost
  *   --json              one JSON object instead of text
  */

@@ -4,7 +4,7 @@ import type { Ticks } from '#protocols/contract/replica.ts';
 import type { Step, World } from '#protocols/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/checking/harness.ts';
 import type { Chaos } from './chaos.ts';
-import type { Tactic } from './strategy.ts';
+import type { Tactic } from './tactics/strategy.ts';
 import { Random } from '../random.ts';
 
 /** Produces the steps of a run. */

@@ -41,11 +41,7 @@ export function inject(simulation: Simulation, step: Step): void {
     case 'turn':
       return turn(simulation, step);
     case 'cut':
-      if (step.bothWays) counts.F7++;
-      else counts.F8++;
-      network.cut(step.from, step.to);
-      if (step.bothWays) network.cut(step.to, step.from);
-      return;
+      return cut(simulation, step);
     case 'mend':
       network.mend(step.from, step.to);
       network.mend(step.to, step.from);
@@ -121,6 +117,16 @@ function onMachine({ machines, watch, counts }: Simulation, step: OnMachine): vo
       if (step.millionths !== 0) counts.F14++;
       return machine.drift(step.millionths);
   }
+}
+
+function cut(
+  { network, counts }: Simulation,
+  { from, to, bothWays }: Extract<Step, { type: 'cut' }>,
+): void {
+  if (bothWays) counts.F7++;
+  else counts.F8++;
+  network.cut(from, to);
+  if (bothWays) network.cut(to, from);
 }
 
 function freeze(

@@ -2,12 +2,12 @@
 import type { AnyHarness } from '#protocols/checking/harness.ts';
 import type { World } from '#protocols/checking/schedule.ts';
 import { limits } from '#protocols/contract/limits.ts';
-import { calmNetwork } from '../network.ts';
-import { Random } from '../random.ts';
-import { troubles, without, type Swarm } from './swarm.ts';
+import { calmNetwork } from '../../network.ts';
+import { Random } from '../../random.ts';
+import { troubles, without, type Swarm } from '../swarm.ts';
 
 /**
- * How many of 1,000 runs with freely drawn tactics use each. `tactics.ts` describes those that act during the run. The
+ * How many of 1,000 runs with freely drawn tactics use each. `start.ts` lists those that act during the run. The
  * others change the swarm or the healing:
  *
  * - `quiet`: the network is fast and loses nothing, and three of four blind faults are off

@@ -6,6 +6,7 @@ import type { Block, Certificate, HotStuffMessage, Phase } from '#protocols/hots
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
 import { Bench, notesOf, sentOf } from './bench.ts';
+import { certified } from './situations.ts';
 import {
   blockOf,
   digestOf,
@@ -18,12 +19,6 @@ import {
 } from './statements.ts';
 import { HotStuffWorld } from './world.ts';
 
-const certified = (phase: Phase, block: Block, by = quorum()): Certificate => ({
-  phase,
-  view: block.view,
-  block: digestOf(block),
-  votes: by.map((i) => vote(i, block, { phase })),
-});
 const stage = (type: 'PRE-COMMIT' | 'COMMIT' | 'DECIDE', certificate: Certificate) =>
   ({ type, certificate }) satisfies HotStuffMessage;
 const votesOf = (effects: ReturnType<Bench['step']>) =>

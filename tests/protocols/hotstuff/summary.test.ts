@@ -1,18 +1,36 @@
 /** What a screen shows of the tree: replica 3 of four on the bench, and clusters in the simulator. */
 import * as v from 'valibot';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { shortDigest } from '#protocols/kit/digest.ts';
-import { blocksMax, leadersMax, treeOf, type TreeSummary } from '#protocols/hotstuff/summary.ts';
+import {
+  blocksMax,
+  chainCounts,
+  detailSchema,
+  leadersMax,
+  phaseCounts,
+  treeOf,
+  type TreeSummary,
+} from '#protocols/hotstuff/summary.ts';
 import { traceBatchSchema } from '#lib/host/trace-wire.ts';
-import { type Block } from '#protocols/hotstuff/messages.ts';
+import { logTailMax } from '#protocols/contract/summary.ts';
+import type { Block, HotStuffMessage, Phase } from '#protocols/hotstuff/messages.ts';
 import { genesisDigest } from '#protocols/hotstuff/certificates.ts';
 import { basicHotStuffHarness } from '#protocols/hotstuff/testing/index.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import type { HotStuffState } from '#protocols/hotstuff/state.ts';
-import { r } from '../fixtures/ids.ts';
+import { r, roster } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
 import { Bench } from './bench.ts';
-import { blockOf, chain, digestOf, timeoutMessage, vote } from './statements.ts';
+import { basic, certified, grow, having, lacking, often, stopped, sync } from './situations.ts';
+import {
+  blockOf,
+  chain,
+  digestOf,
+  noSync,
+  proposalOf,
+  timeoutMessage,
+  vote,
+} from './statements.ts';
 import { HotStuffWorld } from './world.ts';
 
 const summary = ({ state }: { readonly state: Readonly<HotStuffState> }) =>
@@ -164,4 +182,180 @@ test('fits a message to other screens, even with 31 replicas', () => {
   expect(v.parse(traceBatchSchema(hotStuff), told).summary).toEqual(summarized);
   // Most of a frame of 16 KiB is left for events.
   expect(JSON.stringify(summarized).length).toBeLessThan(8_000);
+});
+
+describe('the summary of', () => {
+  test('a new replica', () => {
+    expect(summary(new Bench())).toEqual({
+      role: 'follower',
+      term: 1,
+      leader: r(1),
+      votedFor: null,
+      votes: [],
+      commitIndex: 0,
+      lastIndex: 0,
+      log: [],
+      match: {},
+      snapshotIndex: 0,
+      configuration: { voters: roster(4), votersOld: [], learners: [] },
+      assumptionBroken: null,
+      executed: { n: 0, history: genesisDigest },
+      detail: expect.objectContaining({ quorum: 3, timeouts: null, resting: true }),
+    });
+  });
+
+  test('a leader, and of a replica that has stopped', () => {
+    expect([new Bench({ self: r(1) }), stopped()].map((bench) => summary(bench).role)).toEqual([
+      'leader',
+      'stopped',
+    ]);
+  });
+
+  test('a replica that gave up names those that gave up the same view, until the next begins', () => {
+    const bench = new Bench();
+    bench.receive(timeoutMessage(0, 1));
+    bench.receive(timeoutMessage(2, 4));
+    expect(summary(bench).votes).toEqual([]);
+    bench.request(1);
+    bench.timeout('view');
+    expect(summary(bench)).toMatchObject({ role: 'candidate', leader: null, votes: [r(0), r(3)] });
+    expect(tree(bench).timeouts).toEqual({ view: 4, signers: [2], highView: 0 });
+    bench.receive(timeoutMessage(1, 1));
+    expect(summary(bench)).toMatchObject({ role: 'follower', term: 2, leader: r(2), votes: [] });
+  });
+
+  test('a chain that rests shows the last proposer; with a request or a proposal, the leader of the view', () => {
+    const [first, second] = chain(1, 2) as [Block, Block];
+    const resting = (): Bench => lacking(first, having(first));
+    const [asked, proposed] = [resting(), resting()];
+    asked.request(1);
+    proposed.propose(second);
+    const shown = [resting(), asked, proposed]
+      .map(summary)
+      .map(({ term, leader }) => [term, leader]);
+    expect(shown).toEqual([
+      [1, r(1)],
+      [2, r(2)],
+      [2, r(2)],
+    ]);
+  });
+
+  test('a log ends with the last certified block that has commands', () => {
+    const blocks: Block[] = [];
+    for (const view of [1, 2, 3, 4, 5]) {
+      blocks.push(
+        blockOf(view, blocks.at(-1) ?? null, { batch: view % 2 === 1 ? batch(view) : [] }),
+      );
+    }
+    expect(summary(having(...blocks))).toMatchObject({
+      commitIndex: 1,
+      lastIndex: 3,
+      log: [
+        { index: 1, term: 1, kind: 'command', text: 'put x=1' },
+        { index: 2, term: 2, kind: 'noop', text: '' },
+        { index: 3, term: 3, kind: 'command', text: 'put x=3' },
+      ],
+    });
+  });
+
+  test('a long chain has its newest entries, and its stable checkpoint', () => {
+    const [long, pruned] = [new Bench(), new Bench(often)];
+    grow(long, logTailMax + 5);
+    grow(pruned, 9);
+    expect([
+      summary(long).log.length,
+      summary(long).log[0]?.index,
+      summary(pruned).snapshotIndex,
+    ]).toEqual([logTailMax, 5, 4]);
+    expect(chainCounts.decided(summary(long))).toBe(logTailMax + 5);
+  });
+
+  test('[C27] collected votes are those of the highest view and last phase that are equal and have no certificate', () => {
+    const bench = basic();
+    const [first, second] = chain(1, 2) as [Block, Block];
+    const collected = (by: number, block: Block, phase: Phase) => {
+      bench.receive({ type: 'VOTE', statement: vote(by, block, { phase }) });
+      const { view, phase: shown, signers } = tree(bench).collected ?? {};
+      return `${view} ${shown} ${signers?.join()}`;
+    };
+    expect([
+      collected(0, first, 'prepare'),
+      collected(1, first, 'commit'),
+      collected(2, first, 'pre-commit'),
+      collected(2, { ...first, batch: batch(1) }, 'commit'),
+      collected(0, second, 'prepare'),
+      collected(3, first, 'prepare'),
+    ]).toEqual([
+      '1 prepare 0',
+      '1 commit 1',
+      '1 commit 1',
+      '1 commit 1',
+      '2 prepare 0',
+      '2 prepare 0',
+    ]);
+  });
+
+  test.each([
+    ['prepare', 'PRE-COMMIT'],
+    ['pre-commit', 'COMMIT'],
+    ['commit', 'DECIDE'],
+  ] as const)('votes to %s are shown until %s brings their certificate', (phase, type) => {
+    const bench = basic();
+    const block = blockOf(1, null);
+    bench.propose(block);
+    bench.receive({ type: 'VOTE', statement: vote(0, block, { phase }) });
+    if (phase !== 'prepare')
+      bench.receive({ type: 'PRE-COMMIT', certificate: certified('prepare', block) });
+    expect(v.parse(detailSchema, tree(bench)).collected?.phase).toBe(phase);
+    bench.receive({ type, certificate: certified(phase, block) });
+    expect(tree(bench).collected).toBeNull();
+  });
+
+  test('a block says whether it came with its proposal, and so does the list of proposals for evidence', () => {
+    const [first, second] = chain(1, 2) as [Block, Block];
+    const bench = lacking(first);
+    bench.receive({ type: 'BLOCKS', blocks: [first], lastQC: null });
+    bench.propose(second);
+    expect(hotStuff.accountability?.proposalsIn(summary(bench))).toEqual([
+      { place: 'view 1', digest: named(first), text: '', isReceived: false },
+      { place: 'view 2', digest: named(second), text: '', isReceived: true },
+    ]);
+  });
+});
+
+const second = blockOf(2, null);
+const shown = certified('prepare', second);
+
+test.each<[HotStuffMessage, number | null, boolean, string]>([
+  [proposalOf(second), 2, false, 'PROPOSAL'],
+  [proposalOf({ ...second, batch: batch(1) }), 2, true, 'PROPOSAL'],
+  [{ type: 'VOTE', statement: vote(0, second) }, 2, true, 'VOTE'],
+  [{ type: 'PRE-COMMIT', certificate: shown }, 2, true, 'PRE-COMMIT'],
+  [{ type: 'COMMIT', certificate: shown }, 2, true, 'COMMIT'],
+  [{ type: 'DECIDE', certificate: shown }, 2, true, 'DECIDE'],
+  [{ type: 'NEW-VIEW', view: 2, sync: noSync }, 2, false, 'NEW-VIEW'],
+  [timeoutMessage(0, 2), 2, true, 'timeout'],
+  [{ type: 'REQUEST', requests: [] }, null, true, 'client'],
+  [{ type: 'HEARD', statement: proposalOf(second).statement }, 2, true, 'help'],
+  [sync({ highQC: shown }), 2, false, 'help'],
+  [{ type: 'FETCH', block: '', above: 0 }, null, false, 'help'],
+  [{ type: 'BLOCKS', blocks: [], lastQC: null }, null, true, 'help'],
+  [{ type: 'STABLE', block: second, certificate: shown }, null, false, 'help'],
+  [{ type: 'FETCH-STATE', height: 1, pieces: [] }, null, false, 'help'],
+  [{ type: 'STATE', height: 1, pieces: [] }, null, true, 'help'],
+  [{ type: 'DATA', height: 1, piece: 0, data: '' }, null, true, 'help'],
+])('screens draw and count $type', (message, term, heavy, counted) => {
+  const { type: name } = message;
+  expect(hotStuff.summarizeMessage(message)).toEqual({
+    name,
+    term,
+    heavy,
+    shape: name === 'VOTE' ? 'granted' : 'request',
+  });
+  const sorter = phaseCounts.sorter();
+  const sorted = [1, 2, 1].map((to) => sorter.sort(r(to), message));
+  expect(sorted).toEqual([counted, counted, counted === name ? 'again' : counted]);
+  expect([...phaseCounts.kinds, ...phaseCounts.apart].map(({ id }) => id)).toEqual(
+    expect.arrayContaining(sorted),
+  );
 });

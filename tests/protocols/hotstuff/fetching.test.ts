@@ -1,0 +1,360 @@
+/** The checks on questions for blocks and states, and on their answers (C13, C15). Replica 3 of four. */
+import { describe, expect, test } from 'vitest';
+import { limits } from '#protocols/contract/limits.ts';
+import type { Block, HotStuffMessage } from '#protocols/hotstuff/messages.ts';
+import type { StableCheckpoint } from '#protocols/hotstuff/state.ts';
+import { keysOf, notes, sends, timer } from '../fixtures/effects-in-words.ts';
+import { put, r } from '../fixtures/ids.ts';
+import { batch, signedRequest } from '../pbft/statements.ts';
+import { Bench, sentOf, votesOf } from './bench.ts';
+import {
+  basic,
+  certified,
+  five,
+  four,
+  grow,
+  having,
+  lacking,
+  often,
+  one,
+  sync,
+  three,
+  two,
+} from './situations.ts';
+import { blockOf, certificate, chain, digestOf } from './statements.ts';
+
+const answering = (blocks: Block[], lastQC = null as Block | null): HotStuffMessage => ({
+  type: 'BLOCKS',
+  blocks,
+  lastQC: lastQC && certificate(lastQC),
+});
+
+describe('[C13] a replica that lacks a certified block', () => {
+  test('asks one signer, once, and cancels its timer when the block is here', () => {
+    const bench = new Bench();
+    const effects = bench.receive(sync({ highQC: certificate(one, [1, 2, 3]) }));
+    expect(sentOf(effects, 'FETCH')).toEqual([
+      { type: 'FETCH', to: [r(1)], block: digestOf(one), above: 0 },
+    ]);
+    expect(notes(effects)).toContain('blocksFetched from=1 height=0');
+    expect([timer('fetch', effects), timer('view', effects)]).toEqual([['150'], ['300 to 600']]);
+    expect(sends(bench.receive(sync({ highQC: certificate(one) })))).toEqual([]);
+    expect(timer('fetch', bench.receive(answering([one])))).toEqual(['cancelled']);
+    expect(bench.timeout('fetch')).toEqual([]);
+  });
+
+  test('asks the signers in turn, from ever lower heights, and waits longer after f + 1 of them', () => {
+    const blocks = chain(1, 3, 5, 7, 9, 11, 13);
+    const bench = lacking(blocks[6] as Block);
+    bench.receive(answering(blocks.slice(0, 5), blocks[4]));
+    const effects = [1, 2, 3, 4, 5].flatMap(() => bench.timeout('fetch'));
+    expect(sentOf(effects, 'FETCH').map(({ to, above }) => [to[0], above])).toEqual([
+      [r(1), 5],
+      [r(2), 4],
+      [r(0), 2],
+      [r(1), 0],
+      [r(2), 0],
+    ]);
+    expect(timer('fetch', effects)).toEqual(['150', '300', '300', '600', '600']);
+  });
+
+  test('asks the same replica for the rest after a part, but not after a late copy of it', () => {
+    const bench = lacking(four);
+    const part = answering([one, two], two);
+    expect(sentOf(bench.receive(part), 'FETCH')).toMatchObject([{ to: [r(0)], above: 2 }]);
+    expect(bench.receive(part)).toEqual([]);
+  });
+
+  test('[K13] asks the next signer after a sleep', () => {
+    expect(sends(lacking(one).step({ type: 'wake', elapsedTicks: 1 }))).toContain('FETCH to 1');
+  });
+
+  const onUnproven = { ...two, justify: certificate(one, [0, 1]) };
+  const tooHigh = { ...two, height: 3 };
+  const tooEarly = { ...two, view: 1 };
+
+  test.each<[string, Block, HotStuffMessage]>([
+    ['a parent that is missing', three, answering([three])],
+    ['a parent without a certificate', onUnproven, answering([onUnproven])],
+    ['a false height', tooHigh, answering([tooHigh])],
+    ['the view of its parent', three, answering([tooEarly], tooEarly)],
+    ['no certificate for a block that was not asked for', three, answering([two])],
+    ['the certificate of another block', three, answering([two], one)],
+  ])('refuses an answer with %s', (_what, wanted, message) => {
+    const bench = lacking(wanted, having(one));
+    expect(notes(bench.receive(message))).toEqual(['blocksRefused from=2']);
+    expect(bench.state.nodes.size).toBe(2);
+  });
+
+  test('[C12] keeps the first proposal of the leader until its parent is here, and no other', () => {
+    const bench = new Bench({ self: r(0) });
+    const rival = { ...two, batch: batch(1) };
+    bench.propose({ ...two, proposer: r(1) }, two, rival);
+    const [given] = sentOf(bench.receive(answering([one])), 'VOTE');
+    expect([given?.statement.body.block, bench.state.suspended]).toEqual([digestOf(two), null]);
+  });
+
+  test('[C12] [C28] keeps the proposal of any replica where the missing block decides who leads', () => {
+    const bench = new Bench({ options: { rotation: { type: 'reputation' } } });
+    expect(notes(bench.propose({ ...two, proposer: r(1) }))).toContain(
+      'viewEntered by=certificate leader=null view=2',
+    );
+    expect(bench.state.suspended?.block.proposer).toBe(r(1));
+  });
+
+  test('[C12] keeps no proposal of a view that has ended', () => {
+    const bench = having(two);
+    expect(lacking(two, bench).state.suspended).toBeNull();
+    bench.propose(two);
+    expect([bench.state.suspended, votesOf(bench.propose(one))]).toEqual([null, []]);
+  });
+
+  test('[H4] does not propose before the block of a decision is here', () => {
+    const bench = basic({ self: r(2) });
+    bench.request(1);
+    const info = {
+      highQC: blockOf(1, null).justify,
+      decided: certified('commit', one),
+      highTC: null,
+    };
+    const effects = [0, 1].flatMap((i) =>
+      bench.receive({ type: 'NEW-VIEW', view: 2, sync: info }, r(i)),
+    );
+    expect(sentOf(effects, 'PROPOSAL')).toEqual([]);
+  });
+});
+
+describe('[C13] a question for blocks', () => {
+  const asked = (bench: Bench, block: Block, above: number) =>
+    sentOf(bench.receive({ type: 'FETCH', block: digestOf(block), above }, r(0)), 'BLOCKS');
+
+  test('brings those above the height, lowest first; [K11] each once in a period', () => {
+    const bench = having(one, two, three, four);
+    expect(asked(bench, four, 2)).toEqual([{ to: [r(0)], ...answering([three, four]) }]);
+    expect(asked(bench, four, 2)).toEqual([]);
+    expect(asked(bench, four, 0)).toMatchObject([answering([one, two], two)]);
+    bench.timeout('answers');
+    expect(asked(bench, four, 3)).toHaveLength(1);
+    bench.step({ type: 'wake', elapsedTicks: 1 });
+    expect(asked(bench, four, 3)).toHaveLength(1);
+  });
+
+  test('brings nothing for an unknown block, or above its height', () => {
+    const bench = having(one, two);
+    expect([...asked(bench, five, 0), ...asked(bench, two, 2)]).toEqual([]);
+  });
+
+  test('[K7] brings no more blocks than a message may have', () => {
+    const blocks = chain(
+      ...Array.from({ length: limits.blocksPerMessageMax + 1 }, (_, i) => i + 1),
+    );
+    const [answer] = asked(having(...blocks), blocks.at(-1) as Block, 0);
+    expect([answer?.blocks.length, answer?.lastQC?.view]).toEqual([64, 64]);
+  });
+
+  test('[K11] brings a limited number of bytes in a period, however it varies', () => {
+    const bench = new Bench();
+    const last = grow(bench, 130, 16_000).at(-1) as Block;
+    const counts = Array.from(
+      { length: 13 },
+      (_, i) => asked(bench, last, 10 * i)[0]?.blocks.length ?? 0,
+    );
+    expect(counts).toEqual([10, 10, 10, 10, 10, 10, 10, 10, 10, 0, 0, 0, 0]);
+  });
+});
+
+describe('[C15] a state', () => {
+  function giverAt(view: number) {
+    const bench = new Bench({ self: r(0), ...often });
+    const blocks = grow(bench, view, limits.chunkCharactersMax);
+    return { bench, blocks, stable: bench.state.stable as StableCheckpoint };
+  }
+  const offerOf = ({ block, certificate: proof }: StableCheckpoint): HotStuffMessage => ({
+    type: 'STABLE',
+    block,
+    certificate: proof,
+  });
+  const { bench: giver, blocks, stable } = giverAt(17);
+  const later = giverAt(21).stable;
+  const { height, snapshot } = stable;
+  const list = { type: 'STATE', height, pieces: snapshot.pieceDigests } as const;
+  const piece = (i: number) =>
+    ({ type: 'DATA', height, piece: i, data: snapshot.pieces[i] ?? '' }) as const;
+  const behind = (): Bench => lacking(blocks.at(-1) as Block, new Bench(often));
+
+  function after(...messages: HotStuffMessage[]): Bench {
+    const bench = behind();
+    for (const message of messages) bench.receive(message, r(0));
+    return bench;
+  }
+
+  test('that the helper offers is asked for: first its list, then eight pieces, then one for each that comes', () => {
+    const bench = behind();
+    expect(notes(bench.receive(offerOf(stable), r(0)))).toEqual(['stateFetched from=0 height=12']);
+    const effects = [list, ...snapshot.pieces.slice(1).map((_, i) => piece(i))].flatMap((message) =>
+      bench.receive(message, r(1)),
+    );
+    const rest = [...snapshot.pieces.keys()].slice(8).map((i) => [i]);
+    expect(sentOf(effects, 'FETCH-STATE').map(({ pieces }) => pieces)).toEqual([
+      [0, 1, 2, 3, 4, 5, 6, 7],
+      ...rest,
+    ]);
+    expect(new Set(sends(effects))).toEqual(new Set(['FETCH-STATE to 0']));
+    expect(timer('fetch', effects)).toHaveLength(snapshot.pieces.length);
+  });
+
+  test('is installed with its last piece: service, chain, pool and disk at once', () => {
+    const bench = behind();
+    bench.request(3, 50);
+    bench.receive(answering(blocks.slice(0, 1), blocks[0]));
+    for (const message of [offerOf(stable), list]) bench.receive(message, r(0));
+    const effects = snapshot.pieces.flatMap((_, i) => bench.receive(piece(i)));
+    expect(notes(effects)).toEqual([
+      'stateInstalled from=0 height=12',
+      'blocksFetched from=0 height=12',
+    ]);
+    expect(effects).toContainEqual({ type: 'restore', index: 12 });
+    expect(bench.state).toMatchObject({
+      index: 12,
+      stable,
+      incoming: null,
+      committed: { digest: digestOf(blocks[11] as Block) },
+    });
+    expect([
+      bench.state.nodes.size,
+      bench.state.requests.size,
+      [...bench.state.checkpoints],
+    ]).toEqual([1, 1, [[12, stable.digest]]]);
+    expect(keysOf(bench.disk).filter((key) => key.startsWith('block'))).toEqual([]);
+  });
+
+  test.each<[string, HotStuffMessage[], HotStuffMessage, number]>([
+    ['an offer of another replica than the helper', [], offerOf(stable), 1],
+    [
+      'an offer without a checkpoint',
+      [],
+      { type: 'STABLE', block: one, certificate: certificate(one) },
+      0,
+    ],
+    ['the same offer again', [offerOf(stable)], offerOf(stable), 0],
+    ['an earlier offer', [offerOf(later)], offerOf(stable), 0],
+    ['a list that nobody offered', [], list, 0],
+    ['the list of another height', [offerOf(stable)], { ...list, height: 16 }, 0],
+    ['a second list', [offerOf(stable), list], list, 0],
+    ['a piece that nobody offered', [], piece(0), 0],
+    ['a piece before the list', [offerOf(stable)], piece(0), 0],
+    ['a piece of another height', [offerOf(stable), list], { ...piece(0), height: 16 }, 0],
+    ['a piece that is here already', [offerOf(stable), list, piece(0)], piece(0), 0],
+    [
+      'blocks while a state is being fetched',
+      [offerOf(stable)],
+      answering(blocks.slice(0, 1), blocks[0]),
+      0,
+    ],
+  ])('ignores %s', (_what, before, message, from) => {
+    expect(after(...before).receive(message, r(from))).toEqual([]);
+  });
+
+  test('is not replaced by a second offer of the same helper: the next replica is asked', () => {
+    const effects = after(offerOf(stable)).receive(offerOf(later), r(0));
+    expect(sentOf(effects, 'FETCH-STATE')).toMatchObject([{ to: [r(1)], height }]);
+  });
+
+  test('is waited for longer after f + 1 replicas were asked in vain, so that a slow link gets it too', () => {
+    const bench = after(offerOf(stable));
+    expect([1, 2, 3, 4].flatMap(() => timer('fetch', bench.timeout('fetch')))).toEqual([
+      '150',
+      '300',
+      '300',
+      '600',
+    ]);
+  });
+
+  test('is dropped once no block is missing', () => {
+    const bench = after(offerOf(stable));
+    const rival = blockOf(30, null);
+    lacking(rival, bench).propose(rival);
+    expect(bench.state.incoming).toBeNull();
+  });
+
+  test('is offered if the blocks are deleted; [K11] offer, list and pieces come once in a period', () => {
+    const questions: HotStuffMessage[] = [
+      { type: 'FETCH', block: digestOf(blocks.at(-1) as Block), above: 0 },
+      { type: 'FETCH-STATE', height, pieces: [1, 99] },
+      { type: 'FETCH-STATE', height, pieces: [] },
+    ];
+    const effects = [...questions, ...questions].flatMap((question) =>
+      giver.receive(question, r(3)),
+    );
+    expect(effects.flatMap((e) => (e.type === 'send' ? e.message : []))).toEqual([
+      offerOf(stable),
+      piece(1),
+      list,
+    ]);
+  });
+
+  test('is not offered to a replica that has that height', () => {
+    expect(giver.receive({ type: 'FETCH', block: 'e'.repeat(64), above: height }, r(1))).toEqual(
+      [],
+    );
+  });
+
+  test.each<HotStuffMessage>([
+    { type: 'FETCH', block: 'e'.repeat(64), above: 0 },
+    { type: 'FETCH-STATE', height: 4, pieces: [] },
+  ])('[C14] that $type has asked for is kept with its blocks for 512 more', (question) => {
+    const bench = new Bench({ self: r(0), ...often });
+    grow(bench, 9);
+    bench.receive(question, r(3));
+    grow(bench, 521);
+    expect([bench.state.stable?.height, bench.state.root.height]).toEqual([516, 4]);
+    expect(sends(bench.receive({ type: 'FETCH-STATE', height: 4, pieces: [0] }, r(1)))).toEqual([
+      'DATA to 1',
+    ]);
+    grow(bench, 525);
+    expect([bench.state.lent, bench.state.root.height]).toEqual([null, 516]);
+  });
+
+  test('from the disk reports the end of the epoch if it includes it', () => {
+    const bench = new Bench(often);
+    bench.propose({ ...one, batch: [signedRequest(100, { op: 'stop', successor: 's' })] });
+    grow(bench, 9);
+    const { born } = new Bench({ ...often, disk: bench.disk });
+    expect(notes(born).filter((line) => line.startsWith('epochEnded'))).toEqual([
+      `epochEnded digest=${bench.service.digest()} index=1`,
+    ]);
+  });
+});
+
+describe('[C14] a checkpoint', () => {
+  test('is reported and stored once, when it becomes stable', () => {
+    const bench = new Bench(often);
+    const last = grow(bench, 8).at(-1) as Block;
+    const effects = bench.receive(sync({ highQC: certificate(last) }));
+    expect(notes(effects)).toContain('checkpointStable height=4');
+    expect([
+      bench.state.snapshots.size,
+      keysOf(bench.disk).filter((key) => /^(stable|block)/.test(key)),
+    ]).toEqual([0, ['block/5', 'block/6', 'block/7', 'block/8', 'stable', 'stable/0']]);
+  });
+
+  test('[K11] that no block names is kept as a state twice, and as a digest eight times', () => {
+    const bench = new Bench({ options: { checkpointEvery: 1 } });
+    bench.propose(...chain(...Array.from({ length: 13 }, (_, i) => i + 1)));
+    expect([[...bench.state.snapshots.keys()], [...bench.state.checkpoints.keys()][0]]).toEqual([
+      [9, 10],
+      3,
+    ]);
+  });
+
+  test('leaves no piece of a larger state on the disk', () => {
+    const bench = new Bench(often);
+    bench.propose({ ...one, batch: [signedRequest(100, put('k5', 'x'.repeat(16_000)))] });
+    grow(bench, 9);
+    const count = () => keysOf(bench.disk).filter((key) => key.startsWith('stable/')).length;
+    const before = count();
+    bench.disk.set('stable/0000000000000099', '');
+    grow(bench, 13);
+    expect([before > 1, count()]).toEqual([true, bench.state.stable?.snapshot.pieces.length]);
+  });
+});

@@ -1,0 +1,201 @@
+/** How a replica of HotStuff keeps others level, stops signing, and returns after a crash. Replica 3 of four. */
+import { describe, expect, test } from 'vitest';
+import type { Json } from '#protocols/contract/replica.ts';
+import { type Block, type HotStuffMessage, type Phase } from '#protocols/hotstuff/messages.ts';
+import { notes, replies, sends, timer } from '../fixtures/effects-in-words.ts';
+import { r } from '../fixtures/ids.ts';
+import { Bench, sentOf } from './bench.ts';
+import {
+  basic,
+  certified,
+  grow,
+  having,
+  lacking,
+  often,
+  one,
+  stopped,
+  sync,
+  two,
+} from './situations.ts';
+import {
+  blockOf,
+  certificate,
+  proposalOf,
+  showing,
+  timeout,
+  timeoutMessage,
+  timeouts,
+  vote,
+} from './statements.ts';
+
+const voting = (by: number, block: Block, phase: Phase = 'generic'): HotStuffMessage => ({
+  type: 'VOTE',
+  statement: vote(by, block, { phase }),
+});
+
+describe('[C23] sync info', () => {
+  test.each<[string, HotStuffMessage, boolean]>([
+    ['it asks', sync({ highQC: certificate(one), highTC: timeouts(2) }, true), true],
+    ['it is in an earlier view', sync({ highQC: certificate(one) }), true],
+    ['it has a lower certificate', sync({ highTC: timeouts(2) }), true],
+    ['it is level', sync({ highQC: certificate(one), highTC: timeouts(2) }), false],
+  ])('goes to a replica if %s, once in a period: %s', (_what, message, isSent) => {
+    const bench = having(one);
+    bench.receive(sync({ highQC: certificate(one), highTC: timeouts(2) }), r(0));
+    const answers = [1, 2].flatMap(() => sentOf(bench.receive(message), 'SYNC'));
+    expect(answers).toMatchObject(isSent ? [{ to: [r(2)], asks: false }] : []);
+  });
+
+  test('with an invalid decision is refused', () => {
+    const bench = basic();
+    const effects = bench.receive(sync({ decided: certified('prepare', one) }));
+    expect([notes(effects), bench.state.highQC.view]).toEqual([['certificateRefused from=2'], 0]);
+  });
+
+  test('keeps timeouts until a certificate ends their view or a later one, and takes none of an ended view', () => {
+    const bench = new Bench();
+    const held = [
+      { highTC: timeouts(2) },
+      { highTC: timeouts(1) },
+      { highQC: certificate(one) },
+      { highQC: certificate(two) },
+    ].map((info) => {
+      bench.receive(sync(info));
+      return bench.state.highTC?.[0]?.body.view;
+    });
+    expect([held, bench.state.view]).toEqual([[2, 2, 2, undefined], 3]);
+  });
+
+  test('[K9] [K11] a timeout is kept once for each voter, the first of its highest view, and none of a stranger', () => {
+    const bench = new Bench();
+    const higher = timeoutMessage(0, 3, { sync: showing(certificate(one)) });
+    for (const message of [
+      timeoutMessage(0, 2),
+      timeoutMessage(0, 3),
+      higher,
+      timeoutMessage(0, 2),
+      timeoutMessage(9, 3),
+    ])
+      bench.receive(message);
+    expect([...bench.state.timeouts.values()]).toEqual([timeout(0, 3)]);
+  });
+
+  test('[E11] a timeout that names a certificate of a later view than its own is refused', () => {
+    const message = {
+      type: 'TIMEOUT',
+      statement: timeout(0, 1, 2),
+      sync: showing(certificate(two)),
+      vote: null,
+    } as const;
+    expect(notes(new Bench().receive(message))).toEqual(['certificateRefused from=2']);
+  });
+
+  describe('for replicas that were not heard', () => {
+    /** It is idle, and has counted its own vote of view 2. */
+    function idle() {
+      const bench = new Bench();
+      return { bench, effects: bench.propose(one, two) };
+    }
+
+    test('is sent when the cluster is idle, again and again, to those that voted in no such view', () => {
+      const { bench, effects } = idle();
+      expect(timer('laggards', effects)).toEqual(['300 to 600']);
+      expect(timer('laggards', bench.receive(voting(0, two)))).toEqual([]);
+      for (const block of [two, one])
+        bench.step({ type: 'unverified', from: r(1), message: voting(1, block) });
+      bench.receive(voting(9, two));
+      const again = bench.timeout('laggards');
+      expect([sentOf(again, 'SYNC'), timer('laggards', again)]).toMatchObject([
+        [{ to: [r(2)], asks: true }],
+        ['300 to 600'],
+      ]);
+      expect(bench.state.positions.has(r(9))).toBe(false);
+      bench.receive(sync({ highQC: certificate(one) }));
+      expect(bench.timeout('laggards')).toEqual([]);
+    });
+
+    test('is not sent while there is work', () => {
+      const { bench } = idle();
+      bench.request(1);
+      expect(bench.timeout('laggards')).toEqual([]);
+    });
+
+    test('[K13] has its timer set again after a sleep', () => {
+      expect(timer('laggards', idle().bench.step({ type: 'wake', elapsedTicks: 1 }))).toEqual([
+        '300 to 600',
+      ]);
+    });
+  });
+});
+
+describe('a replica that has stopped signing', () => {
+  test('refuses requests, and no other event brings a message or a timer', () => {
+    const bench = stopped();
+    expect(replies(bench.request(50))).toEqual(['stopped-voting 50']);
+    const effects = [
+      bench.timeout('laggards'),
+      bench.timeout('view'),
+      bench.step({ type: 'wake', elapsedTicks: 1 }),
+      bench.receive(sync({}, true)),
+    ];
+    expect(effects.flat()).toEqual([]);
+  });
+
+  test('gives no vote for the block that showed it, and says why after a restart', () => {
+    const { state, disk } = stopped();
+    const { born } = new Bench({ self: r(2), ...often, disk });
+    expect([state.vote?.view, state.timedView, sends(born)]).toEqual([7, null, []]);
+    expect(notes(born).at(-1)).toBe(`assumptionBroken text=${state.stopped}`);
+  });
+});
+
+describe('[CS19] after a crash a replica', () => {
+  const again = ({ disk, state: { self } }: Bench): Bench => new Bench({ self, disk });
+
+  test('reports what it has, and repeats only what concerns its view', () => {
+    const bench = new Bench({ self: r(1) });
+    bench.request(1);
+    bench.timeout('view');
+    bench.receive(sync({ highTC: timeouts(2) }));
+    bench.timeout('view');
+    const { born } = again(bench);
+    expect(notes(born)).toEqual(['recovered blocks=1 view=3']);
+    expect(sends(born)).toEqual(['TIMEOUT to 0 1 2 3', 'SYNC to 0 2 3']);
+  });
+
+  test('repeats the vote of the view before its own, since the next leader counts it, but not that timeout', () => {
+    const bench = new Bench({ self: r(0) });
+    bench.request(1);
+    bench.timeout('view');
+    bench.receive(proposalOf(blockOf(2, null)));
+    expect(sends(again(bench).born)).toEqual(['VOTE to 3', 'SYNC to 1 2 3']);
+  });
+
+  test('has the certificates inside its blocks, although it never voted', () => {
+    const bench = lacking(two);
+    bench.receive({ type: 'BLOCKS', blocks: [one, two], lastQC: null });
+    expect(again(bench).state).toMatchObject({ view: 2, highQC: { view: 1 }, lastVoted: 0 });
+  });
+
+  test.each(['safety', 'proposal', 'stable', 'stable/0000000000000000', 'block/1/a', 'stopped'])(
+    'signs nothing with a damaged %s',
+    (key) => {
+      const bench = new Bench(often);
+      grow(bench, 9);
+      const { born, state } = new Bench({
+        ...often,
+        disk: new Map<string, Json>(bench.disk).set(key, 7),
+      });
+      expect([sends(born), state.stopped]).toEqual([
+        [],
+        expect.stringContaining(`wrote: ${key.replace(/^stable.*/, 'stable')}`),
+      ]);
+    },
+  );
+
+  test('must be started first, and once', () => {
+    expect(() => new Bench().step({ type: 'start', durable: new Map(), incarnation: 2 })).toThrow(
+      'start',
+    );
+  });
+});

@@ -332,7 +332,12 @@ export class Client {
     }
     const byTarget = new Map<ReplicaId, Pending[]>();
     for (const pending of due) {
-      addTo(byTarget, this.#directory.insteadOf(pending.sentTo), pending);
+      const { sentTo, left } = pending;
+      left.add(sentTo);
+      const next = this.#directory.insteadOf(sentTo, left);
+      // It has been everywhere, and begins another round.
+      if (left.has(next) && next !== this.#directory.leader) left.clear();
+      addTo(byTarget, next, pending);
     }
     return [...byTarget].flatMap(([to, list]) => this.#send(to, list));
   }

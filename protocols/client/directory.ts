@@ -73,13 +73,17 @@ export class Directory {
     this.#suspected.delete(replica);
   }
 
-  /** The leader, unless it is suspected. Otherwise the next in the list; `replica` itself if all others are away. */
-  insteadOf(replica: ReplicaId): ReplicaId {
+  /**
+   * The leader, unless it is suspected. Otherwise the next in the list, if possible none of `left`; `replica` itself if
+   * all others are away.
+   */
+  insteadOf(replica: ReplicaId, left: ReadonlySet<ReplicaId>): ReplicaId {
     const { leader } = this.#hints;
     if (leader !== null && !this.#suspected.has(leader)) return leader;
     const here = this.#replicas.indexOf(replica);
     const others = [...this.#replicas.slice(here + 1), ...this.#replicas.slice(0, here)];
-    return this.#best(others)[0] ?? replica;
+    const untried = others.filter((other) => !left.has(other));
+    return this.#best(untried)[0] ?? this.#best(others)[0] ?? replica;
   }
 
   /** Those of `replicas` that are not away, and if possible not suspected. */

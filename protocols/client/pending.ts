@@ -7,6 +7,8 @@ export interface Pending<R extends ClientMessage = ClientMessage> {
   /** Sent again unchanged, so that every replica recognises it. */
   readonly request: R;
   sentTo: ReplicaId;
+  /** The replicas that it has left without an answer. It goes to all others before it returns to one of them. */
+  readonly left: Set<ReplicaId>;
   /** Timer periods since it was last sent. */
   age: number;
   /** Already redirected by a hint since the last timeout: two stale hints must not send it back and forth. */
@@ -17,7 +19,15 @@ export interface Pending<R extends ClientMessage = ClientMessage> {
 }
 
 export function newPending<R extends ClientMessage>(request: R, sentTo: ReplicaId): Pending<R> {
-  return { request, sentTo, age: 0, redirected: false, isWithAll: false, answers: new Answers() };
+  return {
+    request,
+    sentTo,
+    left: new Set(),
+    age: 0,
+    redirected: false,
+    isWithAll: false,
+    answers: new Answers(),
+  };
 }
 
 /** Whether the request is a query that goes to all replicas at once and is not sent again. */

@@ -456,3 +456,11 @@ describe('queries', () => {
     expect(() => client(2).query('x', 'index')).toThrow('proves nothing');
   });
 });
+
+test('a request goes round all replicas again and again, also if only its own one is not suspected', () => {
+  const it = client(1, 5);
+  it.submit([put('k', 'v')]);
+  timers(it, 5 * timersPerRetry);
+  const later = sends(timers(it, 5 * timersPerRetry)).map(([to]) => to);
+  expect(new Set(later)).toEqual(new Set(roster(5)));
+});

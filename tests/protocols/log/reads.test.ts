@@ -1,6 +1,8 @@
 /** The guards of reads outside the log. `../raft/reads.test.ts` has the rules R36 to R40. */
 import { expect, test } from 'vitest';
+import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
+import { leadingOf } from '#protocols/log/state.ts';
 import { acknowledge, append, Bench, sentTo } from '../fixtures/bench.ts';
 import { c, r } from '../fixtures/ids.ts';
 import { ask, leading, query, reads, refusals } from '../fixtures/reading.ts';
@@ -63,21 +65,27 @@ test('[K11] if too many queries wait, the member with the most loses its oldest'
   expect(refusals(ask(bench, ...many))).toEqual(['1 overloaded', '2 overloaded']);
 });
 
-test('[K11] one replica is owed at most half of the read indices', () => {
+/** A leader that owes `to` one read index less than half of all that it may owe. */
+function owing(to: ReplicaId): Bench {
   const bench = leading();
-  const half = limits.readIndicesOwedMax / 2;
-  const isRefused = (from: typeof ben, number: number): boolean =>
-    sentTo(bench.receive(from, question(number)), from).some((message) => 'success' in message);
-  for (let number = 1; number < half; number++) bench.receive(eva, question(number));
-  expect([isRefused(eva, half), isRefused(eva, half + 1)]).toEqual([false, true]);
-  expect(isRefused(ben, 1)).toBe(false);
+  const { context, read } = question(0);
+  const owed = Array.from({ length: limits.readIndicesOwedMax / 2 - 1 }, () => {
+    return { to, context, read, index: null, after: 0 };
+  });
+  leadingOf(bench.state)?.owed.push(...owed);
+  return bench;
+}
+
+test('[K11] one replica is owed at most half of the read indices', () => {
+  const bench = owing(eva);
+  const isRefused = (from: ReplicaId): boolean =>
+    sentTo(bench.receive(from, question(1)), from).some((message) => 'success' in message);
+  expect([eva, eva, ben].map(isRefused)).toEqual([false, true, false]);
 });
 
 test('[K11] the leader’s own clients have a share like any replica', () => {
-  const bench = leading();
-  for (let number = 1; number <= limits.readIndicesOwedMax / 2; number++) {
-    ask(bench, query(1, 'index'));
-  }
+  const bench = owing(r(0));
+  expect(refusals(ask(bench, query(1, 'index')))).toEqual([]);
   expect(refusals(ask(bench, query(2, 'index')))).toEqual(['2 overloaded']);
 });
 

@@ -5,6 +5,7 @@ import { Reader, Writer } from '#protocols/kit/binary.ts';
 import type { Command } from '#protocols/contract/client.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { type AppendEntries, codec, type RaftMessage } from '#protocols/raft/messages.ts';
+import { acknowledge, refuse } from '../fixtures/bench.ts';
 import { c, request } from '../fixtures/ids.ts';
 import { raftMessage } from './arbitrary.ts';
 
@@ -54,6 +55,13 @@ function decode(bytes: Uint8Array) {
   return { value, error: from.error, left: from.left };
 }
 const whole = (value: RaftMessage) => ({ value, error: null, left: 0 });
+
+test.each([acknowledge(1, 2), refuse(1, 2, [0, 0])])(
+  'an answer to an append has bytes: %j',
+  (answer) => {
+    expect(bytesOf(answer)).not.toBeNull();
+  },
+);
 
 describe('decoding returns what was encoded', () => {
   test('every hot message; the others have no bytes', () => {

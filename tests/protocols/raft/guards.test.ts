@@ -3,11 +3,13 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
+import type { Json } from '#protocols/contract/replica.ts';
 import { Service } from '#protocols/contract/service.ts';
 import { compacting } from '#protocols/log/testing.ts';
 import { type InstallSnapshot, messageSchema, type RaftMessage } from '#protocols/raft/messages.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { configurationOf, type RaftEffect } from '#protocols/raft/state.ts';
+import { applyWrites } from '#lib/host/storage.ts';
 import {
   acknowledge,
   append,
@@ -21,7 +23,7 @@ import {
   vote,
 } from '../fixtures/bench.ts';
 import { r, roster } from '../fixtures/ids.ts';
-import { leading } from '../fixtures/reading.ts';
+import { ask as askToRead, leading, query } from '../fixtures/reading.ts';
 
 const [ana, ben, eva, leo] = [r(0), r(1), r(2), r(3)];
 const configuration = { voters: roster(3), votersOld: [], learners: [] };
@@ -58,6 +60,23 @@ describe('any replica', () => {
     expect(notesOf(bench.born)).toEqual([{ note: 'recovered', term: 2, lastIndex: 1 }]);
     expect(() => bench.step({ type: 'start', durable: new Map(), incarnation: 2 })).toThrow('once');
   });
+
+  test('reports the snapshot on its disk', () => {
+    const disk = new Map<string, Json>();
+    for (const effect of new Bench().receive(ben, whole)) {
+      if (effect.type === 'persist') applyWrites(disk, effect.writes);
+    }
+    const restored = { note: 'snapshotRestored', lastIncludedIndex: 9, from: null };
+    expect(notesOf(new Bench({ disk: [...disk] }).born)).toContainEqual(restored);
+  });
+
+  test.each([vote(5, no), vote(5), vote(5, { ...no, preVote: true })])(
+    '[R1, R5] writes a newer term even if it had not voted: %j',
+    (answer) => {
+      const writes = rules.hardStateWrites(5, null);
+      expect(new Bench({ term: 1 }).receive(ben, answer)).toEqual([{ type: 'persist', writes }]);
+    },
+  );
 
   test('[K9] takes no request from itself, and nothing unverified', () => {
     const bench = new Bench();
@@ -238,6 +257,49 @@ describe('a leader', () => {
     expect(bench.timeout('commit news')).toEqual([]);
   });
 
+  test('[R20] tells all followers of a commit, but an answer that commits nothing concerns only its sender', () => {
+    const bench = leading();
+    bench.timeout('commit news');
+    bench.loopback(bench.request());
+    bench.receive(ben, acknowledge(1, 3));
+    progressOf(bench, ben).commitSent = 3;
+    expect(bench.receive(ben, acknowledge(1, 3))).toEqual([]);
+    bench.loopback(bench.request());
+    progressOf(bench, ben).commitSent = 4;
+    expect(timersIn(bench.receive(ben, acknowledge(1, 4)), 'setTimer')).toEqual(['commit news']);
+  });
+
+  test('[R17] never lowers its commit index', () => {
+    const { state } = leading();
+    expect([1, 2].map((index) => rules.mayCommit(index, state))).toEqual([false, false]);
+  });
+
+  test('[R21] probes on after an acknowledgement that is older than its probe', () => {
+    const bench = new Bench({ term: 1, terms: [1, 1, 1] });
+    bench.lead();
+    expect(bench.receive(ben, acknowledge(2, 1))).toEqual([]);
+    expect(progressOf(bench, ben)).toMatchObject({ mode: 'probe', inFlight: [4] });
+  });
+
+  test('[R21] an acknowledgement settles only the appends up to its index', () => {
+    const bench = leading();
+    for (let i = 0; i < 3; i++) bench.request();
+    bench.receive(ben, acknowledge(1, 4));
+    expect(progressOf(bench, ben).inFlight).toEqual([5]);
+    bench.receive(ben, acknowledge(1, 5));
+    expect(progressOf(bench, ben).inFlight).toEqual([]);
+  });
+
+  test('[R39] begins a lease with the round that a lease read waits for, and not with a heartbeat', () => {
+    const bench = leading();
+    askToRead(bench, query(1, 'index'));
+    askToRead(bench, query(2, 'lease'));
+    expect(timersIn(bench.receive(ben, acknowledge(1, 2, 1)), 'setTimer')).toContain('lease');
+    expect(bench.state.role).toMatchObject({ leaseRound: 2 });
+    bench.timeout('heartbeat');
+    expect(bench.state.role).toMatchObject({ leaseRound: 2 });
+  });
+
   test('[R31] in a joint configuration commits only what the old voters hold too', () => {
     const joint = { voters: [ana, leo], votersOld: roster(3), learners: [] };
     expect(rules.quorumReached((id) => (id === ana || id === leo ? 5 : 2), joint)).toBe(2);
@@ -266,6 +328,24 @@ describe('a leader', () => {
 describe('a change of members', () => {
   const change = (bench: Bench, voters: readonly ReplicaId[], learners: ReplicaId[] = []) =>
     notesOf(bench.operate({ type: 'changeMembership', voters, learners }));
+
+  test('[R29] is refused while a newcomer catches up', () => {
+    const bench = leading();
+    change(bench, roster(4));
+    for (const id of [ana, ben]) bench.receive(id, acknowledge(1, 3));
+    expect(change(bench, roster(2))).toMatchObject([{ reason: 'change-under-way' }]);
+  });
+
+  test('[R30] that a new leader finds committed is finished only after an entry of its own', () => {
+    const joint = { voters: [ana, ben, leo], votersOld: roster(3), learners: [] };
+    const entries = [{ kind: 'config', term: 1, configuration: joint }] as const;
+    const bench = new Bench();
+    bench.receive(ben, { ...append(1, [0, 0], [], 1), entries });
+    bench.lead();
+    expect(configurationOf(bench.state)).toEqual(joint);
+    bench.receive(ben, acknowledge(2, 2));
+    expect(configurationOf(bench.state).votersOld).toEqual([]);
+  });
 
   test('may name as many replicas as a cluster can have', () => {
     const learners = roster(limits.votersMax).slice(3);

@@ -226,6 +226,17 @@ describe('leader', () => {
     expect(progressOf(bench, ben)).toMatchObject({ matchIndex: 6, mode: 'probe', transfer: null });
   });
 
+  test('a snapshot is sent to its end, even if the leader takes a newer one', () => {
+    const bench = leader();
+    bench.receive(ben, refuse(2, 7, [3, 1]));
+    bench.receive(ben, held(5));
+    bench.loopback(bench.request(4));
+    bench.receive(eva, acknowledge(2, 12));
+    expect(bench.state.snapshot?.lastIncludedIndex).toBe(12);
+    refused(bench);
+    expect(progressOf(bench, ben).transfer).toMatchObject({ snapshot: { lastIncludedIndex: 6 } });
+  });
+
   /** The messages to Ben after he refuses the next heartbeat. */
   function refused(bench: Bench) {
     bench.timeout('heartbeat');

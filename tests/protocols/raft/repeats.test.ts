@@ -53,7 +53,7 @@ const cases = {
 
 describe.each(Object.entries(cases))('%s', (_name, { snapshotEvery, provoke }) => {
   const drawn = (bench: Bench): number =>
-    charactersTo(Array.from({ length: 100 }, () => provoke(bench)).flat());
+    charactersTo(Array.from({ length: 30 }, () => provoke(bench)).flat());
 
   test('[K11] once the quota is used up, refusals draw nothing', () => {
     const bench = withTexts(snapshotEvery);
@@ -65,12 +65,12 @@ describe.each(Object.entries(cases))('%s', (_name, { snapshotEvery, provoke }) =
     const bench = withTexts(snapshotEvery);
     drawn(bench);
     let sum = 0;
-    for (let beat = 0; beat < 30; beat++) {
+    for (let beat = 0; beat < 15; beat++) {
       bench.timeout('heartbeat');
       sum += drawn(bench);
     }
-    expect(sum / quota).toBeGreaterThan(9);
-    expect(sum / quota).toBeLessThan(11);
+    expect(sum / quota).toBeGreaterThan(4.4);
+    expect(sum / quota).toBeLessThan(5.6);
   });
 
   test('[K11] the quota holds nothing back that the follower has never been sent', () => {

@@ -4,6 +4,8 @@ import type { Operation } from '#protocols/contract/replica.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { raft } from '#protocols/raft/protocol.ts';
+import { timers } from '#protocols/raft/state.ts';
+import { counts } from '#protocols/raft/summary.ts';
 import { acknowledge, append, ask, Bench, refuse, stale, vote } from '../fixtures/bench.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { leading } from '../fixtures/reading.ts';
@@ -23,6 +25,17 @@ const piece: RaftMessage = {
 };
 const held: RaftMessage = { type: 'InstallSnapshotResponse', ...ofSnapshot, installed: false };
 const context = { incarnation: 1, number: 1 };
+
+test('Raft tells the registry what clients and people can rely on', () => {
+  expect([raft.name, raft.signed, raft.repliesNeeded(5, [])]).toEqual(['raft', false, 1]);
+  expect(raft.reads([])).toEqual(['index', 'lease', 'local']);
+  expect(raft.operations).toEqual(['transferLeadership', 'changeMembership']);
+});
+
+test('[R39] by hand, no timer that allows an election can end before a lease', () => {
+  const { [timers.election]: election, [timers.leaderHeard]: heard } = raft.terms.timers;
+  expect([election?.after, heard?.after]).toEqual([['lease', 'leader heard'], ['lease']]);
+});
 
 describe('a replica', () => {
   const after = (act: (bench: Bench) => unknown, bench = new Bench()) => {
@@ -66,7 +79,8 @@ test.each<[RaftMessage, string, number | null, string, boolean]>([
   [timeoutNow, 'TimeoutNow', 3, 'request', true],
   [stale(3), 'StaleTerm', 3, 'refused', true],
   [{ type: 'ReadIndex', context, read: 'index' }, 'ReadIndex', null, 'request', true],
-])('message %# is shown by name, term and shape', (message, name, term, shape, heavy) => {
+])('message %# is shown by name, term and shape', (message, ...shown) => {
+  const [name, term, shape, heavy] = shown;
   expect(raft.summarizeMessage(message)).toEqual({ name, term, shape, heavy });
 });
 
@@ -83,7 +97,6 @@ test('each message of an election or of replication has its own words', () => {
 });
 
 describe('the purpose of a message', () => {
-  const { counts } = raft;
   const inRound = (round: number, term = 1) => ({ ...append(term, [0, 0]), round });
   /** Each append of one stream, its purpose, and that of its answer. */
   const stream: [RaftMessage, string, string][] = [

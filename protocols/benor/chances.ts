@@ -8,7 +8,6 @@ import type { Thresholds } from './rules.ts';
 type Chances = readonly number[];
 
 function choose(n: number, k: number): number {
-  if (k < 0 || k > n) return 0;
   return k === 0 ? 1 : (choose(n - 1, k - 1) * n) / k;
 }
 
@@ -16,7 +15,7 @@ function choose(n: number, k: number): number {
 function sumOf(counts: readonly Chances[]): Chances {
   return counts.reduce<Chances>(
     (sum, count) => {
-      const next = Array.from({ length: sum.length + count.length - 1 }, () => 0);
+      const next: number[] = [];
       sum.forEach((p, i) => count.forEach((q, j) => (next[i + j] = (next[i + j] ?? 0) + p * q)));
       return next;
     },
@@ -40,7 +39,7 @@ function hearing(n: number, wait: number, senders: number, needed: number): numb
 function phaseWith(n: number, most: number, { wait, propose, adopt, decide }: Thresholds) {
   const proposers = sumOf(hearing(n, wait, most, propose).map((p) => [1 - p, p]));
   /** Nobody decides, and so many replicas have that value afterwards. */
-  const open = Array.from({ length: n + 1 }, () => 0);
+  const open: number[] = [];
   let all = 0;
   proposers.forEach((chance, senders) => {
     const decides = hearing(n, wait, senders, decide);

@@ -75,7 +75,7 @@ export function onVote(benOr: BenOr, statement: Signed<Vote>): void {
   state.heard.set(instance, phases.set(phase, tallies));
   if (tallies[kind].has(statement.signer)) return;
   tallies[kind].set(statement.signer, statement);
-  if (ahead > 0 || phase !== own || kind !== state.step) return;
+  if (kind !== state.step) return;
   const votes = counted(state, kind);
   if (votes.length < state.thresholds.wait) return;
   if (kind === 'REPORT') onReports(benOr, votes);

@@ -1,7 +1,14 @@
 /** Each guard of Ben-Or's handlers, on one replica. Of three, it waits for two votes; of six with liars, for five. */
 import { describe, expect, test } from 'vitest';
 import { detailOf } from '#protocols/benor/summary.ts';
-import { countsFor, outcomeOf, proposalOf, thresholdsOf } from '#protocols/benor/rules.ts';
+import {
+  countsFor,
+  faultsOf,
+  nextValueWithoutCoin,
+  outcomeOf,
+  proposalOf,
+  thresholdsOf,
+} from '#protocols/benor/rules.ts';
 import { resultsMax } from '#protocols/benor/state.ts';
 import type { Bit } from '#protocols/contract/instances.ts';
 import { limits } from '#protocols/contract/limits.ts';
@@ -57,6 +64,15 @@ describe('the rules', () => {
       expect(outcomeOf(votes, thresholds)).toEqual(outcome);
     },
   );
+
+  test('against liars, f is below a fifth, and a skip takes 2f + 1', () => {
+    expect([5, 6, 10, 11].map((n) => faultsOf(n, 'byzantine'))).toEqual([0, 1, 1, 2]);
+    expect(thresholdsOf(11, 2, 'byzantine').skip).toBe(5);
+  });
+
+  test('[BO4] without a coin, the last report counts', () => {
+    expect([nextValueWithoutCoin([0, 0, 1]), nextValueWithoutCoin([1, 1, 0])]).toEqual([1, 0]);
+  });
 
   test('[BO5] in phase 3, the phases 3 to 67 count', () => {
     expect([2, 3, 67, 68].map((phase) => countsFor(phase, 3))).toEqual([null, 3, 67, null]);
@@ -339,6 +355,7 @@ describe('lost messages', () => {
     bench.announce(2, 0, 1);
     bench.input(1);
     expect(sentIn(bench.status(2, 1, 1))).toEqual(['DECIDED 1=1 to 2', 'DECIDED 2=0 to 2']);
+    expect(sentIn(bench.status(2, 1, 1))).toHaveLength(2);
     expect(bench.status(2, 4, 1)).toEqual([]);
     expect(bench.status(9, 1, 1)).toEqual([]);
   });

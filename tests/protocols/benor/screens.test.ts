@@ -44,7 +44,7 @@ test('[K7] [K8] a message has a statement of its own kind, and has seen at most 
 });
 
 test.each([
-  [5, [], { quorum: 3, replies: 1, least: 3 }],
+  [7, [], { quorum: 4, replies: 1, least: 3 }],
   [6, byzantine, { quorum: 5, replies: 2, least: 6 }],
   [11, byzantine, { quorum: 9, replies: 3, least: 6 }],
 ])('a room of %i with %j needs %j', (n, on, expected) => {
@@ -56,6 +56,7 @@ test.each([
   expect(needs).toEqual(expected);
   const { figures, text } = benOr.terms.size(n, on);
   expect(figures.map(({ value }) => value)).toEqual([n, n - expected.quorum, expected.quorum]);
+  expect(figures.map(({ symbol }) => symbol)).toEqual(['n', 'f', 'n − f']);
   expect(figures[0]?.meaning).toBe('seats');
   expect(figures[1]?.meaning).toBe(on.length > 0 ? 'may fail or lie' : 'may be down');
   expect(text).toContain(on.length > 0 ? 'Liars need' : 'Lies tolerated: none');
@@ -129,6 +130,7 @@ test('messages are counted for each phase, and answers to a STATUS apart', () =>
   expect([status, null, said(1, report)].map(kindAfter)).toEqual(['STATUS', 'REPORT', 'REPORT']);
   const ids = [counts.kinds, counts.apart].map((kinds) => kinds.map(({ id }) => id));
   expect([counts.per, ...ids]).toEqual(['phase', ['REPORT', 'PROPOSAL'], ['DECIDED', 'STATUS']]);
+  expect(counts.kinds.map(({ title }) => title)).toEqual(['reports', 'proposals']);
   expect(counts.formulas[0]?.perDecision(4)).toEqual({ REPORT: 12, PROPOSAL: 12 });
   const bench = new Bench();
   bench.input(1);
@@ -206,6 +208,8 @@ test('the calculated chances: equal inputs decide at once, and all phases add up
     '0.1490',
     '0.3159',
   ]);
+  const ofFive = lastPhaseChances(thresholdsOf(5, 1, 'crash'), [3, 2], 2);
+  expect(ofFive.map((chance) => chance.toFixed(4))).toEqual(['0.3378', '0.6197']);
   expect(chances.reduce((sum, chance) => sum + chance)).toBeCloseTo(1);
   expect([splitterSurvives(3), splitterMean(5), pastMean]).toEqual([3 / 4, 17, 13]);
 });

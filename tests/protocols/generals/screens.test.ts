@@ -36,6 +36,7 @@ test.each<[number, string[], number, string]>([
   expect([generals.quorum(n, on), generals.repliesNeeded(n, on)]).toEqual([n - f, f + 1]);
   const size = generals.terms.size(n, on);
   expect(size.figures.map(({ value }) => value)).toEqual([n, f, rounds]);
+  expect(size.figures.map(({ symbol }) => symbol)).toEqual(['n', 'f', 'rounds']);
   expect(size.figures[0]?.meaning).toBe('generals');
   expect(size.text).toContain(text);
 });

@@ -13,6 +13,7 @@ import {
   split,
   type Move,
 } from '#protocols/benor/testing/schedules.ts';
+import { variantNamed } from '#protocols/checking/harness.ts';
 import type { Action, Script } from '#protocols/checking/schedule.ts';
 import type { Bit } from '#protocols/contract/instances.ts';
 import { limits } from '#protocols/contract/limits.ts';
@@ -346,6 +347,15 @@ describe('random runs', () => {
   test.each(harness.bugs)('the bug $name is found', (bug) => {
     const killedBy = violationBy(harness, bug);
     expect(killedBy?.id).toMatch(bug.breaks === 'liveness' ? /I17/ : /BOI|K2/);
-    if (bug.name === 'coin-is-own-value') expect(killedBy?.text).toContain('unlucky or stuck');
+  });
+
+  test('a random run without a coin ends as unlucky or stuck', () => {
+    const bug = variantNamed(harness, 'coin-is-own-value') ?? null;
+    const told = { nodes: 3, mode: 'liveness', eventsMax: 100 } as const;
+    let violation = null;
+    for (let seed = 1; seed <= 100 && violation === null; seed++) {
+      violation = runSeed({ harness, bug }, { ...told, seed }).violation;
+    }
+    expect(violation?.text).toContain('unlucky or stuck');
   });
 });

@@ -139,6 +139,10 @@ describe('a replica that is asked', () => {
     expect([2, 3, 4, 5, 0].map((from) => slotsIn(seat, from))).toEqual([[2, 3], [3], [], [], []]);
   });
 
+  test('sends no snapshot to a replica that lacks nothing', () => {
+    expect(knowing([X], 1).hear(0, fetch(2)).effects).toEqual([]);
+  });
+
   test('sends as many as fit a message', () => {
     const tooLarge = { taker: 2, requests: longRequests(11, 2) };
     expect(slotsIn(knowing([tooLarge, X]), 1)).toEqual([1]);

@@ -171,7 +171,7 @@ describe('evidence that another replica shows', () => {
   });
 
   test('[E3] the watch compares checkpoints of one height', () => {
-    const parts = [stable, by(1, checkpoint(32, 'later')), by(1, checkpoint(16, 'other'))];
+    const parts = [by(1, checkpoint(32, 'later')), stable, by(1, checkpoint(16, 'other'))];
     expect(kindsFound(parts)).toEqual(['E3']);
   });
 

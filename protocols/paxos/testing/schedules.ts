@@ -117,6 +117,20 @@ const lateAcceptance = scriptOf(
   ),
 );
 
+/** MP3. */
+const uninformed = scriptOf(
+  ['multipaxos', 3, 'A candidate has missed a decision'],
+  byHand(
+    stands(0, 3),
+    deliverAll,
+    [{ type: 'filter', from: 0, to: 2, message: 'Accept' }, write(0, 'pizza'), deliverAll],
+    [ring(0, timers.commitNews), ...deliver(0, 1)],
+    die(0),
+    [write(2, 'soup'), ...stands(2, 3)],
+    deliverAll,
+  ),
+);
+
 const slowLinks = { network: { ...quietWorld.network, delayMin: 25 } };
 
 /** SPS5. */
@@ -150,6 +164,7 @@ export const bugScripts: Readonly<Record<string, readonly Script[]>> = {
   'any-reported-value': [twoReports],
   'vote-restamped': [twoReports],
   'old-acceptances-count': [lateAcceptance],
+  'decided-slots-are-free': [uninformed],
   'leader-fights-back': [twoCandidates],
   'no-back-off': [twoProposers],
   'any-value-of-the-step': [chosenFast],

@@ -96,6 +96,12 @@ describe('a primary', () => {
     ]);
   });
 
+  test('[VR6] still knows a client’s later request when an earlier one is executed', () => {
+    const desk = primary([0, 0]);
+    desk.receive(0, ok(1, 1));
+    expect(desk.receive(2, forwarded(2)).sent).toEqual([]);
+  });
+
   test('commits an inherited entry that holds no request', () => {
     const desk = changing(1, [1, 0]);
     desk.receive(2, offer(1, 0, part(0, [0], { entries: [{ kind: 'noop', term: 0 }] })));

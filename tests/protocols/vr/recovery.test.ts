@@ -63,6 +63,7 @@ describe('with a disk', () => {
     expect(desk.summary.assumptionBroken).toMatch(new RegExp(`: ${what}$`));
     expect(desk.born.sent).toEqual([]);
     expect(desk.request(request(1)).replies).toMatchObject([{ reason: 'stopped-voting' }]);
+    expect(desk.query().replies).toMatchObject([{ reason: 'stopped-voting' }]);
   });
 
   test('[K13] after a sleep it sets its timers again, and goes on with its transfer', () => {

@@ -77,6 +77,10 @@ test('a client may write and read, but not by a lease, and believes one answer',
 });
 
 describe('the summary', () => {
+  test('of a follower names the replica that has its promise', () => {
+    expect(promised().summary).toMatchObject({ votedFor: r(2), votes: [] });
+  });
+
   test('of a looking replica has its candidate, and the votes for it only if that is itself', () => {
     const desk = looking(1, [], 5);
     desk.receive(0, vote(1, 1));

@@ -17,7 +17,7 @@ const quick: readonly [bug: string, ids: readonly string[]][] = [
   ['same-voter-counted-twice', ['I1']],
   ['entries-not-persisted', ['K2', 'I11']],
   ['truncates-without-conflict', ['K2', 'I5', 'I11']],
-  ['conflict-not-truncated', ['I3', 'I11']],
+  ['conflict-not-truncated', ['I3', 'I11', 'I14']],
   ['commit-index-goes-back', ['I10']],
   ['commit-quorum-off-by-one', ['I6']],
   ['match-index-overwritten', ['I10']],

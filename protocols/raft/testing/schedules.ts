@@ -71,12 +71,15 @@ export const figureEight: Script = {
     { type: 'cut', at: 900, from: [0], to: [2, 3, 4], bothWays: true },
     ...puts(1_000, 0, 1),
     // (b) S1 crashes. S5 leads by the votes of S3, S4 and itself, and appends another entry.
+    // Their clients give up: a request that the next leader gets again would be an entry of its own term.
+    { type: 'vanish', at: 1_020, client: 0 },
     { type: 'crash', at: 1_020, machine: 0, write: 'kept' },
     { type: 'cut', at: 1_020, from: [1], to: [0, 2, 3, 4], bothWays: true },
     ...hurries(4, 1_020, 1_400),
     { type: 'cut', at: 1_400, from: [4], to: [0, 1, 2, 3], bothWays: true },
     ...puts(1_410, 4, 1),
     // (c) S5 crashes. S1 leads again, and what it has gets a majority.
+    { type: 'vanish', at: 1_450, client: 4 },
     { type: 'crash', at: 1_450, machine: 4, write: 'kept' },
     { type: 'restart', at: 1_460, machine: 0 },
     { type: 'mend', at: 1_460, from: [0, 1], to: [0, 1, 2, 3] },

@@ -276,6 +276,15 @@ describe('replicas that are away', () => {
     expect(sends(it.onUnavailable(r(0)))).toEqual([[r(2), [1]]]);
   });
 
+  test('the next replica is the one after it in the list, and never the same again', () => {
+    const it = client(1, 3, { own: null });
+    it.submit([put('x', '1')]);
+    expect([1, 2, 3].map(() => sends(it.retry())[0]?.[0])).toEqual([r(1), r(2), r(0)]);
+    timers(it, 6);
+    it.onReply(r(0), [done(9)]);
+    expect(sends(it.retry())).toEqual([[r(1), [1]]]);
+  });
+
   test('if all are away, the client keeps asking the first', () => {
     const it = client(1, 1);
     it.submit([put('x', '1')]);

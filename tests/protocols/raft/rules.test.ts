@@ -30,7 +30,7 @@ test.each<[string, Partial<Rules>, string[], number?]>([
   [
     '[R13] every append truncates',
     { entriesHeld: () => 0, mayTruncate: () => true },
-    ['K2', 'I5', 'I11'],
+    ['K2', 'I5', 'I10', 'I11'],
   ],
   [
     '[R14] commitIndex follows the latest message',

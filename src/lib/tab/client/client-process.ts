@@ -137,7 +137,9 @@ export class ClientProcess {
 
   #onOwnAway(): void {
     if (!this.#boot || !this.#client) return;
-    this.#perform(this.#client.onUnavailable(ownerOf(this.#boot.self)));
+    const effects = this.#client.onUnavailable(ownerOf(this.#boot.self));
+    // In a frozen room, commands go out again only at `retry`. Another replica would hand them to the next leader.
+    if (!this.#frozen) this.#perform(effects);
   }
 
   #onOwnBack(): void {

@@ -117,6 +117,13 @@ describe('the summary', () => {
     });
   });
 
+  test('of a lieutenant in round 1 waits for the commander', () => {
+    const bench = new Bench();
+    bench.hear('02');
+    bench.hear('03');
+    expect(bench.summary.instances?.open.waitsFor).toEqual([r(0)]);
+  });
+
   test('fits its schema with ten generals, many orders and the highest number', () => {
     const bench = new Bench(10, ['two-liars']);
     const paths = [1, 2, 3].flatMap((round) => pathsOf(round, bench.general.state.place));

@@ -1,12 +1,14 @@
 /** The deep states of the generals. */
 import type { DeepState } from '../../checking/harness.ts';
 import type { GeneralsNote } from '../events.ts';
+import { settingOf } from '../setting.ts';
 import type { GeneralsState } from '../state.ts';
 
 export const deepStates: readonly DeepState<GeneralsState, GeneralsNote>[] = [
   {
     title: 'a silence counted as retreat',
     isReachedBy: (note) => note.note === 'silence',
+    existsWith: (on) => !settingOf(on).isSigned,
   },
   {
     title: 'a third order decided',

@@ -139,15 +139,14 @@ type Kind = EvidenceKind<PbftStatement>;
 type KindName = PbftStatement['kind'];
 type Slotted = Extract<PbftStatement, { digest: string }>;
 
-/** The bodies of two statements of the same signer and the same kind, if that kind is in `names`. */
+/** The bodies of two statements of the same signer and of this kind. */
 function twoOf<K extends KindName>(
   parts: readonly Part[],
-  names: readonly K[],
+  kind: K,
 ): [Extract<PbftStatement, { kind: K }>, Extract<PbftStatement, { kind: K }>] | null {
   const [first, second] = parts;
   if (!first || !second || parts.length !== 2 || first.signer !== second.signer) return null;
-  if (first.body.kind !== second.body.kind || !names.some((k) => k === first.body.kind))
-    return null;
+  if (first.body.kind !== kind || second.body.kind !== kind) return null;
   type Body = Extract<PbftStatement, { kind: K }>;
   return [first.body as Body, second.body as Body];
 }
@@ -160,7 +159,7 @@ export const doubleProposal: Kind = {
   id: 'E1',
   title: 'two proposals for one slot',
   convicts(parts, verification) {
-    const [first, second] = twoOf(parts, ['PRE-PREPARE']) ?? [];
+    const [first, second] = twoOf(parts, 'PRE-PREPARE') ?? [];
     if (!first || !second || !contradict(first, second)) return null;
     if (parts[0]?.signer !== primaryOf(first.view, verification)) return null;
     return `proposed ${digestsOf(first, second)} for slot ${first.n} in view ${first.view}`;
@@ -196,7 +195,7 @@ const doubleNewView: Kind = {
   id: 'E6',
   title: 'two new views of one view',
   convicts(parts, verification) {
-    const [first, second] = twoOf(parts, ['NEW-VIEW']) ?? [];
+    const [first, second] = twoOf(parts, 'NEW-VIEW') ?? [];
     if (!first || !second || first.view !== second.view || sayTheSame(first, second)) return null;
     if (parts[0]?.signer !== primaryOf(first.view, verification)) return null;
     return `began view ${first.view} in two ways`;
@@ -226,7 +225,7 @@ const doubleViewChange: Kind = {
   id: 'E8',
   title: 'two view changes to one view',
   convicts(parts) {
-    const [first, second] = twoOf(parts, ['VIEW-CHANGE']) ?? [];
+    const [first, second] = twoOf(parts, 'VIEW-CHANGE') ?? [];
     if (!first || !second || first.view !== second.view || sayTheSame(first, second)) return null;
     return `moved to view ${first.view} with two different VIEW-CHANGEs`;
   },

@@ -64,10 +64,10 @@ export function executeTentatively(pbft: Pbft): void {
   const { state, rules, context } = pbft;
   const n = state.executed + 1;
   const slot = state.slots.get(n);
-  const digest = slot?.prePrepare?.body.digest;
-  const batch = slot && digest !== undefined ? batchOf(slot, digest) : null;
-  if (!slot || digest === undefined || !batch) return;
-  if (!rules.mayExecuteTentatively(slot, batch, state)) return;
+  if (!slot?.prePrepare) return;
+  const { digest } = slot.prePrepare.body;
+  const batch = batchOf(slot, digest);
+  if (!batch || !rules.mayExecuteTentatively(slot, batch, state)) return;
   let index = state.index;
   const outcomes = batch.map((request) => rules.execute(context.service, request, ++index));
   state.tentative = { n, digest, outcomes };

@@ -48,16 +48,8 @@ export function isEarly({ view, n }: PrePrepare, state: PbftState): boolean {
 /**
  * P5, §4.2: accept a pre-prepare if the primary of this view signed it, its digest is that of the batch, no other
  * digest was accepted for this view and number, and the number lies between h and H.
+ * Returns the first condition that does not hold, or `null`. The host checks signatures.
  */
-export function mayAcceptPrePrepare(
-  prePrepare: Signed<PrePrepare>,
-  batch: Batch,
-  state: PbftState,
-): boolean {
-  return reasonToRefusePrePrepare(prePrepare, batch, state) === null;
-}
-
-/** The first condition of P5 that does not hold, or `null`. The host checks signatures. */
 export function reasonToRefusePrePrepare(
   { body: { view, n, digest }, signer }: Signed<PrePrepare>,
   batch: Batch,

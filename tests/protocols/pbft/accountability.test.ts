@@ -1,0 +1,203 @@
+/** What the room and the verifier ask PBFT about statements, and the exact limits of each kind of evidence (V1). */
+import { describe, expect, test } from 'vitest';
+import { shortDigest } from '#protocols/kit/digest.ts';
+import type { Signed } from '#protocols/kit/signed.ts';
+import { pbftAccountability as accountability } from '#protocols/pbft/evidence.ts';
+import type { PbftStatement, ViewChange } from '#protocols/pbft/messages.ts';
+import { pbft } from '#protocols/pbft/protocol.ts';
+import { digestOf } from '#protocols/slots/messages.ts';
+import { r } from '../fixtures/ids.ts';
+import { inView } from './situations.ts';
+import * as made from './statements.ts';
+import {
+  by,
+  certificate,
+  checkpoint,
+  commit,
+  digest,
+  newView,
+  prepare,
+  prePrepare,
+  verificationContextOf,
+  viewChange,
+} from './testimony.ts';
+
+type Part = Signed<PbftStatement>;
+const verification = verificationContextOf(4);
+const [a, b] = ['a', 'b'].map((name) => shortDigest(digest(name)));
+
+const convicts = (id: string, parts: readonly Part[]): string | null | undefined =>
+  accountability.kinds.find((kind) => kind.id === id)?.convicts(parts, verification);
+
+const seen = certificate(0, 1, 'a');
+const V = [0, 1, 2].map((i) => by(i, viewChange(1)));
+
+describe.each<[string, Part[], string]>([
+  ['E1', [by(0, prePrepare(0, 1, 'a')), by(0, prePrepare(0, 1, 'b'))], `proposed ${a} and ${b}`],
+  ['E2', [by(1, prepare(0, 1, 'a')), by(1, prepare(0, 1, 'b'))], `PREPARE for ${a} and ${b}`],
+  [
+    'E2',
+    [by(1, prepare(0, 1, 'a')), by(1, commit(0, 1, 'b'))],
+    `PREPARE for ${a} and COMMIT for ${b}`,
+  ],
+  ['E4', [by(1, newView(1, []))], 'too few view changes'],
+  ['E5', [by(1, viewChange(1, { stable: 16 }))], 'an unproven checkpoint'],
+  ['E6', [by(1, newView(1, V)), by(1, newView(1, V.toReversed()))], 'view 1'],
+  ['E7', [by(2, commit(0, 1, 'a')), by(2, viewChange(1))], `COMMIT for ${a}`],
+  ['E8', [by(3, viewChange(1)), by(3, viewChange(1, { prepared: [seen] }))], 'view 1'],
+])('[%s]', (id, parts, words) => {
+  const [first, ...rest] = parts as [Part, ...Part[]];
+  const stranger = by(first.signer === r(3) ? 2 : 3, first.body);
+
+  test(`says: ${words}`, () => {
+    expect(convicts(id, parts)).toContain(words);
+  });
+
+  test('needs exactly its statements, of one signer, of the right kinds', () => {
+    const other = by(parseInt(first.signer, 16), checkpoint(1, 'c'));
+    const wrong = [
+      [],
+      parts.slice(0, -1),
+      [...parts, first],
+      [other, ...rest],
+      [...parts.slice(0, -1), other],
+      parts.map(() => other),
+    ];
+    if (rest.length > 0) wrong.push([stranger, ...rest], [first, first]);
+    expect(wrong.map((some) => convicts(id, some))).toEqual(wrong.map(() => null));
+  });
+});
+
+test.each<[string, string, Part[]]>([
+  ['E1', 'two slots', [by(0, prePrepare(0, 1, 'a')), by(0, prePrepare(0, 2, 'b'))]],
+  ['E1', 'two views', [by(0, prePrepare(0, 1, 'a')), by(0, prePrepare(4, 1, 'b'))]],
+  ['E1', 'two votes', [by(0, commit(0, 1, 'a')), by(0, commit(0, 1, 'b'))]],
+  ['E2', 'two slots', [by(1, commit(0, 1, 'a')), by(1, commit(0, 2, 'b'))]],
+  ['E4', 'a signer that is not the primary', [by(2, newView(1, []))]],
+  ['E6', 'two views', [by(1, newView(1, V)), by(1, newView(5, V))]],
+  ['E6', 'a signer that is not the primary', [by(2, newView(1, V)), by(2, newView(1, []))]],
+  ['E8', 'two views', [by(3, viewChange(1)), by(3, viewChange(2))]],
+])('[%s] [V1] does not follow from %s', (id, _what, parts) => {
+  expect(convicts(id, parts)).toBeNull();
+});
+
+test.each<[string, Partial<ViewChange>]>([
+  ['another slot', { prepared: [certificate(1, 2, 'a')] }],
+  ['that slot in an earlier view', { prepared: [certificate(0, 1, 'a')] }],
+])('[E7] a certificate for %s does not excuse a hidden commit', (_what, shown) => {
+  expect(convicts('E7', [by(2, commit(1, 1, 'a')), by(2, viewChange(2, shown))])).not.toBeNull();
+});
+
+test('a watch finds a contradiction after other statements of the same kind', () => {
+  const watch = accountability.createWatch(verification);
+  const honest = [checkpoint(8, 'a'), checkpoint(16, 'a'), viewChange(1), viewChange(2)];
+  const lies = [checkpoint(8, 'b'), viewChange(1, { prepared: [seen] })];
+  expect(
+    [...honest, ...lies].flatMap((body) => watch.see(by(3, body))).map(({ kind }) => kind),
+  ).toEqual(['E3', 'E8']);
+});
+
+test('a NEW-VIEW holds its view changes with their certificates, and its proposals', () => {
+  const inner = by(0, viewChange(1, { prepared: [seen] }));
+  const proposal = by(1, prePrepare(1, 1, 'a'));
+  const whole = by(1, newView(1, [inner], [proposal]));
+  expect([...accountability.statementsIn(whole)]).toEqual([
+    seen.prePrepare,
+    ...seen.prepares,
+    inner,
+    proposal,
+    whole,
+  ]);
+});
+
+test('proposals and votes have a subject, and only COMMITs decide', () => {
+  const bodies = [prePrepare(2, 1, 'a'), commit(2, 1, 'a'), checkpoint(1, 'a'), viewChange(1)];
+  const subject = { place: 'slot 1 in view 2', digest: a };
+  expect(bodies.map(accountability.subjectOf)).toEqual([
+    { act: 'proposal', ...subject },
+    { act: 'vote', ...subject },
+    null,
+    null,
+  ]);
+  expect(bodies.map(accountability.decidedBy)).toEqual([null, `2 1 ${digest('a')}`, null, null]);
+});
+
+test('a summary lists the proposals whose batch is known', () => {
+  const bench = inView(2, { prepared: [made.certificate(0, 1, made.batch(1))] });
+  bench.prePrepare(2, 2, made.batch(2));
+  bench.commit([3], 2, 3, []);
+  expect(accountability.proposalsIn(pbft.summarize(bench.state))).toEqual([
+    {
+      place: 'slot 2 in view 2',
+      digest: shortDigest(digestOf(made.batch(2))),
+      text: 'put x=2',
+      isReceived: true,
+    },
+  ]);
+});
+
+describe('certificates', () => {
+  const of = (body: PbftStatement, signers = [0, 1, 2]): Part[] => signers.map((i) => by(i, body));
+  const decided = of(commit(0, 1, 'a'));
+  const prepares = of(prepare(0, 1, 'b'));
+
+  test('of a decision are the COMMITs of its slot', () => {
+    const all = [[], prepares, of(commit(0, 2, 'a')), decided];
+    expect(accountability.decisionOf(all, { n: 1, digest: digest('a') })).toEqual([decided]);
+  });
+
+  test.each([commit(1, 1, 'a'), commit(0, 2, 'a'), commit(0, 1, 'b'), prepare(0, 1, 'a')])(
+    '[P9] have no room for a $kind of slot $n in view $view',
+    (body) => {
+      expect(
+        accountability.certificateProblem([...decided, by(3, body)], verification),
+      ).not.toBeNull();
+    },
+  );
+
+  test.each<[string, Part[]]>([
+    ['another slot', of(commit(0, 2, 'b'))],
+    ['the same digest', of(commit(1, 1, 'a'))],
+    ['PREPAREs', prepares],
+    ['nothing', []],
+  ])('[PI1] do not conflict with one of %s, and name nobody', (_what, other) => {
+    for (const pair of [
+      [decided, other],
+      [other, decided],
+    ] as const) {
+      expect(accountability.conflictOf(...pair)).toBeNull();
+      expect(accountability.whoLied(pair, [], verification)).toMatchObject({
+        evidence: [],
+        because: expect.stringMatching(/^the(se| two)/),
+      });
+    }
+  });
+
+  test('[PI1] conflict if they have two digests for one slot, in any views', () => {
+    expect(accountability.conflictOf(decided, of(commit(3, 1, 'b')))).toBe('slot 1');
+  });
+
+  describe('[V2] of views 1 and 3', () => {
+    const pair = [of(commit(1, 1, 'a')), of(commit(3, 1, 'b'))] as const;
+    const dropping = (view: number) =>
+      by(view % 4, newView(view, of(viewChange(view)) as typeof V));
+    const verdictWith = (...atHand: Part[]) => accountability.whoLied(pair, atHand, verification);
+
+    test('rest on the first NEW-VIEW after the first that gives up the slot', () => {
+      expect(verdictWith(dropping(3), dropping(2))).toMatchObject({
+        verdict: 'liars',
+        grounds: [dropping(2)],
+      });
+    });
+
+    test('are explained by no NEW-VIEW before or after them, and by none that keeps the slot', () => {
+      const kept = of(viewChange(2, { prepared: [certificate(1, 1, 'a')] })) as typeof V;
+      const keeping = by(2, newView(2, kept, [by(2, prePrepare(2, 1, 'a'))]));
+      expect(verdictWith(dropping(1), dropping(4), keeping)).toEqual({
+        verdict: 'cannot tell',
+        evidence: [],
+        because: expect.stringContaining('no NEW-VIEW'),
+      });
+    });
+  });
+});

@@ -1,0 +1,206 @@
+/** Which votes make a quorum in PBFT, and which are still worth verifying. Replica 1 of four. */
+import { describe, expect, test } from 'vitest';
+import { profiles } from '#protocols/contract/timing.ts';
+import { pbft } from '#protocols/pbft/protocol.ts';
+import { newViewPrePrepares } from '#protocols/pbft/rules.ts';
+import { counts, messagesPer } from '#protocols/pbft/summary.ts';
+import { digestOf } from '#protocols/slots/messages.ts';
+import { notes, replies, sends } from '../fixtures/effects-in-words.ts';
+import { c, r, roster } from '../fixtures/ids.ts';
+import { applied, Bench, sentOf } from './bench.ts';
+import { inView, leaving, narrow, proofOf, stableAtTwo, status } from './situations.ts';
+import {
+  batch,
+  carrying,
+  certificate,
+  checkpoint,
+  commit,
+  prepare,
+  viewChange,
+} from './statements.ts';
+
+test.each([
+  ['another digest', 0, 2],
+  ['a later view', 4, 1],
+])('[P7] [P9] votes with %s complete no quorum', (_what, view, seq) => {
+  const [accepted, prepared] = [new Bench(), new Bench()];
+  for (const bench of [accepted, prepared]) bench.prePrepare(0, 1, batch(1));
+  expect(sentOf(accepted.prepare([2, 3], view, 1, batch(seq)), 'COMMIT')).toEqual([]);
+  prepared.prepare([2], 0, 1, batch(1));
+  prepared.commit([0], 0, 1, batch(1));
+  expect(applied(prepared.commit([2, 3], view, 1, batch(seq)))).toEqual([]);
+});
+
+test('[P9] a proof with a quorum and one of its commits again is refused', () => {
+  const commits = [0, 2, 3, 3].map((i) => commit(r(i), 0, 1, batch(1)));
+  expect(notes(new Bench().receive({ type: 'DECIDED', batch: batch(1), commits }))).toEqual([
+    'proofRefused from=3',
+  ]);
+});
+
+describe('[P13] a replica that changes the view', () => {
+  test('counts no commits of two earlier views together, and learns from a quorum of one', () => {
+    const bench = leaving(inView(2));
+    bench.prePrepare(2, 1, batch(1));
+    bench.commit([1], 0, 1, batch(1));
+    expect(notes(bench.commit([0, 2], 2, 1, batch(1)))).toEqual([]);
+    expect(applied(bench.commit([3], 2, 1, batch(1)))).toEqual([1]);
+  });
+
+  test('decides nothing by the votes of the next view before its NEW-VIEW', () => {
+    const bench = leaving(inView(2));
+    bench.prePrepare(2, 1, batch(1));
+    expect(applied(bench.commit([0, 2, 3], 3, 1, batch(1)))).toEqual([]);
+  });
+
+  test('refuses a proposal of the next view that is far away', () => {
+    expect(notes(leaving(inView(2)).prePrepare(3, 99, batch(1)))).toEqual([
+      'prePrepareRefused from=3 n=99 reason=view-changing view=3',
+    ]);
+  });
+
+  test('[K13] forwards no request after a sleep', () => {
+    expect(sends(leaving().step({ type: 'wake', elapsedTicks: 1 }))).toEqual(['STATUS to 0 2 3']);
+  });
+});
+
+test('[P5] an early pre-prepare is dropped without a note once its slot is below h', () => {
+  const bench = new Bench(narrow);
+  bench.prePrepare(2, 1, batch(7));
+  for (const n of [1, 2]) bench.decide(n, batch(n));
+  const digest = bench.state.snapshots.get(2)?.digest ?? '';
+  const effects = [0, 2].flatMap((i) => bench.receive(carrying(checkpoint(r(i), 2, digest))));
+  expect([notes(effects), bench.state.early.size]).toEqual([['checkpointStable n=2'], 0]);
+});
+
+test('[P17] the highest checkpoint of the view changes counts, in any order', () => {
+  const V = [32, 16].map((stable, i) =>
+    viewChange(r(i), 1, { stable, checkpoints: proofOf(stable) }),
+  );
+  expect([V, V.toReversed()].map((all) => newViewPrePrepares(all).minStable?.n)).toEqual([32, 32]);
+});
+
+test('[P22] a primary that crashed before its NEW-VIEW came back makes no second one', () => {
+  const bench = leaving();
+  const V = [1, 2, 3].map((i) => viewChange(r(i), 1));
+  const disk = new Map(bench.disk).set(
+    'newViewSaid',
+    JSON.parse(JSON.stringify({ view: 1, viewChanges: V })),
+  );
+  const again = new Bench({ disk });
+  expect([again.state.newViewSaid, sentOf(again.born, 'NEW-VIEW').length]).toEqual([1, 1]);
+});
+
+test('[P22] [K4] after a restart the own pre-prepare counts only with its signature, and an old view change not at all', () => {
+  const bench = inView(1, {}, leaving());
+  const { state } = new Bench({ disk: bench.disk });
+  expect([state.slots.get(1)?.prePrepare?.signature.length, state.viewChange]).toEqual([128, null]);
+});
+
+test('[P3] a backup queues nothing', () => {
+  const bench = new Bench();
+  bench.request(1);
+  expect(bench.state.queue.size).toBe(0);
+});
+
+test('a STATUS that asks all wants a STATUS back, and only a CHECKPOINT tells a checkpoint', () => {
+  const bench = new Bench();
+  bench.request(1);
+  expect(sentOf(bench.timeout('status'), 'STATUS')).toEqual([status({ reply: false })]);
+  bench.step({ type: 'unverified', from: r(3), message: carrying(commit(r(3), 0, 16, [])) });
+  expect(bench.state.reached.size).toBe(0);
+});
+
+describe('[P7] the PREPAREs that are still wanted', () => {
+  const relevance = (bench: Bench, view: number) =>
+    pbft.relevanceOf?.(bench.state, carrying(prepare(r(3), view, 1, batch(1))));
+
+  test('are those with the same view, slot and digest', () => {
+    const bench = new Bench({ self: r(0) });
+    bench.prepare([2], 0, 1, batch(2));
+    expect(relevance(bench, 0)).toEqual({
+      countsFor: `PREPARE 0 1 ${digestOf(batch(1))}`,
+      wanted: 2,
+    });
+  });
+
+  test('do not include its own while the batch is missing', () => {
+    expect(relevance(inView(2, { prepared: [certificate(0, 1, batch(1))] }), 2)).toMatchObject({
+      wanted: 2,
+    });
+  });
+
+  test('every message that is no vote is needed', () => {
+    expect(pbft.relevanceOf?.(new Bench().state, status())).toBe('needed');
+  });
+});
+
+describe('with tentative execution', () => {
+  const switches = ['tentative-execution', 'read-only'];
+
+  test.each([3, 7])(
+    '[PS34] a rollback after slot %i returns to that slot, from the newest checkpoint',
+    (last) => {
+      const bench = stableAtTwo(3, { switches });
+      for (let n = 4; n <= last; n++) {
+        bench.decide(n, batch(n));
+        const digest = bench.state.snapshots.get(4)?.digest ?? '';
+        if (n === 6) for (const i of [0, 2]) bench.receive(carrying(checkpoint(r(i), 4, digest)));
+      }
+      const before = bench.service.digest();
+      bench.prePrepare(0, last + 1, batch(50));
+      bench.prepare([2], 0, last + 1, batch(50));
+      expect(bench.service.digest()).not.toBe(before);
+      expect(leaving(bench).service.digest()).toBe(before);
+    },
+  );
+
+  test('a read does not wait for a slot that has not prepared', () => {
+    const bench = new Bench({ switches });
+    bench.prePrepare(0, 1, batch(1));
+    const query = { client: c(0), query: 1, key: 'x', read: 'quorum', minIndex: 0 } as const;
+    expect(replies(bench.step({ type: 'request', requests: [query] }))).toEqual(['read 1']);
+  });
+});
+
+test('[PS1] the formulas for seven replicas', () => {
+  expect(
+    (['decision', 'checkpoint', 'view change'] as const).map((occasion) =>
+      messagesPer(occasion, 7),
+    ),
+  ).toEqual([
+    { 'PRE-PREPARE': 6, PREPARE: 36, COMMIT: 42 },
+    { CHECKPOINT: 42 },
+    { 'VIEW-CHANGE': 36, 'NEW-VIEW': 6 },
+  ]);
+  expect(counts.decided(pbft.summarize(stableAtTwo(3).state))).toBe(3);
+});
+
+test('[P19] the forecast is one timeout for each absent primary in a row', () => {
+  const outage = {
+    voters: roster(7),
+    absent: new Set([r(0), r(1)]),
+    leader: r(0),
+    timing: profiles.fast,
+    switches: [],
+  };
+  expect(pbft.waitTicks?.(outage)).toBe(2 * profiles.fast.electionTicksMax);
+});
+
+test.each([
+  [
+    { note: 'prepared', view: 2, n: 5, agreeing: 3 },
+    { topic: 'prepared 2 5', decision: '2 5' },
+  ],
+  [
+    { note: 'proposed', view: 2, n: 5, batch: 'none', text: '' },
+    { topic: null, decision: '2 5' },
+  ],
+] as const)(
+  'screens tell %j with its decision, and once if all replicas report it',
+  (note, told) => {
+    expect(pbft.events.tell(note, { who: r(1), nameOf: () => 'Ana', waited: '' })).toMatchObject(
+      told,
+    );
+  },
+);

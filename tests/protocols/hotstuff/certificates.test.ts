@@ -1,0 +1,201 @@
+/** The limits of what a certificate proves, and what follows when one arrives out of order. Replica 3 of four. */
+import { describe, expect, test } from 'vitest';
+import { limits } from '#protocols/contract/limits.ts';
+import { Service } from '#protocols/contract/service.ts';
+import { profiles } from '#protocols/contract/timing.ts';
+import { conflictOf, phased } from '#protocols/hotstuff/certificates.ts';
+import { leaderNow } from '#protocols/hotstuff/clients.ts';
+import type { Block, Phase } from '#protocols/hotstuff/messages.ts';
+import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
+import * as rules from '#protocols/hotstuff/rules.ts';
+import { settingOf } from '#protocols/hotstuff/setting.ts';
+import { notes, timer } from '../fixtures/effects-in-words.ts';
+import { r, roster } from '../fixtures/ids.ts';
+import { batch } from '../pbft/statements.ts';
+import { Bench, sentOf, votesOf } from './bench.ts';
+import {
+  basic,
+  certified,
+  five,
+  four,
+  having,
+  lacking,
+  one,
+  sync,
+  three,
+  two,
+} from './situations.ts';
+import { blockOf, certificate, chain, digestOf, timeouts, vote } from './statements.ts';
+import { phaseVote, votes } from './testimony.ts';
+
+const setting = settingOf(roster(4), {});
+
+test.each([
+  ['a quorum and one of them again', [0, 1, 2, 2]],
+  ['a stranger for one of the quorum', [1, 2, 9]],
+  ['nobody', []],
+])('[H2] [C20] [K10] %s make no certificate and end no view', (_what, by) => {
+  expect(rules.isCertificate(certificate(one, by), setting)).toBe(false);
+  expect(rules.viewEndedBy(timeouts(1, by), certificate(one), setting)).toBeNull();
+});
+
+test.each([
+  [limits.integerMax - 1, true],
+  [limits.integerMax, false],
+])('[BH15] [K7] view %i can end, since the next has a valid number: %s', (view, ends) => {
+  expect(rules.isCertificate(certificate({ ...one, view }), setting)).toBe(ends);
+  expect(rules.viewEndedBy(timeouts(view), certificate(one), setting)).toBe(ends ? view : null);
+});
+
+test.each<[number, Phase, boolean]>([
+  [2, 'commit', true],
+  [2, 'prepare', false],
+  [1, 'commit', false],
+])(
+  '[K11] a vote of view %i to %s replaces one of view 2 to pre-commit: %s',
+  (view, phase, replaces) => {
+    const held = vote(0, two, { phase: 'pre-commit' });
+    expect(rules.replacesVote(vote(0, two, { view, phase }), held)).toBe(replaces);
+  },
+);
+
+test('[C3] voting is open only in the current view', () => {
+  const { state } = lacking(two);
+  expect([2, 3, 4].map((view) => rules.isVotingOpen(view, state))).toEqual([false, true, false]);
+});
+
+test('[H3] [C1] a block stands only on the block of its certificate, of an earlier view', () => {
+  const parent = having(one).state.nodes.get(digestOf(one));
+  const onRival = { ...two, justify: certificate({ ...one, batch: batch(1) }) };
+  const stands = [two, onRival, blockOf(1, one)].map(
+    (block) => parent && rules.mayStandOn(parent, block, setting),
+  );
+  expect(stands).toEqual([true, false, false]);
+});
+
+test('[HI2] certificates of one view conflict only in one phase and for two blocks', () => {
+  const first = votes([0, 1, 2], phaseVote('prepare', 1, 'a'));
+  const others = [
+    phaseVote('prepare', 1, 'b'),
+    phaseVote('prepare', 1, 'a'),
+    phaseVote('pre-commit', 1, 'b'),
+  ];
+  expect(others.map((body) => conflictOf(phased, first, votes([1, 2, 3], body)))).toEqual([
+    'view 1',
+    null,
+    null,
+  ]);
+});
+
+test('[C6] fetched blocks commit by the certificates inside them, also below a gap', () => {
+  const blocks = chain(1, 2, 3, 6);
+  const bench = lacking(blocks[3] as Block);
+  bench.receive({ type: 'BLOCKS', blocks, lastQC: null });
+  expect(bench.state.committed.view).toBe(1);
+});
+
+test('executed blocks are reported above a height, oldest first', () => {
+  const { state } = having(one, two, three, four, five);
+  const slots = [one, two].map((block) => ({
+    n: block.height,
+    digest: digestOf(block),
+    history: digestOf(block),
+  }));
+  expect([0, 1, 2].map((n) => hotStuff.executedAbove?.(state, n))).toEqual([
+    slots,
+    slots.slice(1),
+    [],
+  ]);
+});
+
+test('[C19] the timer runs until the head proves that the last commands are committed, although no request waits', () => {
+  const blocks = [{ ...one, batch: batch(1) }];
+  for (const view of [2, 3]) blocks.push(blockOf(view, blocks.at(-1) as Block));
+  const bench = lacking(blocks[2] as Block, having(...blocks));
+  expect([bench.state.requests.size, bench.state.timedView]).toEqual([0, null]);
+  // A later certificate leaves out the block that committed them.
+  const branch = blockOf(6, blocks[1] as Block);
+  lacking(branch, bench).propose(branch);
+  expect([bench.state.requests.size, bench.state.timedView]).toEqual([0, 7]);
+});
+
+test('[C25] after 2f + 1 views without a commit, both ends of the timer double', () => {
+  const bench = new Bench({ self: r(0) });
+  bench.request(1);
+  const lengths = [1, 2, 3].map((view) => {
+    bench.timeout('view');
+    return timer('view', bench.receive(sync({ highTC: timeouts(view) })));
+  });
+  expect(lengths).toEqual([['300 to 600'], ['300 to 600'], ['600 to 1200']]);
+});
+
+test('[C28] by reputation, the leader after a certificate is one that signed and did not just lead', () => {
+  const bench = new Bench({ self: r(0), options: { rotation: { type: 'reputation' } } });
+  bench.propose(one, two, three, four);
+  // Replicas 0, 1 and 2 signed, and replica 1 proposed the last committed block. View 5 takes the second of the rest.
+  expect(leaderNow(lacking(four, bench).state)).toBe(r(2));
+  expect(votesOf(bench.propose(five))).toEqual([]);
+  expect(votesOf(bench.propose({ ...five, proposer: r(2) }))).toHaveLength(1);
+});
+
+describe('with phases', () => {
+  test('[H6] a prepare certificate of a view that has not begun is refused', () => {
+    const effects = basic().receive(sync({ highQC: certified('prepare', two) }));
+    expect(notes(effects)).toEqual(['certificateRefused from=2']);
+  });
+
+  test('[C15] the prepare certificate makes a checkpoint stable, and is its proof', () => {
+    const bench = basic({ options: { checkpointEvery: 1 } });
+    bench.propose(one);
+    bench.receive({ type: 'DECIDE', certificate: certified('commit', one) });
+    const checkpoint = { height: 1, digest: bench.state.checkpoints.get(1) ?? '' };
+    const naming = { ...two, justify: certified('prepare', one), checkpoint };
+    bench.propose(naming);
+    bench.receive({ type: 'PRE-COMMIT', certificate: certified('prepare', naming) });
+    expect(bench.state.stable?.certificate).toMatchObject({ phase: 'prepare', view: 2 });
+  });
+});
+
+test('the host combines the shares of a later view, although it has not answered for an earlier one', () => {
+  const bench = new Bench({ options: { certificates: 'aggregate' } });
+  const asked = (block: Block, by: number[]) =>
+    by
+      .flatMap((i) =>
+        bench.receive({ type: 'VOTE', statement: { ...vote(i, block), share: 'a'.repeat(96) } }),
+      )
+      .filter(({ type }) => type === 'ask').length;
+  expect([asked(one, [0, 1, 2]), asked(two, [0, 1, 2])]).toEqual([1, 1]);
+  bench.step({
+    type: 'answer',
+    answer: { type: 'falseShares', body: vote(0, one).body, signers: [] },
+  });
+  expect(asked(two, [3])).toBe(0);
+});
+
+test('[E1] a HEARD changes nothing', () => {
+  const [statement] = sentOf(new Bench({ self: r(1) }).request(1), 'PROPOSAL').map(
+    (sent) => sent.statement,
+  );
+  expect(statement && new Bench().receive({ type: 'HEARD', statement })).toEqual([]);
+});
+
+test('[K8] each form has its own name, and its replicas follow the switches of the epoch', () => {
+  const forms = [hotStuff, basicHotStuff, jolteon];
+  expect(forms.map(({ name, form }) => `${name} ${form?.title}`)).toEqual([
+    'hotstuff Chained',
+    'basichotstuff Basic',
+    'jolteon Jolteon',
+  ]);
+  const switches = ['reputation', 'aggregate-certificates'];
+  const context = {
+    self: r(0),
+    voters: roster(4),
+    timing: profiles.fast,
+    service: new Service(),
+    switches,
+  };
+  expect(jolteon.create(context).state.setting).toMatchObject({
+    rotation: { type: 'reputation' },
+    certificates: 'aggregate',
+  });
+});

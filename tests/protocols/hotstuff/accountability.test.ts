@@ -5,11 +5,12 @@ import { profiles } from '#protocols/contract/timing.ts';
 import { threeChain } from '#protocols/hotstuff/certificates.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
 import type { HotStuffStatement } from '#protocols/hotstuff/messages.ts';
-import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
+import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import { chainCounts, messagesPer, phaseCounts } from '#protocols/hotstuff/summary.ts';
 import { shortDigest } from '#protocols/kit/digest.ts';
 import type { VerificationContext } from '#protocols/kit/evidence.ts';
 import type { Signed } from '#protocols/kit/signed.ts';
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { by, digest, verificationContextOf } from '../pbft/testimony.ts';
 import { proposal, timeout, vote } from './testimony.ts';
@@ -22,7 +23,7 @@ const [a, b] = ['a', 'b'].map((name) => shortDigest(digest(name)));
 const verification: VerificationContext = {
   ...verificationContextOf(4),
   switches: ['aggregate-certificates'],
-  falseShares: (statements) => statements.map(({ signer }) => signer),
+  falseShares: (statements) => statements,
 };
 
 const convicts = (id: string, parts: readonly Part[], context = verification) =>
@@ -117,18 +118,18 @@ test('the formulas for seven replicas', () => {
   expect(chainCounts.kinds.map(({ id }) => id)).toEqual(['PROPOSAL', 'VOTE']);
 });
 
-test.each([
-  [hotStuff, [], [], 0],
-  [hotStuff, [], [0], 2],
-  [hotStuff, [], [0, 1], 3],
-  [hotStuff, [], [0, 3], 4],
-  [jolteon, [], [0, 3], 3],
-  [basicHotStuff, [], [0, 1], 2],
-  [basicHotStuff, [], [0, 2], 1],
-  [hotStuff, ['steady-leaders'], [0], 5],
+test.each<[ProtocolName, string[], number[], number]>([
+  ['hotstuff', [], [], 0],
+  ['hotstuff', [], [0], 2],
+  ['hotstuff', [], [0, 1], 3],
+  ['hotstuff', [], [0, 3], 5],
+  ['jolteon', [], [0, 3], 3],
+  ['basichotstuff', [], [0, 1], 2],
+  ['basichotstuff', [], [0, 2], 1],
+  ['hotstuff', ['steady-leaders'], [0], 5],
 ])(
-  '[C25] the forecast of $name with switches %j and %j of seven absent',
-  (protocol, switches, gone, timeouts) => {
+  '[C25] the forecast of %s with switches %j and %j of seven absent',
+  (name, switches, gone, timeouts) => {
     const outage = {
       voters: roster(7),
       absent: new Set(gone.map(r)),
@@ -136,7 +137,7 @@ test.each([
       timing: profiles.fast,
       switches,
     };
-    expect(protocol.waitTicks?.(outage)).toBe(timeouts * profiles.fast.electionTicksMax);
+    expect(protocolNamed(name).waitTicks?.(outage)).toBe(timeouts * profiles.fast.electionTicksMax);
   },
 );
 

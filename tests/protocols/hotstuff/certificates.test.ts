@@ -25,7 +25,7 @@ import {
   three,
   two,
 } from './situations.ts';
-import { blockOf, certificate, chain, digestOf, timeouts, vote } from './statements.ts';
+import { blockOf, certificate, chain, digestOf, proposalOf, timeouts, vote } from './statements.ts';
 import { phaseVote, votes } from './testimony.ts';
 
 const setting = settingOf(roster(4), {});
@@ -150,7 +150,7 @@ describe('with phases', () => {
     bench.receive({ type: 'DECIDE', certificate: certified('commit', one) });
     const checkpoint = { height: 1, digest: bench.state.checkpoints.get(1) ?? '' };
     const naming = { ...two, justify: certified('prepare', one), checkpoint };
-    bench.propose(naming);
+    bench.receive({ ...proposalOf(naming), decided: certified('commit', one) });
     bench.receive({ type: 'PRE-COMMIT', certificate: certified('prepare', naming) });
     expect(bench.state.stable?.certificate).toMatchObject({ phase: 'prepare', view: 2 });
   });

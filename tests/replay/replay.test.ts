@@ -29,7 +29,12 @@ async function played(...given: Parameters<typeof fileOf>): Promise<ReplayWords>
 
 describe.each(protocolNames)('a saved run of %s', (name) => {
   let lives: readonly Life[] = [];
-  beforeAll(() => void (lives = recorded(name)));
+  beforeAll(() => {
+    const hasInput = ({ text }: Life): boolean => changedRequest(text) !== null;
+    for (let seed = 1; seed <= 10 && !lives.some(hasInput); seed++) {
+      lives = recorded(name, { eventsMax: 1_500, seed });
+    }
+  });
 
   test('plays again: every effect is equal', async () => {
     const words = await played(name, lives);
@@ -135,7 +140,9 @@ function changedRequest(text: string): { readonly text: string; readonly step: n
     const [, value] =
       /"event":\{"type":"request".*?"op":"put".*?"value":("[^"]+")/.exec(event) ?? [];
     // The effects have the value itself, or an event that names the command.
-    const isUsed = value && [value, `=${value.slice(1)}`].some((one) => effects.includes(one));
+    const isNew =
+      value && !lines.slice(0, i).some((earlier) => earlier.includes(`"value":${value}`));
+    const isUsed = isNew && [value, `=${value.slice(1)}`].some((one) => effects.includes(one));
     if (!isUsed && !effects.includes('"inputTaken"')) continue;
     return { text: lines.with(i, changedLine(line)).join('\n'), step: i + 1 };
   }

@@ -121,8 +121,8 @@ describe('two liars of four', () => {
         ...['PRE-PREPARE', 'PREPARE', 'COMMIT', 'DECIDED'].map((name) => toTwo(0, name)),
         { type: 'cut', at: 1_012, from: [1], to: [0, 2, 3], bothWays: true },
         // In view 2 it is the primary.
-        { type: 'unfilter', at: 2_500 },
-        toTwo(2_500, 'DECIDED'),
+        { type: 'unfilter', at: 1_500 },
+        toTwo(1_500, 'DECIDED'),
       ],
       12_000,
       {},
@@ -207,7 +207,8 @@ describe('in seeds', () => {
     '[V2] %i liars of %i: no honest replica is convicted, and the liars behind a fork are named',
     (liars, nodes) => {
       let forks = 0;
-      for (let seed = 1; seed <= 30; seed++) {
+      // About one run in fifteen has a fork.
+      for (let seed = 1; seed <= 30 || (forks === 0 && seed <= 200); seed++) {
         const told = { seed, nodes, liars, mode: 'safety', eventsMax: 400 } as const;
         const { violation, forensics } = runSeed({ harness }, told);
         expect(violation, `seed ${seed}`).toBeNull();

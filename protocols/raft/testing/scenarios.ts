@@ -368,7 +368,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'With the bug',
         bug: 'old-round-confirms-a-read',
         stops: oldRoundStops(
-          'The refusal says “term 2, round 1”: the term is new, but the round is old.',
+          'The refusal says “term 2, round 1”: the term is new, but the round is old. The checker reports this at once.',
           'S1 takes “term 2, round 1” for the answer, and believes that it still leads. The client gets “tea”, although “soup” was committed before it asked.',
         ),
       },

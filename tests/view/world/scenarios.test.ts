@@ -19,10 +19,11 @@ const refusals = [/^S2 .*S5.*log/, /^S3 .*S5.*log/];
 const twoLeaders = 'leads 1: tea! | leads 2: tea! soup! | tea! soup! | tea! soup! | tea!';
 
 const staleLeader = 'leads 2: tea! | tea! soup | leads 3: tea! soup!';
-const readWaits: Claim[] = [
+/** @param also what is told from the refusal on */
+const readWaits = (...also: RegExp[]): Claim[] => [
   ['leads 1: tea! | tea | tea!'],
-  ['leads 2: tea! | tea! | tea!', /holds a message from S2 to S1/],
-  [staleLeader, /client reads x$(?!\n)/],
+  ['leads 2: tea! | tea! | tea!', /holds a message from S2 to S1/, ...also],
+  [staleLeader, /client reads x$(?!\n)/, ...also],
 ];
 
 const beforeTheChoice: Claim[] = [
@@ -73,8 +74,11 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
       /“get x by index”: = soup/,
     ],
   ],
-  'old-round With the bug': [...readWaits, [staleLeader, /“get x by index”: = tea/, /^Violation/]],
-  'old-round Repaired': [...readWaits, [staleLeader, never('“get x by index”')]],
+  'old-round With the bug': [
+    ...readWaits(/^Violation.*term 2, round 1/),
+    [staleLeader, /“get x by index”: = tea/, /^Violation/],
+  ],
+  'old-round Repaired': [...readWaits(), [staleLeader, never('“get x by index”')]],
   'lost-write': [
     ['leads 1: tea! pizza | tea! | tea! | tea! | tea! pizza'],
     ['leads 1: tea! pizza | leads 2: tea! soup! | tea! soup! | tea! soup! | tea! pizza'],

@@ -6,6 +6,7 @@ import { inOrder, type Mark } from '#lib/replay/order.ts';
 import { savedRun } from '#lib/view/played/saved-run.ts';
 import type { PlayedRun } from '#lib/view/played/stage.ts';
 import { replay, type Replayed } from '#lib/replay/replay.ts';
+import type { Life } from '../protocols/fixtures/lives.ts';
 import { fileOf, recorded } from './saved.ts';
 
 async function shown(
@@ -20,7 +21,12 @@ async function shown(
 describe.each(protocolNames)('a saved run of %s', (name) => {
   let saved: Awaited<ReturnType<typeof shown>>;
   beforeAll(async () => {
-    saved = await shown(name, recorded(name));
+    const receiptsIn = (lives: readonly Life[]) =>
+      lives.reduce((sum, { text }) => sum + text.split('"type":"receive"').length, 0);
+    let lives = recorded(name);
+    // In some runs, most events are requests of clients.
+    if (receiptsIn(lives) < 700) lives = recorded(name, { eventsMax: 5_000 });
+    saved = await shown(name, lives);
   }, 300_000);
 
   test('ends with the state that each replica had, and has a picture for each event', () => {

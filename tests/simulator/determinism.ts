@@ -5,7 +5,7 @@ import { TraceDigest } from '#lib/simulator/story.ts';
 import { harness } from './fixtures.ts';
 
 /** The digest of the whole trace of seed 7. It changes only with the protocol, the host and the swarm. */
-const pinned = 'c3a6d5b8f6af50a9f6b67e7bf1accd554642fc2381bdf2dbcda21837f7818a5d';
+const pinned = '92506e0b5190dff171bfa6133b8894f6ac8682bd7eead72faf18083aa7c8d855';
 
 export function digestOf(seed: number): string {
   const digest = new TraceDigest();

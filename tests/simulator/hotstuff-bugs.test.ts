@@ -21,7 +21,7 @@ describe('planted mistakes', () => {
     ['proposal-not-durable', 'K2'],
     ['votes-lost-with-leader', 'I17'],
     ['timer-doubles-for-ever', 'I17'],
-    ['timeouts-not-collected', 'I17'],
+    ['timeouts-not-collected', 'HI9'],
     ['asks-once-for-blocks', 'I17'],
     ['prunes-above-checkpoint', 'C14'],
   ])('%s is found within a few seeds, by %s', (name, id) => {

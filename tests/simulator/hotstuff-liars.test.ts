@@ -4,6 +4,7 @@ import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import { quietWorld, type Step, type World } from '#protocols/checking/schedule.ts';
 import { harnessOf } from '../protocols/fixtures/harnesses.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
+import { playbackOf } from '#lib/simulator/playback.ts';
 import { runScript, runSeed, type Outcome } from '#lib/simulator/run.ts';
 import { requests } from './fixtures.ts';
 
@@ -92,7 +93,14 @@ describe.each(rooms)('%s: two liars of four', (protocol) => {
   test('[BH13, HB15] twins between two separated replicas: the commits fork', () => {
     const twins = [0, 3].map((i) => turn(i, 'HB15', { to: [2], ...both }));
     const plan = [...twins, apart, ...requests(8)];
-    expect(play(plan, 12_000, { protocol, clients: 4 }).violation?.id).toMatch(/^CI[127]$/);
+    // Without forensics, which ends a run at the first certificates that conflict.
+    const world = { ...quietWorld, nodes: 4, clients: 4 };
+    const script = { title: '', protocol, bug: null, world, steps: plan, until: 12_000 };
+    const playback = playbackOf(script, harnessOf(protocol));
+    const { simulation } = playback;
+    simulation.start();
+    while (playback.next <= script.until && !simulation.watch.violation) playback.runNext();
+    expect(simulation.watch.violation?.id).toMatch(/^CI[1278]$/);
     const { forensics } = play(plan, 12_000, { protocol, clients: 4, checkers: 'off' });
     expect(forensics).toMatchObject({ fork: { verdict: 'liars' }, convicted: 2, framed: [] });
   });

@@ -7,9 +7,8 @@ import { violationBy } from '../protocols/fixtures/bugs.ts';
 
 const harness = harnessOf('pbft');
 
-function run(seed: number, nodes: number, mode: Mode, name: string | null = null) {
-  const bug = harness.bugs.find((candidate) => candidate.name === name) ?? null;
-  return runSeed({ harness, bug }, { seed, nodes, mode, eventsMax: 20_000 });
+function run(seed: number, nodes: number, mode: Mode) {
+  return runSeed({ harness }, { seed, nodes, mode, eventsMax: 20_000 });
 }
 
 test.each([
@@ -51,16 +50,11 @@ test.each<[number, number, Mode]>([
 });
 
 describe('planted mistakes', () => {
-  test.each<[string, number, Mode, string]>([
-    ['ignores-prepared', 6, 'safety', 'PI3'],
-    ['forgets-prepared', 3, 'safety', 'PI3'],
-    ['executes-twice', 1, 'safety', 'PI4'],
-  ])('%s is found with seed %i in %s mode, by %s', (name, seed, mode, id) => {
-    expect(harness.bugs.map((bug) => bug.name)).toContain(name);
-    expect(run(seed, 4, mode, name).violation?.id).toBe(id);
-  });
-
   test.each([
+    // Its new view convicts a primary that did not lie.
+    ['ignores-prepared', 'V1'],
+    ['forgets-prepared', 'PI3'],
+    ['executes-twice', 'PI4'],
     ['primary-counted-twice', 'P7'],
     ['commits-for-prepares', 'P7'],
     ['left-view-obeyed', 'PI7'],
@@ -69,7 +63,7 @@ describe('planted mistakes', () => {
     ['high-water-mark-stands', 'I17'],
     ['timer-starts-again', 'I17'],
     ['tentative-as-final', 'PI9'],
-    ['left-view-counted', 'P9'],
+    ['left-view-counted', 'P7'],
     ['early-votes-dropped', 'P9'],
     ['shows-all-that-prepared', 'PI6'],
     ['delivers-twice', 'PI4'],

@@ -129,11 +129,12 @@ describe('a planted bug is found', () => {
   const found: Readonly<Record<string, string>> = {
     'no-conf': 'CCS1',
     'coin-without-instance': 'CC10',
-    'aux-for-both': 'CCI6',
+    // Its two AUX messages convict a replica that did not lie.
+    'aux-for-both': 'V1',
     'bval-not-passed-on': 'CCI3',
     'bval-of-liars-passed-on': 'CCI2',
     'decides-without-coin': 'CCI1',
-    'believes-f': 'CCI1',
+    'believes-f': 'CCI2',
     'decided-counts-for-nothing': 'I17',
     'repeated-message-throws': 'K12',
     'votes-not-persisted': 'K2',

@@ -369,9 +369,11 @@ export function whoLied(
   atHand: Iterable<Signed<PbftStatement>>,
   verification: VerificationContext,
 ): Verdict<PbftStatement> {
-  const [earlier, later] = [...certificates].sort((a, b) => viewOf(a) - viewOf(b));
-  const [decided, other] = [earlier?.[0]?.body, later?.[0]?.body];
-  if (!earlier || !later || decided?.kind !== 'COMMIT' || other?.kind !== 'COMMIT') {
+  const [one, another] = certificates;
+  const [earlier, later] = viewOf(one) <= viewOf(another) ? [one, another] : [another, one];
+  const decided = earlier[0]?.body;
+  const other = later[0]?.body;
+  if (decided?.kind !== 'COMMIT' || other?.kind !== 'COMMIT') {
     return cannotTell(new FoundEvidence(verification), 'these are no commit certificates');
   }
   if (decided.n !== other.n || decided.digest === other.digest) {

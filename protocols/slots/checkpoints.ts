@@ -48,7 +48,8 @@ export function onCheckpoint(core: Core, checkpoint: Signed<Checkpoint>): void {
   const { n } = checkpoint.body;
   if (!state.setting.voters.includes(signer)) return;
   noteReached(state, signer, n);
-  if (keep(state, checkpoint)) tryProveCheckpoint(core, n);
+  keep(state, checkpoint);
+  tryProveCheckpoint(core, n);
 }
 
 /** A replica that claims a later checkpoint than it has only loses help from others. */
@@ -58,19 +59,18 @@ export function noteReached(state: SlotState, id: ReplicaId, n: number): void {
 }
 
 /** K11: keeps for each signer all checkpoints that are near (the first for each number), and the highest one beyond. */
-export function keep(state: SlotState, checkpoint: Signed<Checkpoint>): boolean {
+export function keep(state: SlotState, checkpoint: Signed<Checkpoint>): void {
   const { checkpoints, stable, setting } = state;
   const { n } = checkpoint.body;
   let held = checkpoints.get(checkpoint.signer);
   if (!held) checkpoints.set(checkpoint.signer, (held = new Map()));
-  if (n <= stable.n || n % setting.checkpointEvery !== 0 || held.has(n)) return false;
+  if (n <= stable.n || n % setting.checkpointEvery !== 0 || held.has(n)) return;
   if (!isNear(n, state)) {
     const beyond = [...held.keys()].filter((other) => !isNear(other, state));
-    if (beyond.some((other) => other > n)) return false;
+    if (beyond.some((other) => other > n)) return;
     for (const other of beyond) held.delete(other);
   }
   held.set(n, checkpoint);
-  return true;
 }
 
 /** Checks whether a quorum signed the same checkpoint for slot `n`. */
@@ -143,10 +143,10 @@ export function awaitsCheckpoint(state: SlotState): boolean {
 }
 
 /** P12: f + 1 others, so at least one honest one, have executed slots beyond this replica's window. */
-function hasFallenBehind({ checkpoints, stable, setting, executed }: SlotState): boolean {
+function hasFallenBehind({ checkpoints, stable, setting }: SlotState): boolean {
   let beyond = 0;
   for (const held of checkpoints.values()) {
-    if ([...held.keys()].some((n) => n > executed && n > stable.n + setting.window)) beyond++;
+    if ([...held.keys()].some((n) => n > stable.n + setting.window)) beyond++;
   }
   return beyond >= weakQuorumOf(setting);
 }
@@ -172,14 +172,12 @@ export function relevanceOfCheckpoint(
 // the others go on meanwhile. So a state and the decisions after it are kept until twice the size of a state has been
 // decided since. A replica that fetches faster than people write can then catch up.
 
-/** How many stretches are kept. The state of the last one stays available until the next stretch is full too. */
-const stretchesMax = 2;
+// There are at most two such stretches: the state of the first stays available until the second is full too.
 
 /** Keeps the decisions up to `proof`, just before it becomes the stable checkpoint and its slots are deleted. */
 function keepPast(core: Core, proof: CheckpointProof, snapshot: Snapshot): void {
   const { state, ordering } = core;
-  const last = state.past.at(-1);
-  if (!last) return;
+  const [first, last = first] = state.past;
   for (let n = state.stable.n + 1; n <= proof.n; n++) {
     const decided = ordering.decided(n);
     if (!decided) continue;
@@ -189,13 +187,13 @@ function keepPast(core: Core, proof: CheckpointProof, snapshot: Snapshot): void 
   last.stable.set(proof.n, proof);
   const bytesMax = Math.max(listBytesMax, bytesOfText(snapshot.pieces));
   if (last.bytes < bytesMax) return;
-  state.past = [...state.past, stretchFrom(proof, snapshot)].slice(-stretchesMax);
+  state.past = [last, stretchFrom(proof, snapshot)];
 }
 
 /** Deletes old states and decisions once every other replica has reached the stable checkpoint. */
 function forgetPast(state: SlotState): void {
   const { self, setting, past, reached, stable, stableSnapshot } = state;
-  if (past[0]?.start === stable) return;
+  if (past[0].start === stable) return;
   const isBehind = (id: ReplicaId): boolean => id !== self && (reached.get(id) ?? 0) < stable.n;
   if (!setting.voters.some(isBehind)) state.past = [stretchFrom(stable, stableSnapshot)];
 }

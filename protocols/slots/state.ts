@@ -91,8 +91,8 @@ export interface SlotState<D = unknown> {
   stable: CheckpointProof;
   /** The state there; `null` before the first. */
   stableSnapshot: Snapshot | null;
-  /** Old states and the decisions after them, for replicas that are behind. Oldest first, never empty. */
-  past: readonly Stretch<D>[];
+  /** Old states and the decisions after them, for replicas that are behind. Oldest first. */
+  past: readonly [Stretch<D>] | readonly [Stretch<D>, Stretch<D>];
   /** For each other replica the last checkpoint that it claims to have. */
   readonly reached: Map<ReplicaId, number>;
   /** Own checkpoints above `stable`. */

@@ -80,13 +80,11 @@ export function differs<K, V>(known: Map<K, V>, key: K, value: V): boolean {
 
 function excessOf({
   setting,
-  past,
   checkpoints,
   requests,
   snapshots,
 }: Readonly<SlotState>): string | null {
   const { voters, checkpointEvery } = setting;
-  if (past.length > 2) return `${past.length} stretches of the past`;
   if (checkpoints.size > voters.length) return `${checkpoints.size} signers of checkpoints`;
   if (requests.size > limits.requestsWaitingMax) return `${requests.size} requests`;
   if (snapshots.size > setting.window / checkpointEvery) return `${snapshots.size} snapshots`;

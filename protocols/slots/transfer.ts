@@ -179,18 +179,16 @@ export function onFetchDecided(
   { stable, executed }: Omit<FetchDecided, 'type'>,
 ): void {
   const { state, ordering } = core;
-  const { past } = state;
-  const keptFrom = past[0]?.start.n ?? 0;
-  if (executed < keptFrom) return offerState(core, from);
+  const [older, newer = older] = state.past;
+  if (executed < older.start.n) return offerState(core, from);
   const last = Math.min(stable + limits.slotsPerAnswerMax, state.executed);
   for (let n = stable + 1; n <= last; n++) {
-    const decided =
-      ordering.decided(n) ?? past.find((stretch) => stretch.decided.has(n))?.decided.get(n);
+    const decided = ordering.decided(n) ?? older.decided.get(n) ?? newer.decided.get(n);
     if (n > executed && decided && mayAnswer(core, from, `decided ${n}`)) {
       // A decision is the protocol's own message, or a list of them. The layer does not know them.
       sendAnswer(core, from, ...([decided].flat() as SlotMessage[]));
     }
-    const proof = past.find((stretch) => stretch.stable.has(n))?.stable.get(n);
+    const proof = older.stable.get(n) ?? newer.stable.get(n);
     if (proof && mayAnswer(core, from, `stable ${n}`)) {
       sendAnswer<SlotMessage>(core, from, { type: 'STABLE', checkpoints: proof.checkpoints });
     }
@@ -198,8 +196,8 @@ export function onFetchDecided(
 }
 
 function offerState(core: Core, to: ReplicaId): void {
-  const last = core.state.past.at(-1);
-  if (!last?.snapshot || !mayAnswer(core, to, `state ${last.start.n}`)) return;
+  const [first, last = first] = core.state.past;
+  if (!last.snapshot || !mayAnswer(core, to, `state ${last.start.n}`)) return;
   const { checkpoints } = last.start;
   const pieces = last.snapshot.pieceDigests;
   sendAnswer<SlotMessage>(core, to, { type: 'STATE', checkpoints, pieces });

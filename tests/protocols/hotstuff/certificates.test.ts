@@ -59,6 +59,11 @@ test.each<[number, Phase, boolean]>([
   },
 );
 
+test('[C4] another certificate of the same view does not replace the highest', () => {
+  const bench = lacking(one);
+  expect(lacking({ ...one, batch: batch(1) }, bench).state.highQC.block).toBe(digestOf(one));
+});
+
 test('[C3] voting is open only in the current view', () => {
   const { state } = lacking(two);
   expect([2, 3, 4].map((view) => rules.isVotingOpen(view, state))).toEqual([false, true, false]);

@@ -90,7 +90,13 @@ test.each<[string, Partial<ViewChange>]>([
 
 test('a watch finds a contradiction after other statements of the same kind', () => {
   const watch = accountability.createWatch(verification);
-  const honest = [checkpoint(8, 'a'), checkpoint(16, 'a'), viewChange(1), viewChange(2)];
+  const honest = [
+    checkpoint(8, 'a'),
+    checkpoint(16, 'a'),
+    viewChange(1),
+    viewChange(2),
+    checkpoint(1, 'a'),
+  ];
   const lies = [checkpoint(8, 'b'), viewChange(1, { prepared: [seen] })];
   expect(
     [...honest, ...lies].flatMap((body) => watch.see(by(3, body))).map(({ kind }) => kind),

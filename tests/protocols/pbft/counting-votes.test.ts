@@ -2,7 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { profiles } from '#protocols/contract/timing.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
-import { newViewPrePrepares } from '#protocols/pbft/rules.ts';
+import * as rules from '#protocols/pbft/rules.ts';
+import { type PbftState, type Slot, slotAt } from '#protocols/pbft/state.ts';
 import { counts, messagesPer } from '#protocols/pbft/summary.ts';
 import { digestOf } from '#protocols/slots/messages.ts';
 import { notes, replies, sends } from '../fixtures/effects-in-words.ts';
@@ -73,11 +74,60 @@ test('[P5] an early pre-prepare is dropped without a note once its slot is below
   expect([notes(effects), bench.state.early.size]).toEqual([['checkpointStable n=2'], 0]);
 });
 
+test.each([
+  ['view', prepare(r(3), 4, 1, batch(1))],
+  ['slot', prepare(r(3), 0, 2, batch(1))],
+  ['digest', prepare(r(3), 0, 1, batch(2))],
+])('[P16] a PREPARE of another %s completes no certificate', (_what, other) => {
+  const { prePrepare, prepares } = certificate(0, 1, batch(1));
+  const mixed = { prePrepare, prepares: prepares.with(1, other) };
+  expect(rules.isPreparedCertificate(mixed, 9, { voters: roster(4) })).toBe(false);
+});
+
+test('[P9] [P10] the rules need more than votes: a prepared slot, a decision, and all slots below executed', () => {
+  const bench = new Bench({ switches: ['tentative-execution'] });
+  for (const n of [2, 3]) bench.prePrepare(0, n, batch(n));
+  bench.prepare([2], 0, 2, batch(2));
+  bench.commit([0, 2, 3], 0, 3, batch(3));
+  bench.commit([0], 0, 1, batch(1));
+  bench.decide(4, batch(4));
+  const state = bench.state as PbftState;
+  const [empty, prepared, accepted, decided] = [1, 2, 3, 4].map((n) => slotAt(state, n)) as [
+    Slot,
+    Slot,
+    Slot,
+    Slot,
+  ];
+  expect([rules.matchingPrepares(empty, state), rules.matchingCommits(empty, state)]).toEqual([
+    [],
+    [],
+  ]);
+  expect([empty, accepted, decided].map((slot) => rules.isCommittedLocal(slot, state))).toEqual([
+    false,
+    false,
+    true,
+  ]);
+  expect([empty, decided].map((slot) => rules.mayExecute(slot, state))).toEqual([false, false]);
+  const upTo = (executed: number) => ({ ...state, executed });
+  expect([0, 1].map((n) => rules.mayExecuteTentatively(prepared, [], upTo(n)))).toEqual([
+    false,
+    true,
+  ]);
+  expect(rules.mayExecuteTentatively(decided, [], upTo(3))).toBe(false);
+});
+
+test('[P20] its own view change is none of the f + 1', () => {
+  const V = [1, 2].map((i) => viewChange(r(i), 3));
+  expect(rules.viewToJoin(V, new Bench().state)).toBeNull();
+});
+
 test('[P17] the highest checkpoint of the view changes counts, in any order', () => {
   const V = [32, 16].map((stable, i) =>
     viewChange(r(i), 1, { stable, checkpoints: proofOf(stable) }),
   );
-  expect([V, V.toReversed()].map((all) => newViewPrePrepares(all).minStable?.n)).toEqual([32, 32]);
+  expect([V, V.toReversed()].map((all) => rules.newViewPrePrepares(all).minStable?.n)).toEqual([
+    32, 32,
+  ]);
 });
 
 test('[P22] a primary that crashed before its NEW-VIEW came back makes no second one', () => {

@@ -240,6 +240,8 @@ describe('a replica that helps', () => {
     const question = { type: 'FETCH', n: 8, pieces: [0] } as const;
     expect([1, 2].flatMap(() => messagesIn(layer.receive(3, question)))).toEqual([offerOf(giver)]);
     expect(new Layer().receive(3, question)).toEqual([]);
+    layer.goOn(12, limits.chunkCharactersMax).signed([3], 12);
+    expect(messagesIn(layer.receive(3, question))).toEqual([offerOf(later)]);
   });
 
   test.each([9, 1])('[K9] gives replica %i nothing: it is no other voter', (from) => {

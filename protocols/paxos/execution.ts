@@ -7,7 +7,7 @@ import { stepDown } from './leader.ts';
 import { requestsBytes, type Vote } from './messages.ts';
 import { disarm, officeOf, tell, timers, type Paxos, type PaxosState } from './state.ts';
 import { textOf } from './summary.ts';
-import { askForHelp, endWanting } from './waiting.ts';
+import { askForHelp, endWanting, withdraw } from './waiting.ts';
 
 /** These votes are chosen. */
 export function learn(paxos: Paxos, chosen: readonly Vote[]): void {
@@ -84,6 +84,7 @@ export function execute(paxos: Paxos, { slot, value }: Vote, mode: 'answer' | 's
     // Its client may have asked this replica too, after the taker.
     const isAwaited = state.unanswered.size > 0 && state.unanswered.delete(requestKey(request));
     if (mode === 'silent' && !isAwaited) continue;
+    if (mode === 'silent') withdraw(state, request);
     const reply = {
       type: 'done',
       seq: request.seq,

@@ -16,6 +16,9 @@ import type { Paxos, PaxosState } from './state.ts';
 export const hasWaiting = ({ queues, wanted, self }: PaxosState): boolean =>
   queues.size > 0 || wanted.has(self);
 
+const queueKey = (taker: number, { client }: ClientRequest): string =>
+  `${taker} ${ownerOf(client)}`;
+
 const queuesOf = ({ queues }: PaxosState, taker: number) =>
   [...queues].filter(([, queue]) => queue.taker === taker);
 
@@ -24,7 +27,7 @@ export function enqueue(state: PaxosState, { taker, requests }: Value): ClientRe
   let count = queuesOf(state, taker).reduce((sum, [, queue]) => sum + queue.requests.length, 0);
   const refused: ClientRequest[] = [];
   for (const request of requests) {
-    const key = `${taker} ${ownerOf(request.client)}`;
+    const key = queueKey(taker, request);
     const queue = state.queues.get(key) ?? { taker, requests: [] };
     if (count >= limits.requestsWaitingMax || queue.requests.length >= limits.requestsQueuedMax) {
       refused.push(request);
@@ -43,6 +46,18 @@ export function withoutWaiting(state: PaxosState, { taker, requests }: Value): V
     held.flatMap((one) => (one?.taker === taker ? one.requests.map(requestKey) : [])),
   );
   return { taker, requests: requests.filter((request) => !known.has(requestKey(request))) };
+}
+
+/** SP11: `request` has executed through another replica. A second slot for it would only delay the others. */
+export function withdraw({ queues, voters, self }: PaxosState, request: ClientRequest): void {
+  const key = queueKey(voters.indexOf(self), request);
+  const requests = queues.get(key)?.requests ?? [];
+  const place = requests.findIndex(
+    (one) => one.seq === request.seq && one.client === request.client,
+  );
+  if (place < 0) return;
+  requests.splice(place, 1);
+  if (requests.length === 0) queues.delete(key);
 }
 
 /** Takes the next value out of all that waits at this replica. Something must wait. */

@@ -173,6 +173,16 @@ describe('[SP11] turns and shares', () => {
     ]);
   });
 
+  test('a request that another replica has brought into a slot gets no second one', () => {
+    const seat = new Seat(paxos);
+    const [first, second] = [words(1, 5), words(2, 6)];
+    seat.write(first);
+    seat.write(second);
+    seat.hear(0, decided(vote(1, 3, { taker: 0, requests: second.requests.slice(0, 1) })));
+    const proposed = winAll(seat).flatMap(({ requests }) => requests);
+    expect(proposed).toEqual([...first.requests, ...second.requests.slice(1)]);
+  });
+
   test('floods of two members take turns, and keep their order', () => {
     const seat = new Seat(paxos);
     seat.write({ requests: [...longRequests(20, 5), ...longRequests(20, 6)] });

@@ -219,7 +219,12 @@ test('[G9] a cloned tab is a twin: declared as Byzantine, and convicted when bot
       .poll(async () => (await forensicsOf(page)).budget.declared, { timeout: patienceMs })
       .toMatchObject([{ name: 'Ana', what: expect.stringContaining('runs twice with one key') }]);
   }
-  for (const n of [1, 2, 3]) await write(at(rest, 1).page, `n${n}`, 'despite the twins');
-  await waitCommitted(rest, 'n3', 'despite the twins');
+  // A single command gets the same slot from both twins. Two at once get their slots in different orders.
+  for (const n of [1, 2, 3]) {
+    await Promise.all(
+      rest.map(({ page, name }) => write(page, `${name}${n}`, 'despite the twins')),
+    );
+  }
+  await waitCommitted(rest, `${at(rest, 0).name}3`, 'despite the twins');
   await expectConvicted(rest, ['Ana']);
 });

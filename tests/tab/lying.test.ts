@@ -4,6 +4,7 @@ import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import { clientId, type MemberId } from '#protocols/contract/ids.ts';
 import type { Effect } from '#protocols/contract/replica.ts';
 import { profiles } from '#protocols/contract/timing.ts';
+import { RequestPool } from '#protocols/kit/request-pool.ts';
 import { makeLiar } from '#lib/tab/replica/lying.ts';
 import { wordsOf } from '#lib/tab/message-words.ts';
 import { Turnable, type AnyReplica } from '#lib/tab/replica/turnable.ts';
@@ -14,7 +15,7 @@ import { roster } from '../protocols/fixtures/ids.ts';
 const voters = roster(4);
 const [self = voters[0], ...others] = voters;
 const proposal = { type: 'PRE-PREPARE', statement: prePrepare(0, 1, batch(1)), batch: batch(1) };
-const state = { view: 0, requests: new Map() } as unknown as AnyReplica['state'];
+const state = { view: 0, requests: new RequestPool() } as unknown as AnyReplica['state'];
 const honest: AnyReplica = {
   state,
   step: () => [{ type: 'send', to: others, message: proposal }],

@@ -1,0 +1,61 @@
+/** Blocks, certificates and statements that differ in one field are not taken for each other. */
+import { expect, test } from 'vitest';
+import { threeChain } from '#protocols/hotstuff/certificates.ts';
+import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
+import type { Block, HotStuffStatement } from '#protocols/hotstuff/messages.ts';
+import { hotStuff } from '#protocols/hotstuff/protocol.ts';
+import { r } from '../fixtures/ids.ts';
+import { by, verificationContextOf } from '../pbft/testimony.ts';
+import { Bench, votesOf } from './bench.ts';
+import { basic, certified, one } from './situations.ts';
+import { blockOf, digestOf, vote } from './statements.ts';
+import * as said from './testimony.ts';
+
+test('[C15] the digest of a block covers the height and the digest of its checkpoint', () => {
+  const [a, b] = ['a'.repeat(64), 'b'.repeat(64)];
+  const checkpoints: Block['checkpoint'][] = [
+    { height: 4, digest: a },
+    { height: 8, digest: a },
+    { height: 8, digest: b },
+    null,
+  ];
+  const digests = () => checkpoints.map((checkpoint) => digestOf(blockOf(9, one, { checkpoint })));
+  expect(new Set(digests()).size).toBe(checkpoints.length);
+  expect(digests()).toEqual(digests());
+});
+
+test.each<[string, HotStuffStatement, HotStuffStatement, HotStuffStatement]>([
+  ['a vote of another view', said.vote(4, 'c'), said.vote(5, 'a'), said.vote(5, 'b')],
+  ['a proposal of that view', said.proposal(5, 'a'), said.vote(5, 'a'), said.vote(5, 'b')],
+  [
+    'a vote of another phase',
+    said.phaseVote('prepare', 5, 'a'),
+    said.phaseVote('pre-commit', 5, 'a'),
+    said.phaseVote('pre-commit', 5, 'b'),
+  ],
+])('[E2] %s does not hide two votes that come after it', (_what, ...bodies) => {
+  const watch = accountabilityOf(threeChain).createWatch(verificationContextOf(4));
+  const found = bodies.flatMap((body) => watch.see(by(1, body)));
+  expect(found.map(({ kind }) => kind)).toContain('E2');
+});
+
+test('[HI4] the prepare certificate of an earlier view does not let a replica lock on the same block', () => {
+  const commitsAfter = (preparedIn: number) => {
+    const bench = basic();
+    bench.propose(one);
+    bench.state.view = 2;
+    bench.state.highQC = { ...certified('prepare', one), view: preparedIn };
+    const votes = [0, 1, 2].map((i) => vote(i, one, { phase: 'pre-commit', view: 2 }));
+    const certificate = { ...certified('pre-commit', one), view: 2, votes };
+    return votesOf(bench.receive({ type: 'COMMIT', certificate }, r(2))).length;
+  };
+  expect([commitsAfter(2), commitsAfter(1)]).toEqual([1, 0]);
+});
+
+test('[K11] the votes of a replica that gave a false share are not verified any more', () => {
+  const bench = new Bench({ self: r(2), options: { certificates: 'aggregate' } });
+  const message = { type: 'VOTE', statement: { ...vote(1, one), share: 'a'.repeat(96) } } as const;
+  expect(hotStuff.relevanceOf?.(bench.state, message)).not.toBe('settled');
+  bench.state.falseSharers.add(r(1));
+  expect(hotStuff.relevanceOf?.(bench.state, message)).toBe('settled');
+});

@@ -5,10 +5,11 @@ import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
 import type { Block, HotStuffStatement } from '#protocols/hotstuff/messages.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import { r } from '../fixtures/ids.ts';
+import { batch } from '../pbft/statements.ts';
 import { by, verificationContextOf } from '../pbft/testimony.ts';
 import { Bench, votesOf } from './bench.ts';
 import { basic, certified, one } from './situations.ts';
-import { blockOf, digestOf, vote } from './statements.ts';
+import { blockOf, certificate, digestOf, vote } from './statements.ts';
 import * as said from './testimony.ts';
 
 test('[C15] the digest of a block covers the height and the digest of its checkpoint', () => {
@@ -22,6 +23,22 @@ test('[C15] the digest of a block covers the height and the digest of its checkp
   const digests = () => checkpoints.map((checkpoint) => digestOf(blockOf(9, one, { checkpoint })));
   expect(new Set(digests()).size).toBe(checkpoints.length);
   expect(digests()).toEqual(digests());
+});
+
+test('[C1] the digest of a block covers each of its fields', () => {
+  const block = blockOf(2, one);
+  const changes: Partial<Block>[] = [
+    {},
+    { view: 3 },
+    { height: 3 },
+    ...[0, 1, 3, 99].map((place) => ({ proposer: r(place) })),
+    { justify: { ...block.justify, view: 0 } },
+    { justify: { ...block.justify, block: 'e'.repeat(64) } },
+    { justify: certificate(one, [1, 2, 3]) },
+    { batch: batch(1) },
+  ];
+  const digests = changes.map((change) => digestOf({ ...block, ...change }));
+  expect(new Set(digests).size).toBe(changes.length);
 });
 
 test.each<[string, HotStuffStatement, HotStuffStatement, HotStuffStatement]>([
@@ -43,11 +60,11 @@ test('[HI4] the prepare certificate of an earlier view does not let a replica lo
   const commitsAfter = (preparedIn: number) => {
     const bench = basic();
     bench.propose(one);
-    bench.state.view = 2;
-    bench.state.highQC = { ...certified('prepare', one), view: preparedIn };
+    const highQC = { ...certified('prepare', one), view: preparedIn };
+    Object.assign(bench.state, { view: 2, highQC });
     const votes = [0, 1, 2].map((i) => vote(i, one, { phase: 'pre-commit', view: 2 }));
-    const certificate = { ...certified('pre-commit', one), view: 2, votes };
-    return votesOf(bench.receive({ type: 'COMMIT', certificate }, r(2))).length;
+    const shown = { ...certified('pre-commit', one), view: 2, votes };
+    return votesOf(bench.receive({ type: 'COMMIT', certificate: shown }, r(2))).length;
   };
   expect([commitsAfter(2), commitsAfter(1)]).toEqual([1, 0]);
 });

@@ -2,11 +2,25 @@
 import { expect, test } from 'vitest';
 import * as basicRules from '#protocols/hotstuff/basic.ts';
 import { executedAbove } from '#protocols/hotstuff/execution.ts';
+import { basicHotStuff } from '#protocols/hotstuff/protocol.ts';
 import * as rules from '#protocols/hotstuff/rules.ts';
 import { r } from '../fixtures/ids.ts';
-import { Bench, notesOf, sentOf } from './bench.ts';
-import { five, four, grow, having, one, stopped, three, two } from './situations.ts';
-import { timeout, timeoutMessage } from './statements.ts';
+import { batch } from '../pbft/statements.ts';
+import { Bench, notesOf, sentOf, votesOf } from './bench.ts';
+import {
+  basic,
+  certified,
+  five,
+  four,
+  grow,
+  having,
+  one,
+  stopped,
+  sync,
+  three,
+  two,
+} from './situations.ts';
+import { blockOf, certificate, timeout, timeoutMessage, timeouts, vote } from './statements.ts';
 
 test('[HI5] each phase is later than exactly those before it', () => {
   const phases = ['generic', 'prepare', 'pre-commit', 'commit'] as const;
@@ -40,4 +54,38 @@ test('[K11] a replica reports only its newest 1,024 executed blocks', () => {
   grow(bench, 1_030);
   const told = executedAbove(bench.state, 0);
   expect([told.length, told.at(-1)?.n]).toEqual([1_024, 1_027]);
+});
+
+test('[HI4] only a prepare certificate becomes the highest one', () => {
+  const bench = basic();
+  bench.receive(sync({ decided: certified('commit', one) }));
+  expect([bench.state.decided?.view, bench.state.highQC.view]).toEqual([1, 0]);
+});
+
+test('[K11] with phases, a vote of a view that is over is not verified', () => {
+  const bench = basic({ self: r(1) });
+  const message = { type: 'VOTE', statement: vote(0, one, { phase: 'prepare' }) } as const;
+  expect(basicHotStuff.relevanceOf?.(bench.state, message)).not.toBe('settled');
+  Object.assign(bench.state, { view: 2 });
+  expect(basicHotStuff.relevanceOf?.(bench.state, message)).toBe('settled');
+});
+
+test('[K11] a replica shows the proposal that it heard once, however many rival certificates come', () => {
+  const bench = having(one);
+  const rival = sync({ highQC: certificate(blockOf(1, null, { batch: batch(1) })) });
+  const told = [1, 2, 3].map(() => sentOf(bench.receive(rival), 'HEARD').length);
+  expect(told).toEqual([1, 0, 0]);
+});
+
+test.each([
+  ['repeats its vote of the view before', 2, [1]],
+  ['does not repeat an older vote', 4, []],
+])('[CS19] after a restart, a replica %s', (_what, view, repeated) => {
+  const before = having(one);
+  before.receive(sync({ highTC: timeouts(view - 1) }));
+  before.request(1);
+  before.timeout('view');
+  const again = new Bench({ disk: before.disk });
+  expect(again.state.view).toBe(view);
+  expect(votesOf(again.born).map(([voted]) => voted)).toEqual(repeated);
 });

@@ -57,10 +57,10 @@ export function editSend<M, N>(
 
 const garbage = new WeakSet<object>();
 
-/** Sends something that is not a message, so other lies must leave it alone. */
-export function sendGarbage<M, N>(to: readonly ReplicaId[], value: object): Effect<M, N>[] {
+/** Marks something that may not be a message, so that other lies leave it alone. */
+export function asGarbage(value: object): object {
   garbage.add(value);
-  return send(to, value as M);
+  return value;
 }
 
 function isGarbage(message: unknown): boolean {

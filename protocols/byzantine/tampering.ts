@@ -8,7 +8,7 @@ import type { ReplicaId } from '../contract/ids.ts';
 import { isAggregate } from '../kit/aggregate.ts';
 import { isSame } from '../kit/same.ts';
 import { isSigned, isSignedRequest, notYetSigned } from '../kit/signed.ts';
-import { editSends, send, victimsOf } from './edits.ts';
+import { asGarbage, editSends, send, victimsOf } from './edits.ts';
 import { isSend } from './liar.ts';
 
 /** How many earlier values of each field a liar keeps. */
@@ -133,7 +133,10 @@ class Forger {
     const choice = choices[made % choices.length];
     if (!choice) return message;
     const { part, others } = choice;
-    return part.with(others[Math.floor(made / choices.length) % others.length]);
+    // Its type may no longer fit its content, so a further lie must not read it.
+    return asGarbage(
+      part.with(others[Math.floor(made / choices.length) % others.length]) as object,
+    );
   }
 
   #othersFor({ name, value }: Part): unknown[] {

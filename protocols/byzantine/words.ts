@@ -2,7 +2,7 @@
  * Lies in the content of messages: small changes, absurd, malformed or forged ones (G5, G6, G14, G16, and the mutator).
  */
 import type { BehaviourKind } from '../checking/behaviour.ts';
-import { editSends, send, sendGarbage, victimsOf } from './edits.ts';
+import { asGarbage, editSends, send, victimsOf } from './edits.ts';
 import type { Mutator } from './mutator.ts';
 
 type Kind = BehaviourKind<unknown, unknown, unknown>;
@@ -55,7 +55,7 @@ function malformed(): Kind {
           name,
           typeof value === 'number' || typeof value === 'object' ? bad : value,
         ]);
-        return sendGarbage(to, Object.fromEntries(broken));
+        return send(to, asGarbage(Object.fromEntries(broken)));
       });
     },
   };

@@ -22,3 +22,21 @@ test.each(protocolNames)('[K12] %s: each lie can end after a restart', (protocol
     expect(runScript({ harness }, script).violation, what).toBeNull();
   }
 });
+
+test('[G19] a message whose type was exchanged passes through all other lies', () => {
+  const harness = harnessOf('pbft');
+  const turn = (what: string): Action => {
+    return { type: 'turn', machine: 1, behaviour: { what, to: null, with: [], when: null } };
+  };
+  const command = { op: 'put', key: 'k', value: 'v' } as const;
+  const writes = Array.from({ length: 30 }, (_, i) =>
+    stepsAt(10 + 20 * i, { type: 'request', client: 0, command }),
+  );
+  for (const { id } of harness.behaviours) {
+    const cut: Action = { type: 'cut', from: [0], to: [1, 2, 3], bothWays: true };
+    const steps = [...stepsAt(0, turn('G19'), turn(id)), ...writes.flat(), ...stepsAt(600, cut)];
+    const world = { ...quietWorld, nodes: 4 };
+    const script = { title: id, protocol: 'pbft', bug: null, world, steps, until: 1_500 };
+    expect(runScript({ harness }, script).violation, id).toBeNull();
+  }
+});

@@ -73,7 +73,10 @@ export class Simulation {
     const timing = (this.timing = timingOf(world.pace ?? 'fast'));
     const { protocol } = harness;
     const { queue, counts } = this;
-    this.#wire = new WireCheck(protocol, (text) => this.watch.found([{ id: 'wire', text }]));
+    this.#wire = new WireCheck(protocol, (text) => {
+      // More than f liars can drive an honest replica's numbers beyond the limits of a message.
+      if (this.isChecked) this.watch.found([{ id: 'wire', text }]);
+    });
     const replicas = Array.from(
       { length: nodes },
       (_, i) => past?.lives[i]?.id ?? replicaNumbered(i),

@@ -76,3 +76,12 @@ test('[K11] the votes of a replica that gave a false share are not verified any 
   bench.state.falseSharers.add(r(1));
   expect(hotStuff.relevanceOf?.(bench.state, message)).toBe('settled');
 });
+
+test('[V1] votes of one view in two phases convict nobody, also for two blocks', () => {
+  const doubleVote = accountabilityOf(threeChain).kinds.find(({ id }) => id === 'E2');
+  const parts = [
+    by(1, said.phaseVote('prepare', 5, 'a')),
+    by(1, said.phaseVote('pre-commit', 5, 'b')),
+  ];
+  expect(doubleVote?.convicts(parts, verificationContextOf(4))).toBeNull();
+});

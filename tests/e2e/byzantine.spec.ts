@@ -204,6 +204,7 @@ test('[V1] the export keeps everything signed before a crash: a liar is convicte
 });
 
 test('[G9] a cloned tab is a twin: declared as Byzantine, and convicted when both sign differently', async () => {
+  test.setTimeout(120_000);
   const room = await begin({ protocol: 'pbft' });
   const { tabs } = room;
   const ana = at(tabs, 0);

@@ -6,7 +6,7 @@ import { basicHotStuff } from '#protocols/hotstuff/protocol.ts';
 import * as rules from '#protocols/hotstuff/rules.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
-import { Bench, notesOf, sentOf, votesOf } from './bench.ts';
+import { Bench, notesOf, reasonsOf, sentOf, votesOf } from './bench.ts';
 import {
   basic,
   certified,
@@ -20,7 +20,15 @@ import {
   three,
   two,
 } from './situations.ts';
-import { blockOf, certificate, timeout, timeoutMessage, timeouts, vote } from './statements.ts';
+import {
+  blockOf,
+  certificate,
+  proposalOf,
+  timeout,
+  timeoutMessage,
+  timeouts,
+  vote,
+} from './statements.ts';
 
 test('[HI5] each phase is later than exactly those before it', () => {
   const phases = ['generic', 'prepare', 'pre-commit', 'commit'] as const;
@@ -89,3 +97,16 @@ test.each([
   expect(again.state.view).toBe(view);
   expect(votesOf(again.born).map(([voted]) => voted)).toEqual(repeated);
 });
+
+test.each([
+  ['a quorum', [0, 1, 2], []],
+  ['one replica', [0], ['no-certificate']],
+])(
+  '[C8] with phases, a proposal shows a decision of the view before by %s',
+  (_who, by, reasons) => {
+    const bench = basic();
+    const block = blockOf(2, one, { justify: certified('prepare', one) });
+    const proposal = { ...proposalOf(block), decided: certified('commit', one, by) };
+    expect(reasonsOf(bench.receive(proposal, block.proposer))).toEqual(reasons);
+  },
+);

@@ -138,7 +138,10 @@ function formOf(
   const protocol: PaxosProtocol = {
     promise: 'For machines that crash: the original, in which any replica may propose at any time.',
     form: { of: 'Paxos', title, why },
-    ...{ version: 2, message: messageSchema, codec, clientMessage: clientRequestSchema },
+    version: 2,
+    message: messageSchema,
+    codec,
+    clientMessage: clientRequestSchema,
     ...{ events: paxosEvents, signed: false, accountability: null, switches: [], operations: [] },
     ...{ votersMin: 1, votersMax: limits.votersMax, quorum: majority },
     ...{ detail: detailSchema, summarize, summarizeMessage },

@@ -19,6 +19,7 @@ const areas = {
   'protocols/more.ts': 'registry',
   'signaling/messages.ts': 'signaling schema',
   'signaling/names.ts': 'signaling schema',
+  'signaling/authority.ts': 'signaling schema',
   'signaling/directory.ts': 'signaling rules',
   'signaling/inbound.ts': 'signaling rules',
   'signaling/proof.ts': 'signaling rules',
@@ -88,7 +89,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
 const purePackages = /^(valibot|@noble\/)/;
 const packages: Readonly<Record<string, RegExp>> = {
   signaling: /^(node:|ws$|peer$|sirv$|uqr$|vite$|valibot$|ioredis$|pino$|@noble\/)/,
-  'signaling schema': /^valibot$/,
+  'signaling schema': purePackages,
   'signaling rules': purePackages,
 };
 

@@ -1,0 +1,195 @@
+/**
+ * Who may give orders in a room, and which order holds. Tabs and the signaling server both use these rules.
+ *
+ * 1. The founder is the key that opened the room. Nobody else gets a right by any means but the founder's signature.
+ * 2. The founder signs a {@link Delegation} that lists the deputies. Each change of the list is a new edition.
+ * 3. The founder and the deputies are the facilitators. Each of them can sign an {@link Order}. It contains the
+ *    delegation, so it proves its own right to anybody who knows the founder's id.
+ * 4. Of two orders, the one with the later edition holds; then the one with the higher number; then the founder's.
+ *    So a withdrawal beats every order of that deputy, whatever its number.
+ * 5. No order keeps a facilitator out of the room.
+ *
+ * This file checks no signature: tabs and the server do that in their own ways, for the {@link signedTexts}.
+ */
+import { hexToBytes } from '@noble/hashes/utils.js';
+import * as v from 'valibot';
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { isAcceptableKey, memberIdOf } from '#protocols/contract/keys.ts';
+
+/** With these limits the longest order has 19 kB, and fits into one message to the signaling server. */
+export const authorityLimits = {
+  /** In a room that is split into groups, each facilitator keeps a link with everybody. */
+  deputiesMax: 4,
+  /** Four times a full room: the list also has the people who have left. */
+  admittedMax: 256,
+  /** A script can make keys without end. Against that, lock the room. */
+  removedMax: 256,
+  /** The founder begins a new edition when a deputy has used up the numbers. */
+  numberMax: 2 ** 32 - 1,
+} as const;
+
+const hexSchema = (digits: number): v.GenericSchema<string> =>
+  v.pipe(v.string(), v.regex(new RegExp(`^[0-9a-f]{${digits}}$`)));
+const idsSchema = (max: number): v.GenericSchema<MemberId[]> =>
+  v.pipe(v.array(hexSchema(32) as v.GenericSchema<MemberId>), v.maxLength(max));
+const countSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+export const delegationSchema = v.strictObject({
+  /** The room's code. */
+  room: v.pipe(v.string(), v.regex(/^[0-9A-Z]{1,16}$/)),
+  /** The founder's public key. The founder's id is its digest. */
+  founderKey: hexSchema(64),
+  /** 0 in a new room. It grows with each change of `deputies`. */
+  edition: countSchema,
+  deputies: idsSchema(authorityLimits.deputiesMax),
+  /** The founder's signature of {@link delegationText}. */
+  signature: hexSchema(128),
+});
+export type Delegation = v.InferOutput<typeof delegationSchema>;
+
+export const doorSchema = v.strictObject({
+  /** `open`: anybody may enter. `approval`: newcomers wait for a facilitator. `locked`: newcomers are refused. */
+  entry: v.picklist(['open', 'approval', 'locked']),
+  /** The people who may enter when the door is not open. */
+  admitted: idsSchema(authorityLimits.admittedMax),
+  /** The people who may not enter, whatever else the door says. */
+  removed: idsSchema(authorityLimits.removedMax),
+});
+export type Door = v.InferOutput<typeof doorSchema>;
+
+/** The door of a new room. */
+export const openDoor: Door = { entry: 'open', admitted: [], removed: [] };
+
+export const orderSchema = v.strictObject({
+  delegation: delegationSchema,
+  /** Counts from 0 in each edition of the delegation. */
+  number: v.pipe(countSchema, v.maxValue(authorityLimits.numberMax)),
+  door: doorSchema,
+  /** SHA-256 of the charter: all else that the facilitators have ordered. The server never sees the charter. */
+  charter: hexSchema(64),
+  /** The public key of the founder or of a deputy. */
+  signerKey: hexSchema(64),
+  /** That key's signature of {@link orderText}. */
+  signature: hexSchema(128),
+});
+export type Order = v.InferOutput<typeof orderSchema>;
+
+/** A tab asks for its facilitators with nearly every message, and an id is a hash. */
+const founders = new WeakMap<Delegation, MemberId>();
+
+export function founderOf(delegation: Delegation): MemberId {
+  const founder = founders.get(delegation) ?? memberIdOf(hexToBytes(delegation.founderKey));
+  founders.set(delegation, founder);
+  return founder;
+}
+
+export const signerOf = (order: Order): MemberId => memberIdOf(hexToBytes(order.signerKey));
+
+/** The founder, then the deputies. */
+export const facilitatorsOf = ({ delegation }: Order): readonly MemberId[] => [
+  founderOf(delegation),
+  ...delegation.deputies,
+];
+
+/** What the door says to a person. `waiting`: a facilitator has to approve them first. */
+export type Admission = 'admitted' | 'waiting' | 'locked' | 'removed';
+
+/** What `order` says to the person with this id. `null`: no order is known yet, and the door is open. */
+export function admissionOf(order: Order | null, id: string): Admission {
+  if (!order) return 'admitted';
+  const { entry, admitted, removed } = order.door;
+  const member = id as MemberId;
+  if (facilitatorsOf(order).includes(member)) return 'admitted';
+  if (removed.includes(member)) return 'removed';
+  if (entry === 'open' || admitted.includes(member)) return 'admitted';
+  return entry === 'approval' ? 'waiting' : 'locked';
+}
+
+/** Whether `a` replaces `b`, which is of the same room and founder (rule 4). Any order replaces `null`. */
+export function outranks(a: Order, b: Order | null): boolean {
+  if (!b) return true;
+  const difference =
+    a.delegation.edition - b.delegation.edition ||
+    a.number - b.number ||
+    Number(isByFounder(a)) - Number(isByFounder(b));
+  // Two deputies may sign at the same moment. All members must follow the same one.
+  return difference === 0 ? orderText(a) > orderText(b) : difference > 0;
+}
+
+const isByFounder = (order: Order): boolean => order.signerKey === order.delegation.founderKey;
+
+/**
+ * Why `order` cannot hold in the room with this code and founder, in words, or `null`. It holds if also its
+ * {@link signedTexts} are all signed.
+ */
+export function orderProblem(
+  order: Order,
+  room: { readonly code: string; readonly founder: string },
+): string | null {
+  const { delegation, door, signerKey } = order;
+  if (delegation.room !== room.code) return 'an order for another room';
+  if (founderOf(delegation) !== room.founder) return 'an order of another founder';
+  const facilitators = facilitatorsOf(order);
+  if (new Set(facilitators).size < facilitators.length) return 'a facilitator who is named twice';
+  if (!facilitators.includes(signerOf(order))) return 'an order of somebody who is no facilitator';
+  if (facilitators.some((id) => door.removed.includes(id))) return 'the removal of a facilitator';
+  // With a key of small order, one signature is valid for every text.
+  const keys = [...new Set([delegation.founderKey, signerKey])];
+  return keys.every((key) => isAcceptableKey(hexToBytes(key))) ? null : 'an invalid key';
+}
+
+/** An Ed25519 signature with its key, both as hex, and the text that it must cover. */
+export interface SignedText {
+  readonly publicKey: string;
+  readonly text: string;
+  readonly signature: string;
+}
+
+/** The two signatures that must be valid for `order` to hold. */
+export function signedTexts(order: Order): readonly SignedText[] {
+  const { delegation } = order;
+  return [
+    { publicKey: order.signerKey, text: orderText(order), signature: order.signature },
+    {
+      publicKey: delegation.founderKey,
+      text: delegationText(delegation),
+      signature: delegation.signature,
+    },
+  ];
+}
+
+/** What the founder signs. */
+export function delegationText(delegation: Omit<Delegation, 'signature'>): string {
+  const { room, founderKey, edition, deputies } = delegation;
+  return `synod/delegation/1 ${room} ${founderKey} ${edition} ${deputies.join(',')}`;
+}
+
+/** What a facilitator signs. */
+export function orderText(order: Omit<Order, 'signature'>): string {
+  const { delegation, number, door, charter, signerKey } = order;
+  const lists = [door.admitted, door.removed].map((ids) => ids.join(','));
+  const words = [number, charter, signerKey, door.entry, ...lists, delegationText(delegation)];
+  return `synod/order/1 ${words.join(' ')}`;
+}
+
+/** Signs the UTF-8 bytes of a text with Ed25519. Keys and signatures are hex. */
+export interface TextSigner {
+  readonly publicKey: string;
+  sign(text: string): Promise<string> | string;
+}
+
+export async function signDelegation(
+  terms: Pick<Delegation, 'room' | 'edition' | 'deputies'>,
+  founder: TextSigner,
+): Promise<Delegation> {
+  const unsigned = { ...terms, founderKey: founder.publicKey };
+  return { ...unsigned, signature: await founder.sign(delegationText(unsigned)) };
+}
+
+export async function signOrder(
+  terms: Omit<Order, 'signerKey' | 'signature'>,
+  facilitator: TextSigner,
+): Promise<Order> {
+  const unsigned = { ...terms, signerKey: facilitator.publicKey };
+  return { ...unsigned, signature: await facilitator.sign(orderText(unsigned)) };
+}

@@ -26,6 +26,13 @@ export const placesSchema = v.pipe(v.array(integerSchema), v.maxLength(limits.vo
 /** Replica ids, at most both halves of a joint configuration. */
 export const idsSchema = v.pipe(v.array(replicaIdSchema), v.maxLength(2 * limits.votersMax));
 
+/** The members of a cluster. `votersOld` is empty except during a joint change. */
+export const configurationSchema = v.strictObject({
+  voters: idsSchema,
+  votersOld: idsSchema,
+  learners: idsSchema,
+});
+
 export const entrySchema = v.strictObject({
   index: integerSchema,
   term: integerSchema,
@@ -55,12 +62,8 @@ const common = {
   match: v.record(textSchema(32), integerSchema),
   /** The last index that the snapshot covers; 0 before the first snapshot. */
   snapshotIndex: integerSchema,
-  /** The configuration known to this replica. `votersOld` is empty except during a joint change. */
-  configuration: v.strictObject({
-    voters: idsSchema,
-    votersOld: idsSchema,
-    learners: idsSchema,
-  }),
+  /** The configuration known to this replica. */
+  configuration: configurationSchema,
   /** Set when the replica detected a violation of its fault model and stopped voting. */
   assumptionBroken: v.nullable(textSchema(400)),
   /** Set while a replica without a disk fetches what it forgot in a crash. Until then it counts as down. */

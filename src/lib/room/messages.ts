@@ -15,6 +15,7 @@ import { deviceSchema } from './entry/device.ts';
 import { shareKeySchema } from './accountability/share-keys.ts';
 import { slotsPerAnswerMax } from './accountability/divergence.ts';
 import { diskLostSchema } from './seats/lost-disk.ts';
+import { seatsSchema } from './membership-talk.ts';
 import { lookBackSchema } from './look-back-order.ts';
 import { historySchema, historyWantedSchema } from './epoch/histories.ts';
 import { recordingSchema, recordingWantedSchema } from './recording/recordings.ts';
@@ -85,6 +86,7 @@ export const roomMessageSchema = v.variant('type', [
     behaviours: behavioursSchema,
   }),
   diskLostSchema,
+  seatsSchema,
   /** The sender's person took a step by hand. Even members that are cut off get this, and stay frozen. */
   v.strictObject({ type: v.literal('stepped') }),
   /** Evidence against a replica. The protocol defines its form and checks it. */
@@ -170,6 +172,7 @@ export const subjectOf: Partial<Record<RoomMessage['type'], Subject>> = {
   faults: 'faults',
   declared: 'declared',
   ended: 'ended',
+  seats: 'seats',
   lookBack: 'other',
   lesson: 'other',
   stepped: 'other',

@@ -190,7 +190,7 @@ export class RoomSession {
     if (said.cluster !== run.setting.cluster) return;
     if (said.type === 'machine') this.relays.reported(from, said);
     if (said.type === 'steps') {
-      run.membership.learn(said.summary);
+      if (from === this.id) this.gossip.seats.learn(said.summary);
       this.forensics.compare(from, said.summary);
       this.#tell({ type: 'steps', from, batch: said });
     } else if (said.type === 'machine') this.#tell({ type: 'machine', from, report: said });
@@ -235,6 +235,7 @@ export class RoomSession {
       this.#onEpoch(run, news),
     );
     this.run = run;
+    this.gossip.seats.begin(run);
     this.inquiry = new Inquiry(this.id, this.gossip, run);
     this.forensics.begin(run);
     run.setFrozen(this.freeze.frozen);

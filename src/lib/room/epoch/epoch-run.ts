@@ -44,7 +44,7 @@ export class EpochRun {
   readonly #lives: Lives;
   readonly #tell: (news: EpochNews) => void;
   readonly #client: ClientMachine;
-  readonly #hosts: boolean;
+  readonly #wantsSeat: boolean;
   #base: ServiceSnapshot | null = null;
   #frozen = false;
 
@@ -61,7 +61,7 @@ export class EpochRun {
     this.membership = new Membership(this.setting.voters);
     this.#seat = seat;
     this.#lives = recordings.lives;
-    this.#hosts = wantsSeat || this.seated;
+    this.#wantsSeat = wantsSeat;
     this.#tell = tell;
     const { id: self, secretKey } = seat.identity;
     this.#client = new ClientMachine({ self, secretKey, epoch: this.setting }, tell);
@@ -74,7 +74,8 @@ export class EpochRun {
 
   /** Starts the replica, if this tab has one, once `base` has supplied the initial state. */
   async begin(base: (stopped: AbortSignal) => Promise<ServiceSnapshot | null>): Promise<void> {
-    if (!this.#hosts) return;
+    const isOnRoster = this.setting.voters.includes(this.#seat.id);
+    if (!this.#wantsSeat && !isOnRoster && !this.seated) return;
     const why = versionProblem(this.genesis);
     if (why !== null) return this.#halt(why, true);
     const state = await base(this.#over.signal);

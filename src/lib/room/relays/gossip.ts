@@ -14,6 +14,7 @@ import { CharterKeeper, type KeeperOptions } from '../charter-keeper.ts';
 import type { DeviceReport } from '../entry/device.ts';
 import { keepWish } from '../entry/room-record.ts';
 import { Members } from '../members.ts';
+import { MembershipTalk } from '../membership-talk.ts';
 import type { SessionNews } from '../session-news.ts';
 import { roomMessageBytesMax, roomMessageSchema, subjectOf } from '../messages.ts';
 import type { ForensicsMessage, DeclaredFaults, HistoryMessage, RoomMessage } from '../messages.ts';
@@ -68,6 +69,7 @@ export class Gossip {
   readonly bases: BaseStates;
   readonly shareKeys: ShareKeyRound;
   readonly recordings: Recordings;
+  readonly seats: MembershipTalk;
   readonly #options: GossipOptions;
   readonly #answers: Answers;
   readonly #greeted = new Map<MemberId, number | null>();
@@ -100,6 +102,12 @@ export class Gossip {
     this.bases = new BaseStates(seat, (state) => this.tellAll({ type: 'stateWanted', state }));
     this.shareKeys = new ShareKeyRound(options, this.members, say);
     this.recordings = new Recordings(options, this.keeper, say);
+    this.seats = new MembershipTalk({
+      self: seat.id,
+      isFacilitator: (member) => member === this.keeper.facilitator,
+      tellAll: (claim) => this.tellAll(claim),
+      changed: options.changed,
+    });
     this.members.note(seat.id, { name: seat.name, present: true, wantsSeat });
   }
 
@@ -173,6 +181,7 @@ export class Gossip {
       this.#introduction(),
       ...(greatest ? [{ type: 'charter', signed: greatest } as const] : []),
       ...(this.#declaration ? [this.#declaration] : []),
+      ...this.seats.known(),
       ...known(),
       ...ends.map(
         ({ cluster, index, state }) => ({ type: 'ended', cluster, index, state }) as const,
@@ -235,6 +244,9 @@ export class Gossip {
         return null;
       case 'ended':
         this.#noteEnd({ ...message, from });
+        return null;
+      case 'seats':
+        this.seats.take(from, message);
         return null;
       case 'faults':
         this.#options.declared(from, message.cluster, message.faults);

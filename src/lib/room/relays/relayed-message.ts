@@ -33,6 +33,7 @@ export const subjects = [
   'declared',
   'ended',
   'store',
+  'seats',
 ] as const;
 export type Subject = (typeof subjects)[number];
 

@@ -4,14 +4,13 @@
  *   npm test -- --only unit,e2e    only these stages; there are lint, types, unit, browser and e2e
  *   npm test -- --install          first installs the programs without which some tests are skipped
  *
- * Tabs mostly wait for each other. Tests that do not depend on time run in the background, with the processor time that
- * the tabs leave.
+ * The stages run one after the other. Real tabs have real timeouts, so nothing else may use the processors beside them:
+ * a low priority is not enough, since many containers ignore it.
  */
 import { spawn } from 'node:child_process';
-import { closeSync, existsSync, mkdtempSync, openSync } from 'node:fs';
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { constants, setPriority, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { browsers, ensureChromium, everything, install, lacking } from './programs.mjs';
@@ -19,38 +18,23 @@ import { buildIfNeeded, ensureDependencies, ensureNode, giveUp } from './setup.m
 import { root, runPackage, say } from './setup.mjs';
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} Count */
-/** @typedef {(file: string, args: readonly string[]) => Promise<boolean>} Run runs a program; whether it succeeded */
-/** @typedef {{ name: string, what?: string, behind?: boolean, run: (run: Run) => Promise<Count> }} Stage */
+/** @typedef {{ name: string, what?: string, run: () => Promise<Count> }} Stage */
 
 const reports = mkdtempSync(join(tmpdir(), 'synod-test-'));
 
-/** @type {Run} */
-const inFront = (file, args) => ended(file, args, 'inherit');
-
-/** Runs with low priority; prints the output at the end. @type {Run} */
-async function behind(file, args) {
-  const path = join(reports, 'behind.txt');
-  const output = openSync(path, 'w');
-  const good = await ended(file, args, output);
-  closeSync(output);
-  process.stdout.write(readFileSync(path));
-  return good;
-}
-
 /**
+ * Runs a program of a package.
  * @param {string} file
  * @param {readonly string[]} args
- * @param {'inherit' | number} output
- * @returns {Promise<boolean>}
+ * @returns {Promise<boolean>} whether it succeeded
  */
-function ended(file, args, output) {
+function run(file, args) {
   return new Promise((resolve) => {
     const command = [join(root, 'node_modules', file), ...args];
     const child = spawn(process.execPath, command, {
       cwd: root,
-      stdio: ['ignore', output, output],
+      stdio: ['ignore', 'inherit', 'inherit'],
     });
-    if (output !== 'inherit' && child.pid) setPriority(child.pid, constants.priority.PRIORITY_LOW);
     child.once('error', () => resolve(false));
     child.once('exit', (status) => resolve(status === 0));
   });
@@ -88,8 +72,7 @@ function sum(counts) {
 /** @param {string} file */
 const readReport = (file) => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {});
 
-/** @param {Run} run */
-async function lint(run) {
+async function lint() {
   const formatted = await run('oxfmt/bin/oxfmt', ['--check']);
   const linted = await run('oxlint/bin/oxlint', []);
   const components = await run('eslint/bin/eslint.js', ['src']);
@@ -98,8 +81,7 @@ async function lint(run) {
 
 const sync = () => runPackage('@sveltejs/kit/svelte-kit.js', ['sync']);
 
-/** @param {Run} run */
-async function types(run) {
+async function types() {
   const args = [
     '--tsgo',
     // Without this, it keeps checking its copies of deleted components.
@@ -114,11 +96,10 @@ async function types(run) {
 }
 
 /**
- * @param {Run} run
  * @param {'unit*' | 'browser'} project
  * @param {readonly string[]} options
  */
-async function vitest(run, project, options = []) {
+async function vitest(project, options = []) {
   const report = join(mkdtempSync(join(reports, 'vitest-')), 'report.json');
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
   const args = ['run', '--project', project, ...options, ...reporters];
@@ -148,11 +129,8 @@ function freePort() {
   });
 }
 
-/**
- * @param {Run} run
- * @param {readonly string[]} options
- */
-async function playwright(run, options) {
+/** @param {readonly string[]} options */
+async function playwright(options) {
   const report = join(mkdtempSync(join(reports, 'e2e-')), 'report.json');
   process.env['PLAYWRIGHT_JSON_OUTPUT_FILE'] = report;
   const args = ['test', '--reporter=list,json', ...options];
@@ -166,15 +144,14 @@ async function playwright(run, options) {
   });
 }
 
-/** @param {Run} run */
-async function e2e(run) {
+async function e2e() {
   if (!buildIfNeeded()) return asOne(false);
   process.env['SYNOD_E2E_PORT'] = String(await freePort());
   process.env['SYNOD_E2E_DEV_PORT'] = String(await freePort());
-  const count = await playwright(run, []);
+  const count = await playwright([]);
   if (count.failed === 0) return count;
   say(`${count.failed} failed. They now run once more, each alone; the first result counts.`);
-  const again = await playwright(run, ['--last-failed', '--workers=1']);
+  const again = await playwright(['--last-failed', '--workers=1']);
   say(
     `Alone and in a new room, ${again.failed} failed again and ${again.passed} passed. ` +
       'A test that passes only there depends on load or on earlier tests: that is a bug too.',
@@ -198,20 +175,19 @@ const everyProcessor = '--maxWorkers=100%';
 
 /** @type {readonly Stage[]} */
 const stages = [
-  { name: 'lint', behind: true, run: lint },
-  { name: 'types', behind: true, run: types },
+  { name: 'lint', run: lint },
+  { name: 'types', run: types },
   {
     name: 'unit',
     what: 'virtual clocks',
-    behind: true,
-    run: (run) => vitest(run, 'unit*', [...timeless, everyProcessor, '--testTimeout=300000']),
+    run: () => vitest('unit*', [...timeless, everyProcessor, '--testTimeout=300000']),
   },
   {
     name: 'unit',
     what: 'all others',
-    run: (run) => vitest(run, 'unit*', [...timely, everyProcessor]),
+    run: () => vitest('unit*', [...timely, everyProcessor]),
   },
-  { name: 'browser', run: (run) => vitest(run, 'browser') },
+  { name: 'browser', run: () => vitest('browser') },
   { name: 'e2e', run: e2e },
 ];
 
@@ -239,16 +215,12 @@ const inWords = ({ passed, failed, skipped }) =>
 /** @param {Stage} stage */
 const titleOf = ({ name, what }) => (what === undefined ? name : `${name} (${what})`);
 
-/**
- * Runs stages one after the other.
- * @param {readonly Stage[]} lane
- * @param {Run} how
- */
-async function runAll(lane, how) {
+/** @param {readonly Stage[]} chosen */
+async function runAll(chosen) {
   const results = [];
-  for (const stage of lane) {
+  for (const stage of chosen) {
     const start = performance.now();
-    const count = await stage.run(how);
+    const count = await stage.run();
     const seconds = ((performance.now() - start) / 1_000).toFixed(1);
     const line = `${titleOf(stage)}: ${inWords(count)} (${seconds} s)`;
     say(line);
@@ -265,13 +237,7 @@ async function main() {
   const withTabs = chosen.some(({ name }) => name === 'browser' || name === 'e2e');
   install(all ? everything : withTabs ? browsers : []);
   if (withTabs) say(`Chromium: ${ensureChromium()}`);
-  const waiting = chosen.filter((stage) => withTabs && stage.behind);
-  const rest = chosen.filter((stage) => !waiting.includes(stage));
-  if (waiting.length > 0) {
-    say(`In the background: ${waiting.map(titleOf).join(', ')}. Output comes at the end.`);
-  }
-  const lanes = await Promise.all([runAll(waiting, behind), runAll(rest, inFront)]);
-  const results = lanes.flat();
+  const results = await runAll(chosen);
   const total = sum(results.map(({ count }) => count));
   rmSync(reports, { recursive: true, force: true });
   console.log(`\n${results.map(({ line }) => line).join('\n')}`);

@@ -1,6 +1,7 @@
 /** Shared fixtures: a server for each test, and a check that the consoles of all pages stay clean. */
 import { test as base, expect, type BrowserContext, type Page } from '@playwright/test';
 import { ServerProcess } from '../setup/server-process.ts';
+import { describeTabs } from './failure.ts';
 
 export { expect } from './expect.ts';
 export { ServerProcess } from '../setup/server-process.ts';
@@ -43,6 +44,8 @@ interface Fixtures {
   readonly server: ServerProcess;
   /** Fails the test for every error that a page of it reports. */
   readonly complaints: Complaints;
+  /** After a failure, prints what the tabs knew. A rare failure cannot be repeated to look at it. */
+  readonly failureReport: undefined;
 }
 
 export const test = base.extend<Fixtures>({
@@ -63,6 +66,15 @@ export const test = base.extend<Fixtures>({
       complaints.watch(context);
       await use(complaints);
       expect(complaints.unexpected).toEqual([]);
+    },
+    { auto: true },
+  ],
+  failureReport: [
+    // It asks for the context, so that the context is still open afterwards.
+    async ({ browser, context }, use, testInfo) => {
+      await use(undefined);
+      if (testInfo.status === testInfo.expectedStatus) return;
+      console.log(await describeTabs(new Set([context, ...browser.contexts()])));
     },
     { auto: true },
   ],

@@ -8,7 +8,7 @@ const devPort = Number(process.env['SYNOD_E2E_DEV_PORT'] ?? 4274);
 const deviceScaleFactor = 0.25;
 const chromium = { ...devices['Desktop Chrome'], deviceScaleFactor, launchOptions: lightLaunch };
 const built = { ...chromium, baseURL: `http://localhost:${builtPort}` };
-const waiting = ['**/succession.spec.ts', '**/lessons.spec.ts'];
+const waiting = ['**/lessons.spec.ts'];
 
 export default defineConfig({
   testDir: 'tests/e2e',

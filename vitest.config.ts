@@ -3,12 +3,8 @@ import { defineConfig } from 'vitest/config';
 import { lightLaunch } from './tests/setup/chromium.ts';
 
 const browserTests = 'tests/**/*.browser.test.ts';
-/** Tests that need Vite: they replace a module, or import components or documents. */
-const withVite = [
-  'tests/room/succession*.test.ts',
-  'tests/view/rule-text.test.ts',
-  'tests/components/words.test.ts',
-];
+/** Tests that need Vite: they import components or documents. */
+const withVite = ['tests/view/rule-text.test.ts', 'tests/components/words.test.ts'];
 
 export default defineConfig({
   test: {

@@ -17,7 +17,6 @@
   import '#lib/view/page/app.svelte.ts';
   import { saveRun, saveTranscript } from '$lib/view/controls/export.ts';
   import { stepByHand } from '$lib/view/controls/hand.ts';
-  import type { Orders } from '$lib/view/controls/orders.ts';
   import { recordedSteps } from '$lib/view/space-time/recorded-steps.ts';
   import type { RoomScreen } from '$lib/view/room-screen.svelte.ts';
 
@@ -79,16 +78,8 @@
     return () => app.life.holdScreen(false);
   });
 
-  const orders: Orders = $derived({
-    ...screen.orders,
-    takeOver: (home) => {
-      controls = !lessons.isOn;
-      return screen.orders.takeOver(home);
-    },
-  });
-
   const room: RoomActions = $derived({
-    ...orders,
+    ...screen.orders,
     pull: (lever) => {
       if (lever === 'restartWiped') onWipe?.();
       else if (lever !== 'openAnother') screen.pull(lever);
@@ -106,7 +97,7 @@
   });
 
   const lobby: LobbyActions = $derived({
-    ...orders,
+    ...screen.orders,
     takeSeat: () => screen.session.setWantsSeat(true),
     beScreen: () => screen.session.setWantsSeat(false),
     hrefOf: (code, route) => roomHash(code, app.rendezvous.place, route),

@@ -1,7 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { charterProblem, firstCharter, signCharter, signGenesis } from '#lib/room/charter.ts';
+import { charterProblem, signGenesis } from '#lib/room/charter.ts';
 import {
   clusterOf,
   genesisDigest,
@@ -12,12 +12,13 @@ import {
   type Genesis,
 } from '#lib/room/epoch/genesis.ts';
 import { createIdentity, createSigner } from '#lib/room/seats/identity.ts';
-import { firstStep } from './first-step.ts';
+import { firstOrder } from './first-order.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 
 const ana = createIdentity();
 const ben = createIdentity();
 const room = 'K7PQ2X';
+const named = { code: room, founder: ana.id };
 const seat = ({ id, publicKey }: typeof ana, name: string): Genesis['roster'][number] => ({
   id,
   publicKey: bytesToHex(publicKey),
@@ -40,7 +41,7 @@ const genesis: Genesis = {
 async function signed(change: Partial<Genesis> = {}, by = ana) {
   const signer = await createSigner(by);
   const founding = await signGenesis({ ...genesis, ...change }, signer);
-  return signCharter({ ...firstCharter(room), genesis: founding }, firstStep, signer);
+  return firstOrder(room, { genesis: founding }, signer);
 }
 
 test('a page whose protocol is older or newer than the epoch says so', () => {
@@ -53,29 +54,31 @@ test('a page whose protocol is older or newer than the epoch says so', () => {
 
 describe('a charter', () => {
   test('of the facilitator is valid', async () => {
-    expect(await charterProblem(await signed(), room)).toBeNull();
+    expect(await charterProblem(await signed(), named)).toBeNull();
   });
 
   test('of another room is not', async () => {
-    expect(await charterProblem(await signed(), 'AAAAAA')).toContain('another room');
+    expect(await charterProblem(await signed(), { ...named, code: 'AAAAAA' })).toContain(
+      'another room',
+    );
   });
 
   test('that was changed after it was signed is not', async () => {
     const honest = await signed();
     const forged = { ...honest, charter: { ...honest.charter, frozen: 7 } };
-    expect(await charterProblem(forged, room)).toContain('did not write');
+    expect(await charterProblem(forged, named)).toContain('did not write');
   });
 
-  test('whose genesis somebody else signed is not', async () => {
+  test('whose genesis has a false signature is not', async () => {
     const founding = await signGenesis(genesis, await createSigner(ben));
-    const charter = { ...firstCharter(room), genesis: founding };
-    const mixed = await signCharter(charter, firstStep, await createSigner(ana));
-    expect(await charterProblem(mixed, room)).toContain('genesis with a false signature');
+    const claimed = { ...founding, publicKey: bytesToHex(ana.publicKey) };
+    const mixed = await firstOrder(room, { genesis: claimed }, await createSigner(ana));
+    expect(await charterProblem(mixed, named)).toContain('genesis with a false signature');
   });
 
   test("whose roster gives somebody's seat to another key is not", async () => {
     const stolen = { ...seat(ana, 'Ana'), publicKey: bytesToHex(ben.publicKey) };
-    expect(await charterProblem(await signed({ roster: [stolen] }), room)).toContain(
+    expect(await charterProblem(await signed({ roster: [stolen] }), named)).toContain(
       'roster whose ids',
     );
   });

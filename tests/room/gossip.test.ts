@@ -76,7 +76,9 @@ describe('a member', () => {
     const order = { type: 'lookBack', tour: 1, agoMs: 30_000, percent: 25 } as const;
     expect(await gossip.receive(ben, encodeJson(order))).toContain('not the facilitator’s');
     expect(tours).toBe(0);
-    expect(await gossip.receive(gossip.keeper.facilitator, encodeJson(order))).toBeNull();
+    expect(
+      await gossip.receive(gossip.keeper.facilitators[0] as MemberId, encodeJson(order)),
+    ).toBeNull();
     expect(tours).toBe(1);
   });
 

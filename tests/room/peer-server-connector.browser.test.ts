@@ -3,7 +3,6 @@ import { afterEach, describe, expect, inject, test } from 'vitest';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { claimLine, type PeerLine } from '#lib/mesh/webrtc/peerjs-line.ts';
-import { firstCharter, signCharter } from '#lib/room/charter.ts';
 import { roomCodeOf } from '#lib/room/entry/rendezvous.ts';
 import { PeerServerConnector } from '#lib/room/entry/peer-server-connector.ts';
 import { createSeat, forget, type Seat } from '#lib/room/seats/seats.ts';
@@ -126,19 +125,6 @@ describe('by a PeerServer', () => {
     expect(await late.refused()).toBe('room-locked');
     ana.client.remove(ben.seat.id);
     expect(await ben.refused()).toBe('removed');
-  });
-
-  test('the signaling host takes orders from whoever has taken the room over', async () => {
-    const { ana, ben, code } = await openRoom();
-    const charter = firstCharter(code);
-    const step = { number: 1, edition: 0, named: [ben.seat.id], supporters: [], former: [] };
-    const { succession: former } = await signCharter(charter, step, ana.seat.signer);
-    const taken = await signCharter(charter, { ...step, named: [], former }, ben.seat.signer);
-    ben.client.takeOver(taken.succession);
-    ben.client.lock(true);
-    await until('it is locked', () => ana.events.some(({ type }) => type === 'locked'));
-    ana.client.lock(false);
-    await until('it is refused', () => ana.events.some(({ type }) => type === 'failed'));
   });
 
   test('a dial request reaches the member that it is for', async () => {

@@ -11,7 +11,7 @@ import { transcriptLines } from '#protocols/kit/transcript.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import { putTogether } from '#lib/host/crypto/aggregating.ts';
 import { BlsScheme, shareHolder } from '#lib/host/crypto/bls.ts';
-import { charterProblem, firstCharter, signCharter, signGenesis } from '#lib/room/charter.ts';
+import { charterProblem, signGenesis } from '#lib/room/charter.ts';
 import { genesisSchema, genesisText, settingOf, type Genesis } from '#lib/room/epoch/genesis.ts';
 import { createSigner, identityOf } from '#lib/room/seats/identity.ts';
 import { verificationContextOf } from '#lib/room/accountability/verification.ts';
@@ -23,7 +23,8 @@ import {
 import { genesisProblem } from '#lib/verify/genesis-line.ts';
 import { checkTranscript } from '#lib/verify/transcript.ts';
 import { vote } from '../protocols/hotstuff/testimony.ts';
-import { firstStep } from './first-step.ts';
+import { founderOf } from '#signaling/authority.ts';
+import { firstOrder } from './first-order.ts';
 
 const room = 'K7PQ2X';
 const names = ['Ana', 'Ben', 'Cleo', 'Dan'];
@@ -70,9 +71,12 @@ const opening = async (genesis: Genesis) => {
 /** For the members of the room, and for whoever verifies its transcript. */
 async function problemsOf(genesis: Genesis): Promise<(string | null)[]> {
   const founding = await signGenesis(genesis, at(signers, 0));
-  const charter = { ...firstCharter(room), genesis: founding };
-  const signed = await signCharter(charter, firstStep, at(signers, 0));
-  return [await charterProblem(signed, room), genesisProblem(await opening(genesis))];
+  const signed = await firstOrder(room, { genesis: founding }, at(signers, 0));
+  const founder = founderOf(signed.order.delegation);
+  return [
+    await charterProblem(signed, { code: room, founder }),
+    genesisProblem(await opening(genesis)),
+  ];
 }
 
 describe('a roster with keys for shares', () => {

@@ -60,7 +60,6 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
     facilitator: new Facilitator(session, {
       lock() {},
       remove() {},
-      takeOver() {},
       codeFor: () => '',
     }),
     group: null,

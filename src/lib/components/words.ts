@@ -178,24 +178,17 @@ export function vitalsSentence(header: RoomHeader): string {
   return `${seats}, ${header.alive} heard, ${header.quorum} needed`;
 }
 
-/** `Leo, who runs this room, has been gone for 40 s. Eva can take over.` */
-export function absenceSentence({ home, facilitator, goneMs, heirs }: AbsenceView): string {
+/** `Leo, who runs this room, has been gone for 40 s.` */
+export function absenceSentence({ home, names, goneMs }: AbsenceView): string {
   const room = home === '' ? 'this room' : `the big room ${home}`;
-  const gone =
-    facilitator === ''
-      ? `Nobody here runs ${room}.`
-      : `${facilitator}, who runs ${room}, has been gone for ${running(goneMs)}.`;
-  const names = heirs.map(({ name, mine }) => (mine ? 'you' : name));
-  const [first] = heirs;
-  if (!first) return gone;
-  const when = first.inMs === 0 ? '' : ` in ${running(first.inMs)}`;
-  const who = list(names, names.length);
-  return `${gone} ${who.charAt(0).toUpperCase()}${who.slice(1)} can take over${when}.`;
+  if (names.length === 0) return `Nobody here runs ${room}.`;
+  const [runs, has] = names.length === 1 ? ['runs', 'has'] : ['run', 'have'];
+  return `${list(names, names.length)}, who ${runs} ${room}, ${has} been gone for ${running(goneMs)}.`;
 }
 
 /** For a room between two epochs: its facilitator left too early, or the next epoch could not begin. */
 export function betweenSentence({ epoch, facilitator }: RoomHeader): string {
-  const who = facilitator ? 'You' : 'Whoever runs the room';
+  const who = facilitator ? 'You' : 'A facilitator';
   return `Epoch ${epoch} has ended and the next has not begun: nobody can write. ${who} can start it with “New epoch”.`;
 }
 
@@ -205,10 +198,10 @@ export function thawSentence({ facilitator, facilitatorName, facilitation }: Roo
   if (isByHand) {
     return `Time is in your hands. If nobody takes a step, it runs again at ${clock(frozenUntil ?? 0)}.`;
   }
-  const isGone = absences.some(({ home }) => home === '');
-  const who = facilitator
-    ? 'you resume it'
-    : `${isGone ? 'somebody takes over and' : facilitatorName} resumes it`;
+  if (absences.some(({ home }) => home === '')) {
+    return 'The room is frozen. If no facilitator comes back, time runs again in a few seconds.';
+  }
+  const who = facilitator ? 'you resume it' : `${facilitatorName} resumes it`;
   return `The room is frozen: clocks stop and messages wait until ${who}, or until ${clock(frozenUntil ?? 0)}.`;
 }
 

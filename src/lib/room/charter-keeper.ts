@@ -1,76 +1,81 @@
 /**
- * Keeps the charter that outranks all others: accepts charters from anyone, checks them and stores the newest. The
- * facilitator writes the next one. Others may take the room over by the rules of signaling/succession.ts.
+ * Keeps the charter that outranks all others: accepts charters from anyone, checks their signatures and stores the
+ * newest. A facilitator's tab also writes the next one. The rules are those of signaling/authority.ts.
  */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Json } from '#protocols/contract/replica.ts';
-import type { Step } from '#signaling/messages.ts';
+import { canonical } from '#protocols/kit/encoding.ts';
 import {
-  answerMs,
-  answerTo,
-  facilitatorOf,
-  holderOf,
-  namedNext,
-  type Turn,
-  turnsOf,
-} from '#signaling/succession.ts';
-import type { Clock, TimerHandle } from '../tab/clock.ts';
-import type { Attendance } from './attendance.ts';
+  authorityLimits,
+  type Delegation,
+  type Door,
+  facilitatorsOf,
+  openDoor,
+  type Order,
+  outranks,
+  signDelegation,
+} from '#signaling/authority.ts';
+import type { Clock } from '../tab/clock.ts';
 import {
   type Charter,
   charterProblem,
+  countAfter,
   firstCharter,
-  type Handover,
-  handoverOf,
-  outranks,
   signCharter,
   type SignedCharter,
   signedCharterSchema,
-  signGenesis,
-  stepOf,
+  signedOrderProblem,
+  textSignerOf,
 } from './charter.ts';
 import type { Seat } from './seats/seats.ts';
 
 const recordKey = (room: string): string => `charter/${room}`;
+
+/** A change that lost against another facilitator's is made again if it is at most this old, in ms. */
+export const repeatedWithinMs = 60_000;
 
 export interface KeeperOptions {
   readonly seat: Pick<Seat, 'id' | 'signer' | 'get' | 'put'>;
   readonly code: string;
   /** Who opened the room. */
   readonly founder: MemberId;
-  readonly clock: Clock;
-  readonly attendance: Pick<Attendance, 'here' | 'wasHere'>;
+  readonly clock: Pick<Clock, 'now'>;
   /** Called when a charter outranks all earlier ones. The caller passes it on to everybody. */
   readonly heard: (signed: SignedCharter) => void;
   readonly adopted: (news: Adopted) => void;
 }
 
-/** The charter that this tab follows from now on. */
-export interface Adopted {
-  readonly charter: Charter;
-  /** `null`: this tab did not know the room. */
+/** The charter that this tab follows from now on, with its order. */
+export interface Adopted extends SignedCharter {
+  /** The charter and the order that it followed until now; both `null` if it did not know the room. */
   readonly before: Charter | null;
-  /** How the room got a new facilitator with this charter; `null` if it did not. */
-  readonly handover: Handover | null;
+  readonly orderBefore: Order | null;
 }
 
-export interface Support {
-  readonly former: string;
-  readonly supporters: readonly Step['supporters'][number][];
-}
+/** All that a facilitator can change. */
+type Terms = {
+  readonly charter: Charter;
+  readonly door: Door;
+  readonly deputies: readonly MemberId[];
+};
 
-type Change = (charter: Charter) => Partial<Charter> | Promise<Partial<Charter>>;
+/** Returns what is to change. It may be called again with a later charter, so it must have no effects. */
+type Change<T> = (before: T) => Partial<T>;
+
+interface OwnChange {
+  readonly change: Change<Terms>;
+  /** When the person asked for it, by the keeper's clock. */
+  readonly at: number;
+}
 
 export class CharterKeeper {
   readonly #options: KeeperOptions;
   #newest: SignedCharter | null = null;
   /** The last charter passed to `adopted`. A charter that is replaced while it is being stored is never passed. */
   #adopted: SignedCharter | null = null;
-  /** By this device's clock, in ms since 1970. */
-  #newestAt = 0;
-  /** A take-over that outranks the charter, while the facilitator still has time to answer it. */
-  #claim: { signed: SignedCharter; readonly timer: TimerHandle } | null = null;
+  /** This tab's recent changes, each with its count in {@link Charter.changes}. */
+  #recent: readonly (OwnChange & { readonly count: number })[] = [];
   /** Orders are written one after the other: each builds on the one before. */
   #writing: Promise<void> = Promise.resolve();
 
@@ -83,28 +88,15 @@ export class CharterKeeper {
     return this.#newest;
   }
 
-  /** The charter that others must hear of. */
-  get greatest(): SignedCharter | null {
-    return this.#claim?.signed ?? this.#newest;
+  /** The founder, then the deputies. */
+  get facilitators(): readonly MemberId[] {
+    return this.#newest ? facilitatorsOf(this.#newest.order) : [this.#options.founder];
   }
 
-  get facilitator(): MemberId {
-    return facilitatorOf(this.#newest?.succession ?? [], this.#options.founder);
-  }
-
-  /** Whether this tab's user had the room before, and may therefore take it back. */
-  get mayTakeBack(): boolean {
-    const { seat, founder } = this.#options;
-    const before = this.#newest?.succession.slice(0, -1).map(holderOf) ?? [];
-    return this.facilitator !== seat.id && [founder, ...before].includes(seat.id);
-  }
-
-  /** Who may take the room over when its facilitator is gone. */
-  get turns(): readonly Turn[] {
-    return turnsOf(this.#newest?.succession ?? [], this.#options.attendance.here());
-  }
-
-  /** Loads the charter that this seat had before a reload. */
+  /**
+   * Loads the charter that this seat had before a reload. One of an older version is left unread: the founder's tab
+   * then writes a first charter, and the room begins again in its lobby.
+   */
   async load(): Promise<void> {
     const kept = await this.#options.seat.get(recordKey(this.#options.code));
     if (!kept.ok || kept.value === undefined) return;
@@ -114,71 +106,49 @@ export class CharterKeeper {
 
   /** Handles a charter from another member. Resolves to what is wrong with it, `null` if nothing is. */
   async offer(signed: SignedCharter): Promise<string | null> {
-    if (!this.#isNews(signed)) return null;
-    const problem = await charterProblem(signed, this.#options.code);
+    if (!this.#isNews(signed.order)) return null;
+    const problem = await charterProblem(signed, this.#options, this.#newest?.charter ?? null);
     if (problem) return problem;
     // A newer one may have come while the signatures were checked.
-    if (!this.#isNews(signed)) return null;
-    const { seat, founder, attendance } = this.#options;
-    const known = this.#newest;
-    const witness = {
-      self: seat.id,
-      founder,
-      handedTo: known?.charter.handedTo ?? null,
-      here: attendance.here(),
-      wasHere: attendance.wasHere(this.#newestAt),
-    };
-    const answer = known ? answerTo(signed.succession, known.succession, witness) : 'follow';
-    if (answer === 'follow') await this.#adopt(signed);
-    else if (answer === 'object') await this.claim(null);
-    else this.#wait(signed);
+    if (!this.#isNews(signed.order)) return null;
+    await this.#adopt(signed);
+    void this.#inTurn(() => this.#repeatLost());
     return null;
   }
 
-  /** To be called every second or two: the facilitator adds newcomers to its successors. */
-  look(): void {
-    const { seat, attendance } = this.#options;
-    if (!this.#newest || this.facilitator !== seat.id) return;
-    const { handedTo, removed } = this.#newest.charter;
-    const { named } = stepOf(this.#newest);
-    const here = attendance.here();
-    // The member to whom the room was being handed has left.
-    if (handedTo && !here.some((id) => id === handedTo))
-      void this.order(() => ({ handedTo: null }));
-    const next = handedTo ? named : namedNext(named, { here, removed });
-    if (next.some((id) => !named.includes(id))) void this.order(() => ({}));
+  /** Whether `order`, which came without its charter, is signed and is not older than the one that this tab follows. */
+  async believes(order: Order): Promise<boolean> {
+    if (this.#newest && outranks(this.#newest.order, order)) return false;
+    return (await signedOrderProblem(order, this.#options)) === null;
   }
 
-  /** Facilitator only: writes a new charter with `change`. */
-  order(change: Change): Promise<void> {
-    return this.#inTurn(async () => {
-      if (this.facilitator !== this.#options.seat.id) return;
-      const { supporters = [], edition = 0 } = (this.#newest && stepOf(this.#newest)) ?? {};
-      await this.#write(change, { supporters, edition });
+  /** Facilitators only: writes a new charter with `change`. */
+  order(change: Change<Charter>): Promise<void> {
+    return this.#change(({ charter }) => ({ charter: { ...charter, ...change(charter) } }));
+  }
+
+  /** Facilitators only: changes the door. Nobody can remove a facilitator. */
+  orderDoor(change: (before: Door) => Door): Promise<void> {
+    return this.#change(({ door }) => ({ door: change(door) }));
+  }
+
+  /** Founder only: changes the list of deputies. Does nothing if the list would be too long. */
+  async delegate(change: (before: readonly MemberId[]) => readonly MemberId[]): Promise<void> {
+    const { seat, founder } = this.#options;
+    if (seat.id !== founder) return;
+    await this.#change((before) => {
+      const deputies = [...new Set(change(before.deputies))].filter((id) => id !== founder);
+      if (deputies.length > authorityLimits.deputiesMax) return {};
+      // A former deputy stays in a locked room, as a guest.
+      const former = before.deputies.filter((id) => !deputies.includes(id));
+      const admitted = [...new Set([...before.door.admitted, ...former])];
+      return { deputies, door: { ...before.door, admitted } };
     });
   }
 
-  /**
-   * This tab's user runs the room from now on. Nothing else changes. If they had the room before, their new step ends
-   * everything that followed their old one. `support`: signatures of those who miss the facilitator of the step
-   * `former`.
-   */
-  claim(support: Support | null): Promise<void> {
-    return this.#inTurn(async () => {
-      const steps = this.#newest?.succession ?? [];
-      // Somebody else was faster.
-      if (support && steps.at(-1)?.signature !== support.former) return;
-      const own = steps.find((step) => holderOf(step) === this.#options.seat.id);
-      const again = own && { supporters: own.supporters, edition: own.edition + 1 };
-      const { signer } = this.#options.seat;
-      await this.#write(
-        async ({ genesis }) => ({
-          handedTo: null,
-          genesis: genesis && (await signGenesis(genesis.genesis, signer)),
-        }),
-        again ?? { supporters: [...(support?.supporters ?? [])], edition: 0 },
-      );
-    });
+  #change(change: Change<Terms>): Promise<void> {
+    const at = this.#options.clock.now();
+    return this.#inTurn(() => this.#write({ change, at }));
   }
 
   #inTurn(write: () => Promise<void>): Promise<void> {
@@ -187,62 +157,96 @@ export class CharterKeeper {
     return written;
   }
 
-  async #write(change: Change, step: Pick<Step, 'supporters' | 'edition'>): Promise<void> {
-    const { seat, code, attendance } = this.#options;
+  /** Two facilitators may build on the same charter. Only one of their charters holds, so the other writes again. */
+  async #repeatLost(): Promise<void> {
+    const { seat, clock } = this.#options;
+    const kept = this.#newest ? countOf(this.#newest.charter, seat.id) : 0;
+    const lost = this.#recent.filter(({ count }) => count > kept);
+    this.#recent = this.#recent.filter(({ count }) => count <= kept);
+    for (const own of lost) if (clock.now() - own.at <= repeatedWithinMs) await this.#write(own);
+  }
+
+  async #write(own: OwnChange): Promise<void> {
+    const { seat, code, founder, clock } = this.#options;
+    if (!this.facilitators.includes(seat.id)) return;
     const newest = this.#newest;
-    const before = newest?.charter ?? firstCharter(code);
-    const charter = { ...before, ...(await change(before)) };
-    const steps = newest?.succession ?? [];
-    const own = steps.findIndex((one) => holderOf(one) === seat.id);
-    const earlier = steps.at(-1)?.named ?? [];
-    const { handedTo, removed } = charter;
-    const people = { here: attendance.here().filter((id) => id !== seat.id), removed };
-    const named = handedTo ? [handedTo] : namedNext(earlier, people);
-    // A successor that is no longer named must not use an earlier step.
-    const isShorter = !earlier.every((id) => named.includes(id) || id === seat.id);
-    const signed = await signCharter(
-      charter,
-      {
-        ...step,
-        former: own < 0 ? steps : steps.slice(0, own),
-        edition: step.edition + Number(isShorter),
-        number: Math.max(Date.now(), (steps[own]?.number ?? 0) + 1),
-        named: named.filter((id) => id !== seat.id),
-      },
-      seat.signer,
-    );
+    const before: Terms = {
+      charter: newest?.charter ?? firstCharter(code),
+      door: newest?.order.door ?? openDoor,
+      deputies: newest?.order.delegation.deputies ?? [],
+    };
+    const terms = consistent({ ...before, ...own.change(before) }, founder);
+    if (newest && canonical(terms) === canonical(before)) return;
+    const rank = await this.#rankAfter(newest?.order ?? null, terms.deputies);
+    if (!rank) return;
+    const count = countAfter(countOf(terms.charter, seat.id));
+    const changes = [founder, ...terms.deputies].map((by) => ({
+      by,
+      count: by === seat.id ? count : countOf(terms.charter, by),
+    }));
+    const charter = { ...terms.charter, changes };
+    const signed = await signCharter(charter, { ...rank, door: terms.door }, seat.signer);
+    // Another facilitator's charter may have come while this one was signed.
+    if (!this.#isNews(signed.order)) return this.#write(own);
+    const recent = this.#recent.filter(({ at }) => clock.now() - at <= repeatedWithinMs);
+    this.#recent = [...recent, { ...own, count }];
     await this.#adopt(signed);
   }
 
-  #isNews(signed: SignedCharter): boolean {
-    const { greatest } = this;
-    return greatest === null || outranks(signed, greatest, this.#options.founder);
+  /** The rank of the order after `last`. `null`: this edition has no number left, and this is not the founder's tab. */
+  async #rankAfter(
+    last: Order | null,
+    deputies: readonly MemberId[],
+  ): Promise<{ readonly delegation: Delegation; readonly number: number } | null> {
+    const { seat, code, founder } = this.#options;
+    if (last?.delegation.deputies.join() === deputies.join()) {
+      const { delegation, number } = last;
+      if (number < authorityLimits.numberMax) return { delegation, number: number + 1 };
+    }
+    if (seat.id !== founder) return null;
+    const edition = last ? last.delegation.edition + 1 : 0;
+    const terms = { room: code, edition, deputies: [...deputies] };
+    return { delegation: await signDelegation(terms, textSignerOf(seat.signer)), number: 0 };
   }
 
-  #wait(signed: SignedCharter): void {
-    const { clock, heard } = this.#options;
-    const over = (): void => {
-      if (this.#claim) void this.#adopt(this.#claim.signed);
-    };
-    if (this.#claim) this.#claim.signed = signed;
-    else this.#claim = { signed, timer: clock.setTimeout(over, answerMs) };
-    heard(signed);
+  #isNews(order: Order): boolean {
+    return outranks(order, this.#newest?.order ?? null);
   }
 
   async #adopt(signed: SignedCharter): Promise<void> {
-    const { clock, seat, code, founder, heard, adopted } = this.#options;
-    const isTold = this.#claim?.signed === signed;
-    if (this.#claim) clock.clear(this.#claim.timer);
-    this.#claim = null;
-    [this.#newest, this.#newestAt] = [signed, Date.now()];
+    const { seat, code, heard, adopted } = this.#options;
+    this.#newest = signed;
     await seat.put(recordKey(code), signed as unknown as Json);
     if (this.#newest !== signed) return;
     const before = this.#adopted;
     this.#adopted = signed;
-    if (!isTold) heard(signed);
-    const { charter } = signed;
-    const handover = before && handoverOf(before, signed, founder);
-    adopted({ charter, before: before?.charter ?? null, handover });
-    if (charter.handedTo === seat.id) void this.claim(null);
+    heard(signed);
+    adopted({ ...signed, before: before?.charter ?? null, orderBefore: before?.order ?? null });
   }
+}
+
+const countOf = ({ changes }: Charter, facilitator: MemberId): number =>
+  changes.find(({ by }) => by === facilitator)?.count ?? 0;
+
+/** `terms` as every tab accepts them, whatever a change asked for. Of a list that is too long, the newest ids stay. */
+function consistent({ charter, door, deputies }: Terms, founder: MemberId): Terms {
+  const isFacilitator = (id: MemberId): boolean => id === founder || deputies.includes(id);
+  const removed = door.removed.filter((id) => !isFacilitator(id));
+  const bots = charter.bots.filter(
+    ({ id, tab }) => !isFacilitator(id) && !removed.includes(id) && !removed.includes(tab),
+  );
+  const { conductor } = charter;
+  return {
+    charter: {
+      ...charter,
+      bots,
+      conductor: conductor !== null && isFacilitator(conductor) ? conductor : null,
+    },
+    door: {
+      entry: door.entry,
+      admitted: door.admitted.slice(-authorityLimits.admittedMax),
+      removed: removed.slice(-authorityLimits.removedMax),
+    },
+    deputies,
+  };
 }

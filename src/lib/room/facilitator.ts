@@ -1,13 +1,11 @@
-/**
- * The orders of a room's facilitator. Each is a new charter. The signaling server gets locks, removals and take-overs.
- */
+/** The orders of a room's facilitators. Each is a new charter. In the tab of a guest they do nothing. */
 import { protocolNamed, protocols, type ProtocolName } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { switchesProblem, withSwitch } from '#protocols/contract/switches.ts';
 import type { PaceChoice } from '#protocols/contract/timing.ts';
-import type { Succession } from '#signaling/messages.ts';
+import type { Door } from '#signaling/authority.ts';
 import { deal } from '../host/crypto/threshold-bls.ts';
-import { signGenesis, stepOf, type Charter, type Sides } from './charter.ts';
+import { countAfter, signGenesis, type Charter, type Sides } from './charter.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import {
   type Genesis,
@@ -25,8 +23,6 @@ import type { Drawn } from './epoch/split.ts';
 export interface SignalingOrders {
   lock(locked: boolean): void;
   remove(member: MemberId): void;
-  /** Proves that this member runs the room now. */
-  takeOver(succession: Succession): void;
   /** The code of a room that `runner` will run, and that is not open yet. */
   codeFor(runner: MemberId): string;
 }
@@ -56,16 +52,12 @@ export class Facilitator {
   readonly #signaling: SignalingOrders;
   /** Whether this tab has ordered relays. */
   #relays = false;
-  /** The last step that was shown to the signaling server. */
-  #shown = '';
 
   constructor(session: RoomSession, signaling: SignalingOrders) {
     this.#session = session;
     this.#signaling = signaling;
-    session.listen((news) => {
-      if (!session.isFacilitator) return;
-      this.#relayWhenMany();
-      if (news.type === 'charter') this.#showLock();
+    session.listen(() => {
+      if (session.isFacilitator) this.#relayWhenMany();
     });
   }
 
@@ -74,19 +66,28 @@ export class Facilitator {
     return this.#session.isFacilitator;
   }
 
-  /** The facilitator is gone, and this tab's user runs the room from now on. */
-  async takeOver(): Promise<void> {
-    const { keeper, support } = this.#session.gossip;
-    await keeper.claim(await support.gather());
+  /** Founder only: `member` may give all orders from now on, but cannot remove a facilitator or delegate. */
+  delegate(member: MemberId): Promise<void> {
+    return this.#session.gossip.keeper.delegate((deputies) => [...deputies, member]);
   }
 
-  /** Takes the room back that this person had before. */
-  takeBack(): Promise<void> {
-    return this.#session.gossip.keeper.claim(null);
+  /**
+   * Founder only: `deputy` is a guest again. No order that it signs from now on holds, whatever its number. Those of its
+   * bots that have a seat stay until the next epoch, because the quorum may need them.
+   */
+  async withdraw(deputy: MemberId): Promise<void> {
+    const { gossip, run } = this.#session;
+    await gossip.keeper.delegate((deputies) => deputies.filter((id) => id !== deputy));
+    if (this.#session.facilitators.includes(deputy)) return;
+    const seated = run?.membership.members ?? [];
+    await this.#order(({ bots }) => ({
+      bots: bots.filter(({ id, tab }) => tab !== deputy || seated.includes(id)),
+    }));
   }
 
-  handTo(member: MemberId): Promise<void> {
-    return this.#order(() => ({ handedTo: member }));
+  /** `change` is called again if another facilitator's order came between, so it must have no effects. */
+  changeDoor(change: (before: Door) => Door): Promise<void> {
+    return this.#session.gossip.keeper.orderDoor(change);
   }
 
   setProfile(profile: PaceChoice): Promise<void> {
@@ -114,8 +115,9 @@ export class Facilitator {
     return this.#order(() => ({ recorded }));
   }
 
+  /** Whether the screens show lessons. This tab conducts them, also if another one has begun. */
   showLessons(lessons: boolean): Promise<void> {
-    return this.#order(() => ({ lessons }));
+    return this.#order(() => ({ lessons, conductor: this.#session.id }));
   }
 
   freeze(frozen: boolean): Promise<void> {
@@ -134,17 +136,21 @@ export class Facilitator {
 
   /** Ends the faults of all links. Crashed replicas stay crashed: only their own people restart them. */
   healAll(): Promise<void> {
-    return this.#order(({ heals }) => ({ heals: heals + 1, partition: null }));
+    return this.#order(({ heals }) => ({ heals: countAfter(heals), partition: null }));
   }
 
   async lock(locked: boolean): Promise<void> {
     this.#signaling.lock(locked);
-    await this.#order(() => ({ locked }));
+    const admitted = this.#session.gossip.members.all().map(({ id }) => id);
+    await this.changeDoor((door) => ({ ...door, entry: locked ? 'locked' : 'open', admitted }));
   }
 
   async remove(member: MemberId): Promise<void> {
     this.#signaling.remove(member);
-    await this.#order(({ removed }) => ({ removed: [...new Set([...removed, member])] }));
+    await this.changeDoor((door) => ({
+      ...door,
+      removed: [...new Set([...door.removed, member])],
+    }));
   }
 
   /** Sends all drawn members to the rooms of their groups. The first member of each group runs its room. */
@@ -180,46 +186,37 @@ export class Facilitator {
       if (!end && hasLog) return { ok: false, error: cannotEnd };
       carried = end && { cluster: genesisDigest(running), index: end.index, state: end.state };
     }
-    await this.#order(async (before) => {
-      const genesis: Genesis = {
-        version: 1,
-        room: before.room,
-        epoch: (running?.epoch ?? 0) + 1,
-        protocol: plan.protocol,
-        protocolVersion: protocols[plan.protocol].version,
-        profile: plan.profile,
-        roster: isSharing(plan.protocol, plan.switches)
-          ? [...plan.seats]
-          : plan.seats.map(({ id, publicKey, name }) => ({ id, publicKey, name })),
-        ...(protocols[plan.protocol].isDealt && {
-          deal: deal(plan.seats.map(({ publicKey }) => publicKey)),
-        }),
-        carried,
-        bug: plan.bug,
-        switches: [...plan.switches],
-        createdAt: Date.now(),
-      };
-      const signed = await signGenesis(genesis, this.#session.options.seat.signer);
-      const { protocol, profile } = plan;
-      const switches = [...plan.switches];
-      // Drop bots of earlier facilitators that no longer have a seat.
+    const genesis: Genesis = {
+      version: 1,
+      room: charter.room,
+      epoch: countAfter(running?.epoch ?? 0),
+      protocol: plan.protocol,
+      protocolVersion: protocols[plan.protocol].version,
+      profile: plan.profile,
+      roster: isSharing(plan.protocol, plan.switches)
+        ? [...plan.seats]
+        : plan.seats.map(({ id, publicKey, name }) => ({ id, publicKey, name })),
+      ...(protocols[plan.protocol].isDealt && {
+        deal: deal(plan.seats.map(({ publicKey }) => publicKey)),
+      }),
+      carried,
+      bug: plan.bug,
+      switches: [...plan.switches],
+      createdAt: Date.now(),
+    };
+    const signed = await signGenesis(genesis, this.#session.options.seat.signer);
+    await this.#order((before) => {
+      // Another facilitator has started an epoch meanwhile.
+      if (before.genesis?.signature !== charter.genesis?.signature) return {};
+      const { protocol, profile, switches } = genesis;
+      // Drop the bots of other tabs that no longer have a seat.
       const isSeated = (id: string): boolean => plan.seats.some((seat) => seat.id === id);
       const bots = before.bots.filter(({ id, tab }) => tab === this.#session.id || isSeated(id));
       const ended = { frozen: null, byHand: false, partition: null };
       return { genesis: signed, protocol, profile, switches, bots, ...ended };
     });
-    return { ok: true };
-  }
-
-  #showLock(): void {
-    const { newest } = this.#session.gossip.keeper;
-    if (!newest) return;
-    const { succession } = newest;
-    const step = `${succession.length}.${stepOf(newest).edition}`;
-    // The signaling server already knows who opened the room.
-    if (step === '1.0' || step === this.#shown) return;
-    this.#shown = step;
-    this.#signaling.takeOver(succession);
+    const isStarted = this.#session.charter?.genesis?.signature === signed.signature;
+    return isStarted ? { ok: true } : { ok: false, error: notStarted };
   }
 
   /**
@@ -234,9 +231,7 @@ export class Facilitator {
     void this.#order(() => ({ relayed: true }));
   }
 
-  #order(
-    change: (charter: Charter) => Partial<Charter> | Promise<Partial<Charter>>,
-  ): Promise<void> {
+  #order(change: (charter: Charter) => Partial<Charter>): Promise<void> {
     return this.#session.gossip.keeper.order(change);
   }
 
@@ -289,6 +284,9 @@ function shareKeysProblem({ protocol, switches, seats }: EpochPlan): string | nu
   const names = without.map(({ name }) => name).join(', ');
   return `These have not proved their BLS keys yet: ${names}. Try again, or use list certificates.`;
 }
+
+const notStarted =
+  'The epoch did not start: another facilitator was faster, or you no longer lead this room.';
 
 const cannotEnd =
   'The running cluster could not commit its end: it has no quorum or no leader. ' +

@@ -1,5 +1,6 @@
 /** A member of a room with its links, over any kind of channel. */
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { admissionOf, type Admission } from '#signaling/authority.ts';
 import type { ChannelSource } from '../mesh/channel.ts';
 import { FaultyMesh } from '../mesh/faults.ts';
 import type { Admits } from '../mesh/hello.ts';
@@ -9,11 +10,22 @@ import { verifySignature } from './seats/identity.ts';
 import type { SessionOptions } from './session-options.ts';
 import { RoomSession } from './session.ts';
 
+/** A link that the door forbids stays for this long, in ms, so that the order itself can pass over it first. */
+export const lastWordMs = 1_000;
+
+const refusals: Readonly<Record<Exclude<Admission, 'admitted'>, string>> = {
+  removed: 'a facilitator removed this member',
+  locked: 'the room is locked',
+  waiting: 'no facilitator has approved this member yet',
+};
+
 export interface MemberOptions extends Omit<SessionOptions, 'mesh' | 'keyOf' | 'dialler'> {
   readonly source: ChannelSource;
   /** Clock for timeouts of others. */
   readonly patience: Clock;
-  /** Decides about members that the facilitator has not removed; admits all if absent. */
+  /** Whether `member` runs in this tab. A new bot needs its first link before a charter names it. */
+  readonly isInTab?: (member: MemberId) => boolean;
+  /** Decides about members that the door lets in; admits all if absent. */
   readonly admits?: Admits;
   /** Whether a link may be made now to `member`, who runs in the tab of `tab`; always if absent. */
   readonly mayDial?: (member: MemberId, tab: MemberId) => boolean;
@@ -26,8 +38,9 @@ export interface Member {
 }
 
 export function openMember(given: MemberOptions): Member {
-  const { source, admits, mayDial, patience, ...options } = given;
+  const { source, isInTab, admits, mayDial, patience, ...options } = given;
   const { seat, code, clock } = options;
+  const refusal = (id: MemberId): string | null => (isInTab?.(id) ? null : refusalOf(session, id));
   const mesh: Mesh = new Mesh({
     source,
     room: code,
@@ -35,10 +48,7 @@ export function openMember(given: MemberOptions): Member {
     verify: verifySignature,
     incarnation: seat.pageIncarnation,
     name: seat.name,
-    admits: (member): true | string => {
-      const removed = session.charter?.removed.includes(member.id) ?? false;
-      return removed ? 'the facilitator removed this member' : (admits?.(member) ?? true);
-    },
+    admits: (member): true | string => refusal(member.id) ?? admits?.(member) ?? true,
     clock,
     patience,
   });
@@ -53,9 +63,28 @@ export function openMember(given: MemberOptions): Member {
     },
     keyOf: (member) => mesh.member(member)?.publicKey ?? null,
   });
+  const dropLater = (id: MemberId): void => {
+    if (refusal(id) === null) return;
+    clock.setTimeout(() => {
+      const why = refusal(id);
+      if (why !== null) mesh.drop(id, why);
+    }, lastWordMs);
+  };
+  // An order may come during a handshake.
+  mesh.onLink(({ peer, state }) => {
+    if (state === 'up') dropLater(peer);
+  });
   session.listen((news) => {
     if (news.type !== 'charter') return;
-    for (const id of news.charter.removed) mesh.drop(id, 'the facilitator removed you');
+    for (const { peer, state } of mesh.links()) if (state !== 'down') dropLater(peer);
   });
   return { mesh, session };
+}
+
+/** Why the door keeps `member` out, in words; `null` if it lets it in. A bot enters with the person of its tab. */
+function refusalOf({ order, charter }: RoomSession, member: MemberId): string | null {
+  const own = admissionOf(order, member);
+  const tab = charter?.bots.find(({ id }) => id === member)?.tab;
+  const admission = own === 'removed' || !tab ? own : admissionOf(order, tab);
+  return admission === 'admitted' ? null : refusals[admission];
 }

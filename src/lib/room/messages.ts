@@ -5,7 +5,7 @@ import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { digestSchema } from '#protocols/kit/digest.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { serviceSnapshotSchema } from '#protocols/contract/service.ts';
-import { signalingLimits, supporterSchema } from '#signaling/messages.ts';
+import { signalingLimits } from '#signaling/messages.ts';
 import { nameSchema } from '#signaling/names.ts';
 import { clusterSchema } from '../host/wire.ts';
 import { lessonMessageSchemas, type LessonMessage } from '../lesson/messages.ts';
@@ -65,9 +65,6 @@ export const roomMessageSchema = v.variant('type', [
     wantsSeat: v.boolean(),
     linkedWith: v.pipe(v.array(replicaIdSchema), v.maxLength(membersMax)),
   }),
-  /** Asks whether the receiver misses the facilitator too. The sender wants to take over after the step `former`. */
-  v.strictObject({ type: v.literal('supportWanted'), former: supporterSchema.entries.signature }),
-  v.strictObject({ type: v.literal('support'), supporter: supporterSchema }),
   /** Asks for the receiver's BLS key, for a new roster. */
   v.strictObject({ type: v.literal('shareKeyWanted') }),
   v.strictObject({ type: v.literal('shareKey'), shareKey: shareKeySchema }),

@@ -4,6 +4,7 @@
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { timingOf } from '#protocols/contract/timing.ts';
+import { type Door, openDoor, type Order } from '#signaling/authority.ts';
 import { encodeJson } from '../host/wire.ts';
 import type { FaultyMesh, LinkFaults } from '../mesh/faults.ts';
 import type { LinkStatus, Section } from '../mesh/transport.ts';
@@ -81,11 +82,11 @@ export class RoomSession {
     mesh.onLink((status) => this.#onLink(status));
   }
 
-  /** Loads what the seat has stored about the room. The facilitator of a new room writes its first charter. */
+  /** Loads what the seat has stored about the room. The founder of a new room writes its first charter. */
   async begin(): Promise<void> {
     const { keeper } = this.gossip;
     await keeper.load();
-    if (this.isFacilitator && !keeper.newest) await keeper.order(() => ({}));
+    if (this.id === this.founder && !keeper.newest) await keeper.order(() => ({}));
     this.#reportLater();
     this.relays.begin();
     const over = (): boolean => this.#left || this.run !== null;
@@ -93,12 +94,35 @@ export class RoomSession {
     if (this.options.facts) new DeviceTalk({ ...this.options, tell, over }).begin();
   }
 
-  get isFacilitator(): boolean {
-    return this.id === this.facilitator;
+  /** Who opened the room. It never changes, and all authority comes from its key. */
+  get founder(): MemberId {
+    return this.options.founder;
   }
 
+  /** All who may give orders: the founder, then the deputies. */
+  get facilitators(): readonly MemberId[] {
+    return this.gossip.keeper.facilitators;
+  }
+
+  get isFacilitator(): boolean {
+    return this.facilitators.includes(this.id);
+  }
+
+  /**
+   * The facilitator whose tab conducts the lessons and gets their reports: the one who started or took on the last
+   * lesson, otherwise the founder. For the right to give orders, ask {@link facilitators}.
+   */
   get facilitator(): MemberId {
-    return this.gossip.keeper.facilitator;
+    return this.facilitators.find((id) => id === this.charter?.conductor) ?? this.founder;
+  }
+
+  /** The order that signed {@link charter}; `null` before the first. */
+  get order(): Order | null {
+    return this.gossip.keeper.newest?.order ?? null;
+  }
+
+  get door(): Door {
+    return this.order?.door ?? openDoor;
   }
 
   get charter(): Charter | null {
@@ -160,7 +184,6 @@ export class RoomSession {
   leave(reason: string): void {
     if (this.#left) return;
     this.#left = true;
-    this.gossip.attendance.leave();
     this.relays.end();
     this.run?.close();
     this.mesh.leave(reason);
@@ -217,7 +240,7 @@ export class RoomSession {
   #adopt(news: Adopted): void {
     if (this.#left) return;
     const { charter, before } = news;
-    if (before && charter.heals > before.heals) this.heal();
+    if (before && charter.heals !== before.heals) this.heal();
     if (charter.genesis) this.#enter(charter.genesis.genesis);
     if (!charter.lies && this.forensics.isLying) this.forensics.behave([]);
     this.freeze.order(charter);
@@ -289,6 +312,8 @@ export class RoomSession {
     if (this.#left) return;
     this.report();
     this.gossip.remind();
+    if (this.gossip.attendance.isAbandoned) this.freeze.suspend();
+    else this.freeze.resume();
     const pauseMs = reportPauseMs(this.relays.messenger.linked().length + 1);
     this.options.clock.setTimeout(() => this.#reportLater(), pauseMs);
   }

@@ -10,7 +10,7 @@ import { rosterProblem } from '../room/epoch/genesis.ts';
 import type { MemberInfo } from '../room/members.ts';
 import type { RoomSession } from '../room/session.ts';
 import { botWords } from './controls/bots.ts';
-import type { FacilitationView } from './controls/facilitation.ts';
+import { leadingOf, type FacilitationView } from './controls/facilitation.ts';
 import { list } from '#protocols/contract/words.ts';
 import { type SeatFold, type SeatFolds, staleMs } from './seat-fold.ts';
 import { slownessOf } from './links/slowness.ts';
@@ -137,9 +137,9 @@ export function headerOf(
   const name = run?.setting.protocol ?? charter?.protocol ?? defaultProtocol;
   const protocol = protocols[name];
   const switches = run?.genesis.switches ?? charter?.switches ?? [];
-  const removed = charter?.removed.includes(session.id) ?? false;
+  const removed = session.door.removed.includes(session.id);
   const voters = seats.filter(({ membership }) => membership === 'voter');
-  const facilitator = session.gossip.members.get(session.facilitator)?.name ?? '';
+  const facilitator = session.gossip.members.get(leadingOf(session))?.name ?? '';
   return {
     code: options.code,
     phase: removed ? 'removed' : !charter ? 'joining' : run ? 'running' : 'lobby',
@@ -155,7 +155,7 @@ export function headerOf(
     facilitatorName: facilitator,
     facilitation,
     frozen: session.freeze.frozen,
-    locked: charter?.locked ?? false,
+    locked: session.door.entry === 'locked',
     lies: charter?.lies ?? true,
     recorded: charter?.recorded ?? true,
     relayed: charter?.relayed ?? false,
@@ -201,7 +201,7 @@ export function lobbyMembersOf(session: RoomSession): readonly LobbyMember[] {
     id,
     name,
     mine: id === session.id,
-    facilitator: id === session.facilitator,
+    facilitator: session.facilitators.includes(id),
     bot: botWords(session, id),
     wantsSeat,
     linkedWith,

@@ -175,9 +175,9 @@ export class RoomScreen {
         break;
       }
       case 'charter': {
-        const loss = news.handover ? this.#eventWriter.handover(news.handover, news) : '';
+        const loss = this.#eventWriter.lostEpoch(news);
         if (loss !== '') this.#problem = loss;
-        this.#eventWriter.charter(news.before, news.charter, this.#name(this.session.facilitator));
+        this.#eventWriter.charter(news);
         break;
       }
       case 'epoch':

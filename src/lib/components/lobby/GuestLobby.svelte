@@ -8,7 +8,6 @@
   import ThemeToggle from '../parts/ThemeToggle.svelte';
   import RoomNotes from '../room/RoomNotes.svelte';
   import SignalingNote from '../room/SignalingNote.svelte';
-  import TakeBack from '../room/TakeBack.svelte';
   import Invite from './Invite.svelte';
   import { groupWords, hereWords, seatedOf } from './lobby-words.ts';
   import LobbyLinkQuality from './LobbyLinkQuality.svelte';
@@ -46,7 +45,7 @@
     <strong>{numbers[seated.length] ?? seated.length} computers that must agree</strong>.
   </h1>
   {#if header.signaling.text !== ''}<SignalingNote signaling={header.signaling} />{/if}
-  <RoomNotes {header} onTakeOver={actions.takeOver} />
+  <RoomNotes {header} />
   <LobbyLinks {members} relayed={header.relayed} />
   <div class="waiting" role="status">
     <Icon name="clock" />
@@ -62,7 +61,6 @@
     Keep this page open. A phone that sleeps is a computer that is missing.
     {#if header.recorded}This room records all commands.{/if}
   </p>
-  {#if header.facilitation.mayTakeBack}<TakeBack onTakeBack={actions.takeBack} />{/if}
   <div class="folds">
     <Fold title="Connection" chosen={connection}>
       <LobbyMembers {members} />

@@ -14,7 +14,6 @@
   import LobbyLinkQuality from './LobbyLinkQuality.svelte';
   import RoomNotes from '../room/RoomNotes.svelte';
   import SignalingNote from '../room/SignalingNote.svelte';
-  import TakeBack from '../room/TakeBack.svelte';
   import ThemeToggle from '../parts/ThemeToggle.svelte';
   import { hereWords } from './lobby-words.ts';
   import Wordmark from '../parts/Wordmark.svelte';
@@ -61,7 +60,7 @@
   </section>
 
   <section class="start" aria-label="Start">
-    <RoomNotes {header} onTakeOver={actions.takeOver} />
+    <RoomNotes {header} />
     {#if split.groups}
       <LobbyGroups
         groups={split.groups}
@@ -70,7 +69,6 @@
         facilitatorName={header.facilitatorName}
         {actions}
       />
-      {#if header.facilitation.mayTakeBack}<TakeBack onTakeBack={actions.takeBack} />{/if}
     {:else}
       {#if header.facilitator}
         <div class="lessons">

@@ -6,11 +6,11 @@
   import Icon, { type IconName } from '../parts/Icon.svelte';
   import { isDetour, linkTones, linkWords } from '../words.ts';
 
-  /** One chip for each member. A facilitator opens a chip to remove somebody or to hand the room over. */
+  /** One chip for each member. A facilitator opens a chip to remove somebody. */
   interface Props {
     readonly members: readonly LobbyMember[];
     /** Missing for guests. */
-    readonly actions?: Pick<LobbyActions, 'remove' | 'handTo'> | undefined;
+    readonly actions?: Pick<LobbyActions, 'remove'> | undefined;
   }
   const { members, actions }: Props = $props();
   let opened = $state<MemberId | null>(null);
@@ -56,13 +56,6 @@
           confirm="Yes, remove {member.name}"
           onConfirm={() => actions.remove(member.id)}
         />
-        {#if member.bot === ''}
-          <ConfirmButton
-            label="Hand the room to {member.name}"
-            confirm="Yes, {member.name} runs it from now on"
-            onConfirm={() => actions.handTo(member.id)}
-          />
-        {/if}
       {/if}
     </li>
   {/each}

@@ -93,13 +93,6 @@
             {linkWords(guest.link)}
           </span>
         </span>
-        {#if guest.bot === ''}
-          <ConfirmButton
-            label="Hand over"
-            confirm="{guest.name} runs the room?"
-            onConfirm={() => actions.handTo(guest.id)}
-          />
-        {/if}
         <ConfirmButton
           label="Remove"
           confirm="Remove {guest.name}?"

@@ -29,7 +29,7 @@
   const lookBack = getLookBack();
   const past = $derived(lookBack().picture);
 
-  const hasOrders = $derived(view.header.facilitator || view.header.facilitation.mayTakeBack);
+  const hasOrders = $derived(view.header.facilitator);
   let layout: RoomLayout;
   let sheet = $state<OpenSheet | null>(null);
   const open = (seat: ReplicaId) => (sheet = { kind: 'seat', seat });
@@ -70,7 +70,7 @@
       onSheet={(kind) => (sheet = { kind })}
       onLeave={actions.leave}
     />
-    <RoomNotes header={view.header} onTakeOver={actions.takeOver} />
+    <RoomNotes header={view.header} />
     {#key view.header.epoch}<HealedNote
         seats={view.seats}
         onCheck={() => (sheet = { kind: 'answers' })}

@@ -6,7 +6,6 @@
   import Controls from './Controls.svelte';
   import FacilitatorDock from './FacilitatorDock.svelte';
   import SaveRun from '../panels/SaveRun.svelte';
-  import TakeBack from './TakeBack.svelte';
   import { getLookBack } from '../time/context.ts';
 
   /** The controls in a room: those of this tab's replica, those of the facilitator, and the recording. */
@@ -34,12 +33,6 @@
               {actions}
             />
           </fieldset>
-        </Panel>
-      </div>
-    {:else if view.header.facilitation.mayTakeBack}
-      <div data-panel="room">
-        <Panel title="Room" summary="{view.header.facilitatorName} runs it">
-          <fieldset disabled={past !== null}><TakeBack onTakeBack={actions.takeBack} /></fieldset>
         </Panel>
       </div>
     {/if}

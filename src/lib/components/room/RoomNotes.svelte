@@ -6,10 +6,8 @@
   /** Important notes for everybody: problems, and what blocks the room, until when, and who can end it. */
   interface Props {
     readonly header: RoomHeader;
-    /** Missing on a projector. */
-    readonly onTakeOver?: ((home: boolean) => void) | undefined;
   }
-  const { header, onTakeOver }: Props = $props();
+  const { header }: Props = $props();
   const { absences, frozenUntil, isBetweenEpochs, isByHand } = $derived(header.facilitation);
 </script>
 
@@ -19,11 +17,6 @@
   <p class="note gone" role="status" aria-live="off">
     <Icon name="warning" size={18} />
     <span class="number">{absenceSentence(absence)}</span>
-    {#if onTakeOver && absence.heirs.some(({ mine, inMs }) => mine && inMs === 0)}
-      <button class="primary" type="button" onclick={() => onTakeOver(absence.home !== '')}>
-        Take over
-      </button>
-    {/if}
   </p>
 {/each}
 {#if isBetweenEpochs}
@@ -66,10 +59,6 @@
   .problem {
     color: var(--fail);
     background: var(--fail-wash);
-  }
-
-  button {
-    min-height: var(--touch);
   }
 
   @media (max-width: 760px), (max-height: 500px) {

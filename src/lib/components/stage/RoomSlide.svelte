@@ -55,7 +55,7 @@
   {/if}
 {/snippet}
 
-{#snippet notes()}<RoomNotes {header} onTakeOver={actions.takeOver} />{/snippet}
+{#snippet notes()}<RoomNotes {header} />{/snippet}
 
 {#snippet foot()}
   <button class="quiet" type="button" onclick={() => (sheet = { kind: 'legend' })}>Help</button>

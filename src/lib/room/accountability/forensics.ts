@@ -12,7 +12,7 @@ import type { Eventually } from '../../host/crypto/signer.ts';
 import type { Signer } from '../../mesh/hello.ts';
 import type { LieShown } from '../../tab/worker-messages.ts';
 import { EvidenceArchive, sidesPerReplicaMax } from './evidence-archive.ts';
-import { stepOf, type SignedCharter } from '../charter.ts';
+import type { SignedCharter } from '../charter.ts';
 import type { EpochNews, EpochRun } from '../epoch/epoch-run.ts';
 import { DivergenceDetector, type Question } from './divergence.ts';
 import { signDiskLost, whoseDisk, type DiskLost } from '../seats/lost-disk.ts';
@@ -215,7 +215,7 @@ export class RoomForensics {
     const { self: replica } = this.#options;
     const own = (testimony?.certificates ?? []).map((votes) => ({ replica, votes }));
     const lines = transcriptLines({
-      genesis: { ...charter.genesis, publicKey: stepOf(signed).publicKey },
+      genesis: charter.genesis,
       statements: [...(testimony?.statements ?? []), ...cases.grounds],
       certificates: [...own, ...(cases.fork?.sides ?? [])],
       evidence: cases.convictions,

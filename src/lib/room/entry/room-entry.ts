@@ -1,6 +1,7 @@
 /** Takes a seat into a room: connects to signaling, makes the links and starts the session. */
 import { isMemberId, type MemberId } from '#protocols/contract/ids.ts';
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { admissionOf } from '#signaling/authority.ts';
 import type { PresentMember, ToTab } from '#signaling/messages.ts';
 import type { Mesh } from '../../mesh/mesh.ts';
 import { PlainClock, WorkerClock } from '../../tab/clock.ts';
@@ -17,7 +18,7 @@ import type { TabPace } from '../messages.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
 import { SignalingClient, type Entry, type SignalingState } from './signaling-client.ts';
-import { hubsOf, runnerOf, type GroupPlace } from '../epoch/split.ts';
+import { runnerOf, type GroupPlace } from '../epoch/split.ts';
 import { connectorFor, type Connector } from './connector.ts';
 
 /** On an unstable network all links are replaced at most this often, in ms: each is an RTCPeerConnection. */
@@ -76,7 +77,7 @@ export class RoomEntry {
   #visit: Visit | null = null;
   /** Members connected to the signaling server, this one included. */
   readonly #present = new Set<MemberId>();
-  /** The first of these that are present keep links with everybody; `null`: everybody does. */
+  /** The members who keep links with everybody; `null`: everybody does. */
   #only: readonly MemberId[] | null = null;
   #slept = { sleeps: 0, sleptMs: 0 };
   #restart: { at: number; state: 'due' | 'waits for signaling' | 'done' } = {
@@ -124,7 +125,7 @@ export class RoomEntry {
     if (!known) return this.#signaling.enter({ type: 'join', code });
     const { facilitator, wantsSeat } = known;
     await this.#goInside(code, facilitator, wantsSeat);
-    const locked = this.#visit?.session.charter?.locked ?? false;
+    const locked = this.#visit?.session.door.entry === 'locked';
     this.#signaling.enter({ type: 'resume', code, facilitator, locked } satisfies Entry);
   }
 
@@ -135,9 +136,9 @@ export class RoomEntry {
     return (await roomRecordOf(seat, code)) ?? drawn;
   }
 
-  /** Keeps only links with the first members of `only` that are present; `null`: with everybody again. */
+  /** Keeps only the links with the members of `only`; `null`: with everybody again. */
   narrow(only: readonly MemberId[] | null): void {
-    if (this.#only === only) return;
+    if (this.#only?.join() === only?.join()) return;
     this.#only = only;
     for (const { peer } of this.#mesh?.links() ?? []) {
       if (!this.#isMeant(peer)) this.#mesh?.drop(peer, elsewhere);
@@ -147,10 +148,7 @@ export class RoomEntry {
   }
 
   #isMeant(id: MemberId): boolean {
-    const pair = [id, this.#options.seat.id];
-    return (
-      this.#only === null || hubsOf(this.#only, this.#present).some((hub) => pair.includes(hub))
-    );
+    return this.#only?.some((hub) => hub === id || hub === this.#options.seat.id) ?? true;
   }
 
   /** In a room too large for links between all, the session decides which links to make. */
@@ -229,7 +227,6 @@ export class RoomEntry {
         if (!isMemberId(event.member)) return;
         this.#present.delete(event.member);
         this.#mesh?.withdraw(event.member);
-        if (this.#only) for (const id of this.#present) this.#meet(id);
         return this.#visit?.session.noteMember(event.member, { present: false });
       case 'locked':
         return;
@@ -271,6 +268,7 @@ export class RoomEntry {
       cameBackWiped: this.#options.cameBackWiped,
       pace: () => this.#pace(),
       facts: () => deviceFacts(this.#signaling.iceServers),
+      isInTab: (id) => this.#bots.isInTab(id),
       admits: ({ id }) => this.#isMeant(id) || elsewhere,
       mayDial: (id, tab) => this.#isMeant(id) && this.#present.has(tab),
     });
@@ -279,7 +277,6 @@ export class RoomEntry {
     const facilitator = new Facilitator(session, {
       lock: (locked) => this.#signaling.lock(locked),
       remove: (member) => this.#signaling.remove(member),
-      takeOver: (succession) => this.#signaling.takeOver(succession),
       codeFor: (runner) => this.#connector.codeFor(runner),
     });
     const visit: Visit = {
@@ -292,6 +289,13 @@ export class RoomEntry {
       leave: (reason) => this.leave(reason),
     };
     this.#visit = visit;
+    // The server may announce a newcomer before the order that admits it has come here.
+    session.listen((news) => {
+      if (news.type !== 'charter') return;
+      for (const id of this.#present) {
+        if (admissionOf(news.orderBefore, id) !== 'admitted') this.#meet(id);
+      }
+    });
     await session.begin();
     this.#tell({ type: 'inside', visit });
     await this.#bots.begin(member, visit);

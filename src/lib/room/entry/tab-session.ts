@@ -1,9 +1,7 @@
 /**
  * A tab in its room. While the room is split, the tab is also in the room of its group, and shows that one. It does not
- * leave the big room meanwhile: it keeps links to the facilitator and the first successors, so that everybody can be
- * called back.
+ * leave the big room meanwhile: it keeps links to the facilitators, so that everybody can be called back.
  */
-import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Json } from '#protocols/contract/replica.ts';
 import { setSeatOfTab } from '../../tab/storage/seat-index.ts';
 import { RoomEntry, type EnterNews, type EnterOptions, type Visit } from './room-entry.ts';
@@ -120,8 +118,7 @@ export class TabSession {
       this.#group = null;
       if (place) this.#enter(place);
     }
-    const named = (session.gossip.keeper.newest?.succession.at(-1)?.named ?? []) as MemberId[];
-    this.#home.narrow(place ? [session.facilitator, ...named] : null);
+    this.#home.narrow(place ? session.facilitators : null);
     if (!place && this.#shown !== visit) {
       this.#show(visit);
       this.#tell({ type: 'signaling', state: this.#signaling });

@@ -1,4 +1,7 @@
-/** Whether the room is frozen for this tab: as ordered, until {@link freezeMsMax} after the order or the last step. */
+/**
+ * Whether the room is frozen for this tab: as ordered, until {@link freezeMsMax} after the order or the last step, and
+ * only while a facilitator is here who could end it.
+ */
 import type { Clock, TimerHandle } from '../../tab/clock.ts';
 import { freezeMsMax, type Charter } from '../charter.ts';
 
@@ -9,6 +12,9 @@ export class Freeze {
   #byHand = false;
   #timer: TimerHandle | null = null;
   #until: number | null = null;
+  #isSuspended = false;
+  /** The last value passed to `changed`. */
+  #told = false;
 
   /** `changed` is called at every change, whether ordered or because the freeze has lapsed. */
   constructor(clock: Clock, changed: (frozen: boolean) => void) {
@@ -17,7 +23,7 @@ export class Freeze {
   }
 
   get frozen(): boolean {
-    return this.#until !== null;
+    return this.until !== null;
   }
 
   /** Whether people may let single messages and timers pass. */
@@ -27,7 +33,7 @@ export class Freeze {
 
   /** When the freeze lapses, in ms since 1970 by this device's clock; `null`: the room is not frozen. */
   get until(): number | null {
-    return this.#until;
+    return this.#isSuspended ? null : this.#until;
   }
 
   /** Follows the newest charter. Orders about other things do not prolong a freeze. */
@@ -43,12 +49,29 @@ export class Freeze {
     if (this.isByHand) this.#become(Date.now() + freezeMsMax);
   }
 
+  /** All facilitators are gone: time runs again. */
+  suspend(): void {
+    this.#isSuspended = true;
+    this.#tell();
+  }
+
+  /** A facilitator is here: the order holds again, unless it has lapsed. */
+  resume(): void {
+    this.#isSuspended = false;
+    this.#tell();
+  }
+
   #become(until: number | null): void {
     if (this.#timer !== null) this.#clock.clear(this.#timer);
     const lapse = (): void => this.#become(null);
     this.#timer = until === null ? null : this.#clock.setTimeout(lapse, freezeMsMax);
-    const wasFrozen = this.frozen;
     this.#until = until;
-    if (this.frozen !== wasFrozen) this.#changed(this.frozen);
+    this.#tell();
+  }
+
+  #tell(): void {
+    if (this.frozen === this.#told) return;
+    this.#told = this.frozen;
+    this.#changed(this.frozen);
   }
 }

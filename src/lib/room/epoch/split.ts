@@ -1,11 +1,11 @@
 /**
- * The split of a big room into groups, as part of its charter. The facilitator signs it like every order, so no other
+ * The split of a big room into groups, as part of its charter. A facilitator signs it like every order, so no other
  * member can send people away. Every seat stores it, so people find their group after a reload or an absence.
  *
- * A group is an ordinary room on the same signaling server. Nobody opens it for the others: its code is drawn with it,
- * and whoever comes first makes the room, as after a restart of the server. The group's first member runs it, not the
- * facilitator of the big room. A room is run with the key of one tab, a tab shows one room, and a group must go on
- * when the facilitator's tab is gone.
+ * A group is an ordinary room on the same signaling server. The signed split delegates it to the group's first member:
+ * it names the room's code and that member's id, and every tab enters with that id as the room's founder. So nobody
+ * gets a group's room by being there first. The delegation gives no right in the big room, and ends with the split.
+ * The facilitators do not run the groups themselves: a tab shows one room, and a group must go on without them.
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/contract/client.ts';
@@ -58,12 +58,3 @@ export function runnerOf({ members }: Group): Drawn {
   if (!first) throw new Error('a group has a first member');
   return first;
 }
-
-/** One calls everybody back; two more may take the room over if that one is gone. */
-const hubsMax = 3;
-
-/** The members who keep links with everybody while the room is split: the first of `members` who are present. */
-export const hubsOf = (
-  members: readonly MemberId[],
-  present: ReadonlySet<MemberId>,
-): readonly MemberId[] => members.filter((id) => present.has(id)).slice(0, hubsMax);

@@ -23,7 +23,6 @@ import type { FromReplica } from '../../tab/worker-messages.ts';
 import type { Seat } from '../seats/seats.ts';
 import { Recordings } from '../recording/recordings.ts';
 import { ShareKeyRound } from '../accountability/share-key-round.ts';
-import { SupportRound } from '../support-round.ts';
 
 /** Where this tab's replica executed the `stop`, and the state it left. */
 type OwnEnd = Omit<Extract<FromReplica, { type: 'ended' }>, 'type'>;
@@ -65,7 +64,6 @@ export class Gossip {
   readonly members = new Members();
   readonly attendance: Attendance;
   readonly keeper: CharterKeeper;
-  readonly support: SupportRound;
   readonly bases: BaseStates;
   readonly shareKeys: ShareKeyRound;
   readonly recordings: Recordings;
@@ -86,25 +84,22 @@ export class Gossip {
     this.#answers = new Answers(options.clock);
     this.#wantsSeat = wantsSeat;
     const say = (to: MemberId, message: RoomMessage): void => this.say(to, message);
-    const attendance = (this.attendance = new Attendance({
-      ...options,
-      self: seat.id,
-      members: this.members,
-      charter: () => this.keeper.newest?.charter ?? null,
-      facilitator: () => this.keeper.facilitator,
-    }));
     this.keeper = new CharterKeeper({
       ...options,
-      attendance,
       heard: (signed) => this.tellAll({ type: 'charter', signed }),
     });
-    this.support = new SupportRound({ ...options, attendance, keeper: this.keeper, say });
+    this.attendance = new Attendance({
+      ...options,
+      self: seat.id,
+      facilitators: () => this.keeper.facilitators,
+      isRelayed: () => options.messenger.fellows !== null,
+    });
     this.bases = new BaseStates(seat, (state) => this.tellAll({ type: 'stateWanted', state }));
     this.shareKeys = new ShareKeyRound(options, this.members, say);
     this.recordings = new Recordings(options, this.keeper, say);
     this.seats = new MembershipTalk({
       self: seat.id,
-      isFacilitator: (member) => member === this.keeper.facilitator,
+      isFacilitator: (member) => this.keeper.facilitators.includes(member),
       tellAll: (claim) => this.tellAll(claim),
       changed: options.changed,
     });
@@ -136,13 +131,16 @@ export class Gossip {
     this.tellAll(this.#introduction());
   }
 
-  /** To be called every second or two. Relayed messages find no route to a member that has long been silent. */
+  /**
+   * To be called every second or two. Relayed messages find no route to a member that has long been silent, and a
+   * silent facilitator counts as gone.
+   */
   remind(): void {
     this.attendance.look();
-    this.keeper.look();
     const { clock, messenger, seat } = this.#options;
-    const isHeard = messenger.fellows === null || messenger.fellows.has(seat.id);
-    if (!isHeard && clock.now() - this.#introducedAt >= remindMs) this.introduce();
+    if (messenger.fellows === null) return;
+    const mustWrite = !messenger.fellows.has(seat.id) || this.keeper.facilitators.includes(seat.id);
+    if (mustWrite && clock.now() - this.#introducedAt >= remindMs) this.introduce();
   }
 
   /**
@@ -175,11 +173,11 @@ export class Gossip {
     if (this.#greeted.get(peer) === since) return;
     this.#greeted.set(peer, since);
     const { seat, known } = this.#options;
-    const { greatest } = this.keeper;
+    const { newest } = this.keeper;
     const ends = this.#ends.filter(({ from }) => from === seat.id);
     const all: RoomMessage[] = [
       this.#introduction(),
-      ...(greatest ? [{ type: 'charter', signed: greatest } as const] : []),
+      ...(newest ? [{ type: 'charter', signed: newest } as const] : []),
       ...(this.#declaration ? [this.#declaration] : []),
       ...this.seats.known(),
       ...known(),
@@ -224,15 +222,11 @@ export class Gossip {
         return this.keeper.offer(message.signed);
       case 'member': {
         const { name, wantsSeat, linkedWith } = message;
+        this.attendance.heard(from);
         this.members.note(from, { name, wantsSeat, linkedWith, present: true });
         this.#options.changed();
         return null;
       }
-      case 'supportWanted':
-        await this.support.answer(from, message.former);
-        return null;
-      case 'support':
-        return this.support.take(from, message.supporter);
       case 'shareKeyWanted':
         await this.shareKeys.answer(from);
         return null;
@@ -253,7 +247,8 @@ export class Gossip {
         return null;
       case 'lookBack':
       case 'lesson':
-        if (from !== this.keeper.facilitator) return 'an order that is not the facilitator’s';
+        if (!this.keeper.facilitators.includes(from))
+          return 'an order that is not the facilitator’s';
         this.#options.forScreens(message);
         return null;
       case 'lessonReport':

@@ -1,5 +1,5 @@
 /**
- * Bots: replicas for free seats, in the facilitator's tab. Each has its own key, disk and workers, and is a member like
+ * Bots: replicas for free seats, in a facilitator's tab. Each has its own key, disk and workers, and is a member like
  * any other. Its links go over those of the tab's person (mesh/tab-lines.ts). The charter says which members are bots
  * and in whose tab they run, so that everybody can reach them.
  *
@@ -70,6 +70,11 @@ export class Bots {
   /** The visits of this tab's bots, whose screens can be shown here. */
   get visits(): readonly Visit[] {
     return this.#bots.map(({ visit }) => visit);
+  }
+
+  /** Whether `member` is this tab's person or one of its bots. */
+  isInTab(member: MemberId): boolean {
+    return member === this.#options.seat.id || this.#ids().includes(member);
   }
 
   /** Calls `changed` when a bot was added or removed. */
@@ -171,6 +176,7 @@ export class Bots {
       cameBackWiped: false,
       pace,
       facts: null,
+      isInTab: (id) => this.isInTab(id),
     });
     const { session, mesh } = member;
     const leave = (reason: string): void => session.leave(reason);
@@ -213,6 +219,13 @@ export class Bots {
     if (news.type === 'charter') {
       const known = new Set(news.before?.bots.map(({ id }) => id));
       this.#meet(news.charter.bots.map(({ id }) => id).filter((id) => !known.has(id)));
+      // A facilitator has removed the bot, or has withdrawn this tab's right to have one.
+      const named = new Set(news.charter.bots.map(({ id }) => id));
+      const mayAdd = this.#person?.session.isFacilitator ?? false;
+      for (const id of this.#ids()) {
+        const isOut = news.order.door.removed.includes(id) || (!mayAdd && !named.has(id));
+        if (isOut) void this.remove(id);
+      }
     }
     // The next step of a lesson may need a bot that has no seat now.
     if (news.type !== 'epoch' || this.#person?.session.charter?.lessons) return;
@@ -276,10 +289,13 @@ export class Bots {
   /** Orders a charter that names the bots of this tab. */
   async #tellOf(): Promise<void> {
     const tab = this.#options.seat.id;
-    const own = this.#ids().map((id) => ({ id, tab }));
-    await this.#person?.session.gossip.keeper.order(({ bots }) => ({
-      bots: [...bots.filter((bot) => bot.tab !== tab), ...own],
-    }));
+    const own = this.#ids();
+    // Bots keep their places in the list, so that a reload needs no order.
+    await this.#person?.session.gossip.keeper.order(({ bots }) => {
+      const kept = bots.filter((bot) => bot.tab !== tab || own.includes(bot.id));
+      const added = own.filter((id) => !kept.some((bot) => bot.id === id));
+      return { bots: [...kept, ...added.map((id) => ({ id, tab }))].slice(0, botsMax) };
+    });
   }
 
   #freeName(): string {

@@ -1,29 +1,21 @@
-/** What a screen says about an absent facilitator: who is gone, who may take over, and when. */
+/** What a screen says about the facilitators, and about a room that waits for one of them. */
+import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Visit } from '../../room/entry/room-entry.ts';
 import type { RoomSession } from '../../room/session.ts';
 
-/** The facilitator of a room is gone. */
+/** All facilitators of a room are gone. */
 export interface AbsenceView {
-  /** Code of the big room if its facilitator is gone and this is a group's room; empty for the room on the screen. */
+  /** Code of the big room if its facilitators are gone and this is a group's room; empty for the room on the screen. */
   readonly home: string;
-  /** The name; empty if nobody here knows it. */
-  readonly facilitator: string;
+  /** Their names, as far as this tab knows them. */
+  readonly names: readonly string[];
   readonly goneMs: number;
-  /** Everybody who may take the room over now. If nobody may yet, the first who will. */
-  readonly heirs: readonly Heir[];
-}
-
-export interface Heir {
-  readonly name: string;
-  readonly mine: boolean;
-  /** In how many ms; 0: now. */
-  readonly inMs: number;
+  /** Whether they have been gone for so long that a freeze has ended, and people may move to a new room. */
+  readonly isAbandoned: boolean;
 }
 
 export interface FacilitationView {
   readonly absences: readonly AbsenceView[];
-  /** Whether this screen's person ran the room before, and may take it back. */
-  readonly mayTakeBack: boolean;
   /** Whether the epoch has ended and no other has begun. */
   readonly isBetweenEpochs: boolean;
   /** When a freeze ends by itself, in ms since 1970; `null`: the room is not frozen. */
@@ -40,36 +32,26 @@ export function facilitationOf({
   home,
   facilitator,
 }: Pick<Visit, 'session' | 'home' | 'facilitator'>): FacilitationView {
-  const { gossip, freeze, run, options } = session;
+  const { freeze, run, options } = session;
   const end = run && facilitator.agreedEnd(run);
   const away = home && absenceOf(home.session, home.code);
   const own = absenceOf(session, '');
   return {
     absences: [...(own ? [own] : []), ...(away ? [away] : [])],
-    mayTakeBack: gossip.keeper.mayTakeBack,
     isBetweenEpochs: end !== null && options.clock.now() - end.heardAt >= saidAfterMs,
     frozenUntil: freeze.until,
     isByHand: freeze.isByHand,
   };
 }
 
-function absenceOf(
-  { gossip, facilitator, id: self }: RoomSession,
-  home: string,
-): AbsenceView | null {
-  const { attendance, keeper, members } = gossip;
-  const { goneMs } = attendance;
+function absenceOf({ gossip, facilitators }: RoomSession, home: string): AbsenceView | null {
+  const { goneMs, isAbandoned } = gossip.attendance;
   if (goneMs === null || goneMs < saidAfterMs) return null;
-  const { turns } = keeper;
-  const ready = turns.filter(({ afterMs }) => afterMs <= goneMs);
-  return {
-    home,
-    facilitator: members.get(facilitator)?.name ?? '',
-    goneMs,
-    heirs: (ready.length > 0 ? ready : turns.slice(0, 1)).map(({ id, afterMs }) => ({
-      name: members.get(id)?.name ?? '',
-      mine: id === self,
-      inMs: Math.max(0, afterMs - goneMs),
-    })),
-  };
+  const names = facilitators.flatMap((id) => gossip.members.get(id)?.name || []);
+  return { home, names, goneMs, isAbandoned };
+}
+
+/** The facilitator whom a screen names: the one who conducts the lessons, unless only another one is here. */
+export function leadingOf({ gossip, facilitator, facilitators }: RoomSession): MemberId {
+  return [facilitator, ...facilitators].find((id) => gossip.attendance.isHere(id)) ?? facilitator;
 }

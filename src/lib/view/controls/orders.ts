@@ -41,11 +41,10 @@ export interface Orders {
   addBots(more: number): Promise<void>;
   /** A person gets the seat of a bot, which leaves. */
   giveSeat(gift: SeatGift): Promise<void>;
-  handTo(member: MemberId): Promise<void>;
-  /** The facilitator is gone: of the big room that this group belongs to, if `home`. */
-  takeOver(home: boolean): Promise<void>;
-  /** For somebody who was the facilitator before. */
-  takeBack(): Promise<void>;
+  /** Founder only: makes a member a deputy. */
+  delegate(member: MemberId): Promise<void>;
+  /** Founder only: makes a deputy a guest again. */
+  withdraw(deputy: MemberId): Promise<void>;
 }
 
 /** @param say shows a sentence to the person; an empty one clears it. */
@@ -76,9 +75,8 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
     lock: (locked) => facilitator.lock(locked),
     allowLies: (allowed) => facilitator.allowLies(allowed),
     record: (recorded) => facilitator.record(recorded),
-    handTo: (member) => facilitator.handTo(member),
-    takeBack: () => facilitator.takeBack(),
-    takeOver: async (home) => (home ? visit.home : visit)?.facilitator.takeOver(),
+    delegate: (member) => facilitator.delegate(member),
+    withdraw: (deputy) => facilitator.withdraw(deputy),
     async start() {
       await botsAdded;
       await newEpoch({

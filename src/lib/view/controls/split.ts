@@ -38,8 +38,8 @@ export interface SplitView {
 const drawnMin = 4;
 
 export function splitOf(session: RoomSession, signaling: SignalingView): SplitView {
-  const { facilitator, gossip, charter, mesh, relays } = session;
-  const stay = new Set([facilitator, ...(charter?.bots.map(({ id }) => id) ?? [])]);
+  const { facilitators, gossip, charter, mesh, relays } = session;
+  const stay = new Set([...facilitators, ...(charter?.bots.map(({ id }) => id) ?? [])]);
   const others = gossip.members.present().filter(({ id }) => !stay.has(id));
   const drawable = others.filter(({ wantsSeat }) => wantsSeat);
   const groups = charter?.split?.groups ?? null;

@@ -31,7 +31,7 @@ export class RoomLessons implements LessonActions {
   /** `null` until it has arrived. */
   workshop = $state.raw<Workshop | null>(null);
   view = $state.raw<LessonView | null>(null);
-  /** `null` unless this member is the facilitator. */
+  /** `null` for a guest, and while another facilitator conducts a lesson. */
   conducting = $state.raw<Conducting | null>(null);
   /** Set by the page: wipes the disk of this tab's user. */
   onWipe: (() => void) | null = null;
@@ -126,7 +126,8 @@ export class RoomLessons implements LessonActions {
     if (this.#timer !== null) clock.clear(this.#timer);
     this.isOn = session.charter?.lessons ?? false;
     if (!this.#kept) return;
-    this.conducting = session.isFacilitator
+    const mayConduct = this.isOn ? session.facilitator === session.id : session.isFacilitator;
+    this.conducting = mayConduct
       ? (this.conducting ?? new Conducting(this.#visit, this.#screen, this.#kept))
       : null;
     if (!this.isOn) {

@@ -6,7 +6,9 @@ import { timingOf } from '#protocols/contract/timing.ts';
 import { list } from '#protocols/contract/words.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { LinkStatus } from '../../mesh/transport.ts';
-import { otherSide, type Charter, type Handover, type Sides } from '../../room/charter.ts';
+import { type Door, type Order, signerOf } from '#signaling/authority.ts';
+import { otherSide, type Sides } from '../../room/charter.ts';
+import type { Adopted } from '../../room/charter-keeper.ts';
 import { genesisDigest, type Genesis } from '../../room/epoch/genesis.ts';
 import type { SessionNews } from '../../room/session-news.ts';
 import type { Cut } from './causal-order.ts';
@@ -45,6 +47,12 @@ interface Applied {
   readonly from: ReplicaId;
   readonly at: number;
 }
+
+const entryWords: Readonly<Record<Door['entry'], string>> = {
+  open: 'unlocked the room',
+  approval: 'now approves each newcomer',
+  locked: 'locked the room',
+};
 
 export class EventWriter {
   readonly #book: EventBook;
@@ -195,52 +203,50 @@ export class EventWriter {
     if (state === 'up') this.#book.add(`Linked with ${name}${how}`, 'plain', [peer]);
   }
 
-  /** Tells that the room has a new facilitator. Returns a sentence about what was lost by it; empty if nothing was. */
-  handover(
-    { how, from, to }: Handover,
-    { before, charter }: { readonly before: Charter | null; readonly charter: Charter },
-  ): string {
-    const [former, next] = [this.#name(from), this.#name(to)];
-    const words = {
-      'handed over': `${former} handed the room to ${next}`,
-      'taken over': `${next} runs the room now: ${former} was gone`,
-      'taken back': `${next} took the room back from ${former}`,
-      joined: `Two parts of this room had lost contact. Everybody is now in ${next}’s part`,
-    };
-    this.#book.add(words[how], 'room', []);
-    const ended = before?.genesis?.genesis;
-    const goesOn = charter.genesis?.genesis;
-    const isOver = ended && (!goesOn || genesisDigest(ended) !== genesisDigest(goesOn));
-    const isCarried = ended && goesOn?.carried?.cluster === genesisDigest(ended);
-    if (!isOver || isCarried || how === 'taken over' || how === 'handed over') return '';
-    const loss = `Epoch ${ended.epoch} has ended: it ran only in ${former}’s part of the room. What was written in it was not kept.`;
+  /** Tells if an epoch was undone by a charter that did not know it. Returns that sentence; empty if none was. */
+  lostEpoch({ before, charter }: Adopted): string {
+    const ended = before?.genesis;
+    const goesOn = charter.genesis;
+    if (!ended || ended.signature === goesOn?.signature) return '';
+    if (goesOn && goesOn.genesis.epoch > ended.genesis.epoch) return '';
+    const loss = `Two facilitators gave orders at the same time, and epoch ${ended.genesis.epoch} was undone. What was written in it may be lost.`;
     this.#book.add(loss, 'warning', []);
     return loss;
   }
 
-  charter(before: Charter | null, after: Charter, facilitator: string): void {
+  charter({ before, charter: after, order, orderBefore }: Adopted): void {
     const say = (text: string): void => {
-      this.#book.add(`${facilitator} ${text}`, 'room', []);
+      this.#book.add(`${this.#name(signerOf(order))} ${text}`, 'room', []);
     };
     if (after.frozen && !before?.frozen) say('froze the room: all clocks stand still');
     if (after.byHand && !before?.byHand) say('handed time to the people: they take each step');
     if (after.frozen && !after.byHand && before?.byHand) say('took time back');
     if (!after.frozen && before?.frozen) say('let time go on');
-    if (before && after.heals > before.heals) say('healed all links');
+    if (before && after.heals !== before.heals) say('healed all links');
     this.#partition = after.partition;
     if (before && after.partition && after.partition.join('|') !== before.partition?.join('|')) {
       const sides = after.partition.map((side) => list(side.map(this.#name)));
       say(`cut the network in two: ${sides.join(' | ')}`);
     }
-    if (before && after.locked !== before.locked) {
-      say(after.locked ? 'locked the room' : 'unlocked the room');
-    }
     const { heartbeatTicks } = timingOf(after.profile);
     if (before && timingOf(before.profile).heartbeatTicks !== heartbeatTicks) {
       say(`set the pace: heartbeat ${heartbeatTicks} ms`);
     }
-    const removed = after.removed.filter((id) => before && !before.removed.includes(id));
-    for (const id of removed) say(`removed ${this.#name(id)}`);
+    if (orderBefore) for (const text of this.#rightsChanged(orderBefore, order)) say(text);
+  }
+
+  /** What the signer of `after` did about the door and the deputies. */
+  #rightsChanged(before: Order, after: Order): readonly string[] {
+    const added = (old: readonly ReplicaId[], now: readonly ReplicaId[]): string[] =>
+      now.filter((id) => !old.includes(id)).map((id) => this.#name(id));
+    const { entry, removed } = after.door;
+    const { deputies } = after.delegation;
+    return [
+      ...(entry === before.door.entry ? [] : [entryWords[entry]]),
+      ...added(before.door.removed, removed).map((name) => `removed ${name}`),
+      ...added(before.delegation.deputies, deputies).map((name) => `made ${name} a deputy`),
+      ...added(deputies, before.delegation.deputies).map((name) => `made ${name} a guest again`),
+    ];
   }
 
   /** Tells each commit once, when the first replica executes it. A busy replica shows only some of its steps. */

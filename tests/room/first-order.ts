@@ -1,0 +1,16 @@
+import { firstCharter, signCharter, textSignerOf } from '#lib/room/charter.ts';
+import type { Charter, SignedCharter } from '#lib/room/charter.ts';
+import type { Signer } from '#lib/mesh/hello.ts';
+import { openDoor, signDelegation } from '#signaling/authority.ts';
+
+/** The first charter of the room with this code, with `change`, as its founder signs it. */
+export async function firstOrder(
+  room: string,
+  change: Partial<Charter>,
+  founder: Signer,
+): Promise<SignedCharter> {
+  const terms = { room, edition: 0, deputies: [] };
+  const delegation = await signDelegation(terms, textSignerOf(founder));
+  const charter = { ...firstCharter(room), ...change };
+  return signCharter(charter, { delegation, number: 0, door: openDoor }, founder);
+}

@@ -1,6 +1,7 @@
 import { seconds } from '#protocols/contract/words.ts';
 import {
   act,
+  agreedLunch,
   allHave,
   atRest,
   get,
@@ -9,8 +10,8 @@ import {
   put,
   together,
   unexpected,
-  type Lesson,
   type Action,
+  type Lesson,
 } from '#lib/lesson/lesson.ts';
 
 const split: Action = { links: ['B', 'C', 'D'], cut: 'both' };
@@ -42,7 +43,7 @@ export const bothSides: Lesson = {
         together(act('L', 'Cut off the three, write pizza', split, put('lunch', 'pizza'))),
       ],
       waits: 'a leader on the larger side',
-      until: ({ B, C, D }) => [B, C, D].some(({ leads }) => leads),
+      until: ({ B, C, D, leader }) => [B, C, D].some((one) => one === leader),
     },
     {
       title: 'Write',
@@ -74,12 +75,12 @@ export const bothSides: Lesson = {
       acts: [together(act(['L', 'A'], 'Heal the links', heal))],
       look: 'logs',
       waits: 'all copies',
-      until: (seen) => atRest(seen) && allHave(seen.all, seen.L.store['lunch']),
+      until: (seen) => atRest(seen) && allHave(seen.all, agreedLunch(seen)),
       settles: true,
-      result: ({ all, L }) =>
-        allHave(all, 'pizza')
-          ? `All five have pizza. It waited for ${seconds(L.answer?.ms ?? 0)}, and comes after soup in every log.`
-          : unexpected(`All five have ${L.store['lunch']}.`),
+      result: (seen) =>
+        agreedLunch(seen) === 'pizza'
+          ? `All five have pizza. It waited for ${seconds(seen.L.answer?.ms ?? 0)}, and comes after soup in every log.`
+          : unexpected(`All five have ${agreedLunch(seen)}.`),
     },
   ],
   verdict:

@@ -1,4 +1,13 @@
-import { act, allHave, crash, order, restart, together, type Lesson } from '#lib/lesson/lesson.ts';
+import {
+  act,
+  agreed,
+  allHave,
+  crash,
+  order,
+  restart,
+  together,
+  type Lesson,
+} from '#lib/lesson/lesson.ts';
 
 export const emptyDisk: Lesson = {
   id: 'empty-disk',
@@ -50,10 +59,9 @@ export const emptyDisk: Lesson = {
       look: 'logs',
       waits: 'the new voter',
       until: ({ Z, events }) =>
-        allHave([Z], 'pizza') &&
-        events('membershipChanged').some(({ removed }) => String(removed) !== ''),
-      result: ({ leader, names }) =>
-        `The voters are now ${names(leader?.voters)}, and {Z} has pizza.`,
+        allHave([Z], 'pizza') && events('membershipChanged').some(({ ids }) => ids.length > 0),
+      result: ({ L, B, Z, names }) =>
+        `The voters are now ${names(agreed([L, B, Z], ({ voters }) => voters))}, and {Z} has pizza.`,
     },
   ],
   verdict:

@@ -1,5 +1,13 @@
 import { list } from '#protocols/contract/words.ts';
-import { allHave, atRest, card, put, together, type Lesson } from '#lib/lesson/lesson.ts';
+import {
+  agreedLunch,
+  allHave,
+  atRest,
+  card,
+  put,
+  together,
+  type Lesson,
+} from '#lib/lesson/lesson.ts';
 
 export const findTheLiar: Lesson = {
   id: 'find-the-liar',
@@ -51,9 +59,14 @@ export const findTheLiar: Lesson = {
       ],
       clue: (entry) => `“I was told ${/pizza|soup/.exec(entry)?.[0] ?? 'nothing'} first.”`,
       waits: 'both lunches',
-      until: (seen) => atRest(seen) && allHave(seen.all.slice(1), seen.A.store['lunch']),
+      until: (seen) =>
+        atRest(seen) &&
+        allHave(
+          seen.all.filter((one) => one !== seen.L),
+          agreedLunch(seen),
+        ),
       settles: true,
-      result: ({ A }) => `All honest replicas have ${A.store['lunch']}.`,
+      result: (seen) => `All honest replicas have ${agreedLunch(seen)}.`,
     },
     {
       title: 'Accuse',

@@ -28,7 +28,7 @@ export const isItFinal: Lesson = {
       until: ({ all }) => allHave(all, 'pizza'),
       settles: true,
       result: ({ events }) => {
-        const views = events('certified').map(({ view }) => Number(view));
+        const views = events('certified').map(({ number }) => number);
         const { size } = new Set(views);
         return size >= 3
           ? `It took ${size} certificates to commit pizza: those of views ${Math.min(...views)} to ${Math.max(...views)}.`

@@ -11,8 +11,9 @@ import {
   type Lesson,
   type Replica,
 } from '#lib/lesson/lesson.ts';
+import type { EventName } from '#lib/lesson/messages.ts';
 
-const reported = ({ notes }: Replica, name: string) => notes.find(({ note }) => note === name);
+const reported = ({ notes }: Replica, name: EventName) => notes.find(({ note }) => note === name);
 
 export const lockedIn: Lesson = {
   id: 'locked-in',
@@ -81,7 +82,7 @@ export const lockedIn: Lesson = {
       until: ({ L }) => reported(L, 'precommittedNil') !== undefined,
       settles: true,
       result: ({ L }) =>
-        reported(L, 'prevotedNil')?.['reason'] === 'locked'
+        reported(L, 'prevotedNil')?.reason === 'locked'
           ? '{L} has refused soup: it is locked, and {A} shows no proof.'
           : unexpected('{L} did not get the proposal in time.'),
     },

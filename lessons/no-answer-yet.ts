@@ -1,6 +1,7 @@
 import { seconds } from '#protocols/contract/words.ts';
 import {
   act,
+  agreedLunch,
   allHave,
   atRest,
   heal,
@@ -40,7 +41,7 @@ export const noAnswerYet: Lesson = {
       ],
       look: 'logs',
       waits: 'pizza to be committed',
-      until: ({ L }) => allHave([L], 'pizza'),
+      until: (seen) => agreedLunch(seen) === 'pizza',
       settles: true,
       result: ({ A }) =>
         A.answer
@@ -69,7 +70,7 @@ export const noAnswerYet: Lesson = {
       acts: [act('A', 'Heal the links', heal)],
       look: 'logs',
       waits: 'the answer',
-      until: (seen) => atRest(seen) && allHave(seen.all, seen.L.store['lunch']),
+      until: (seen) => atRest(seen) && allHave(seen.all, agreedLunch(seen)),
       settles: true,
       result: ({ A, all }) =>
         allHave(all, 'soup')

@@ -9,7 +9,7 @@ const took = ({ B }: Seen): string => seconds(B.answer?.ms ?? 0);
 
 /** The names of the replicas whose batch was left out. */
 const leftOut = ({ events, names }: Seen): readonly string[] =>
-  events('subsetAgreed').map((note) => names(note['without']));
+  events('subsetAgreed').map(({ ids }) => names(ids));
 
 export const nobodyToSlowDown: Lesson = {
   id: 'nobody-to-slow-down',

@@ -2,7 +2,7 @@ import { act, input, together, unexpected, type Lesson, type Seen } from '#lib/l
 
 const [tea, soup] = [input(0), input(1)];
 const coinsIn = ({ events }: Seen) =>
-  events('coinOpened').map(({ coin }) => (coin ? 'soup' : 'tea'));
+  events('coinOpened').map(({ number }) => (number ? 'soup' : 'tea'));
 
 export const oneCoinForAll: Lesson = {
   id: 'one-coin-for-all',
@@ -90,7 +90,7 @@ export const oneCoinForAll: Lesson = {
         const [value, ...others] = [L, A, B].map(({ decisions }) => decisions[0]);
         if (others.some((other) => other !== value))
           return unexpected('They have decided differently.');
-        const round = Math.max(...events('instanceDecided').map(({ phase }) => Number(phase)));
+        const round = Math.max(...events('instanceDecided').map(({ number }) => number));
         return `{L}, {A} and {B} have decided ${value} in round ${round}, without a leader and without a timeout.`;
       },
     },

@@ -36,7 +36,7 @@ export const oneLiar: Lesson = {
       result: ({ A, B }) =>
         A.answer?.value === B.answer?.value
           ? unexpected(`Both read ${B.answer?.value}.`)
-          : `{B} read “${B.answer?.value}”. {A} read “${A.answer?.value ?? 'nothing'}”, which nobody ever wrote.`,
+          : `{B} read “${B.answer?.value}”. {A} read another price, which nobody ever wrote.`,
     },
     {
       title: 'PBFT',

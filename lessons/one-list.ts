@@ -1,5 +1,6 @@
 import {
   act,
+  agreedLunch,
   allHave,
   atRest,
   copies,
@@ -39,10 +40,10 @@ export const oneList: Lesson = {
       acts: [order('A', 'pizza'), order('B', 'soup'), order('C', 'rice')].map(together),
       look: 'logs',
       waits: 'all copies',
-      until: (seen) => atRest(seen) && allHave(seen.all, seen.L.store['lunch']),
+      until: (seen) => atRest(seen) && allHave(seen.all, agreedLunch(seen)),
       settles: true,
-      result: ({ L, all }) =>
-        `All ${all.length} computers have ${L.store['lunch']}: it is the last entry of each log.`,
+      result: (seen) =>
+        `All ${seen.all.length} computers have ${agreedLunch(seen)}: it is the last entry of each log.`,
     },
     {
       title: 'Sleep',

@@ -11,6 +11,7 @@ export const threeOfFive: Lesson = {
     belief: 'An entry on a majority is committed.',
     talk: 'This is Figure 8 of the Raft paper. Why does a new leader write a no-op at once?',
   },
+  commands: ['pizza', 'soup'].map((value) => ({ op: 'put', key: 'x', value })),
   steps: [
     {
       title: 'Two entries',

@@ -15,7 +15,11 @@ const loadCoin: Action = { lie: 'OL4' };
 /** The mean last phase under a fair network, by the number of replicas (`protocols/benor/chances.ts`). */
 export const phasesExpected: Readonly<Record<number, number>> = { 4: 4.2, 5: 3.9, 6: 5.7, 7: 5.3 };
 
-const decisionsIn = ({ all }: Seen) => all.flatMap(({ decisions }) => decisions);
+/** What all have decided; `undefined` until they have, and if they differ. */
+function decisionIn({ all }: Seen): string | undefined {
+  const [first, ...others] = all.map(({ decisions }) => decisions[0]);
+  return others.every((other) => other === first) ? first : undefined;
+}
 const stubbornPhases = 8;
 
 export const tossForIt: Lesson = {
@@ -48,12 +52,12 @@ export const tossForIt: Lesson = {
       acts: [act('all', 'Flip my coin', toss, ...laterFlips)],
       look: 'decision',
       waits: 'everybody to decide',
-      until: (seen) => decisionsIn(seen).length === seen.all.length,
+      until: (seen) => decisionIn(seen) !== undefined,
       result: (seen) => {
-        const { length } = seen.all;
-        const phases = seen.events('instanceDecided').map(({ phase }) => Number(phase));
+        const { all, seats } = seen;
+        const phases = seen.events('instanceDecided').map(({ number }) => number);
         const when = phases.length > 0 ? ` in phase ${Math.max(...phases)}` : '';
-        return `All ${length} decided ${decisionsIn(seen)[0]}${when}. With ${length} replicas, that takes ${phasesExpected[length]} phases on average.`;
+        return `All ${all.length} decided ${decisionIn(seen)}${when}. With ${seats} replicas, that takes ${phasesExpected[seats]} phases on average.`;
       },
     },
     {
@@ -79,14 +83,13 @@ export const tossForIt: Lesson = {
       look: 'decision',
       waits: `a decision, or ${stubbornPhases} phases without one`,
       until: (seen) =>
-        decisionsIn(seen).length === seen.all.length ||
-        seen.all.every(({ term }) => term > stubbornPhases),
+        decisionIn(seen) !== undefined || seen.all.every(({ term }) => term > stubbornPhases),
       settles: true,
       result: (seen) => {
-        const [value] = decisionsIn(seen);
+        const value = decisionIn(seen);
         if (!value)
           return `After ${stubbornPhases} phases, nothing is decided, and so nothing is wrong.`;
-        return seen.all.length % 2 === 1
+        return seen.seats % 2 === 1
           ? `All decided ${value}: one side had one replica more, and the order of messages showed that.`
           : unexpected(`All decided ${value}, so some coin was not loaded.`);
       },

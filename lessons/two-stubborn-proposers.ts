@@ -1,6 +1,15 @@
-import { order, together, unexpected, type Lesson } from '#lib/lesson/lesson.ts';
+import {
+  agreed,
+  order,
+  together,
+  unexpected,
+  type Lesson,
+  type Replica,
+} from '#lib/lesson/lesson.ts';
 
 const both = [together(order('L', 'pizza')), together(order('A', 'soup'))];
+const isChosen = (all: readonly Replica[]): boolean =>
+  agreed(all, ({ committed }) => committed > 0) ?? false;
 const cluster = { protocol: 'paxos', seats: 5, pace: 'lecture' } as const;
 
 export const twoStubbornProposers: Lesson = {
@@ -20,10 +29,9 @@ export const twoStubbornProposers: Lesson = {
       acts: both,
       look: 'decision',
       waits: 'eight lost ballots',
-      until: ({ all, events }) =>
-        events('ballotLost').length >= 8 || all.some(({ committed }) => committed > 0),
+      until: ({ all, events }) => events('ballotLost').length >= 8 || isChosen(all),
       result: ({ all, events }) =>
-        all.some(({ committed }) => committed > 0)
+        isChosen(all)
           ? unexpected('One of them was so early that its value was chosen.')
           : `${events('ballotLost').length} ballots are lost, and nothing is chosen. No message was lost, and nobody broke a rule.`,
     },

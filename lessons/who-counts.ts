@@ -1,5 +1,6 @@
 import {
   act,
+  agreed,
   allHave,
   answeredOrStuck,
   cutOff,
@@ -61,9 +62,10 @@ export const whoCounts: Lesson = {
       acts: [act('Z', 'Ask for a seat', { voters: ['L', 'A', 'B', 'Z'] })],
       look: 'logs',
       waits: '{Z} to get a seat',
-      until: ({ Z }) => Z.voters.length === 4 && Z.committed === Z.log.length,
-      result: ({ Z, names }) =>
-        `The voters are now ${names(Z.voters)}. This change is in the log, like every other decision.`,
+      until: ({ all, Z }) =>
+        Z.committed === Z.log.length && [Z, ...all].every(({ voters }) => voters.length === 4),
+      result: ({ all, names }) =>
+        `The voters are now ${names(agreed(all, ({ voters }) => voters))}. This change is in the log, like every other decision.`,
     },
   ],
   verdict: 'A majority is counted on a list of voters, and only those voters can change the list.',

@@ -30,10 +30,10 @@ export const whoTakesOver: Lesson = {
       waits: 'a new leader',
       until: ({ L, leader }) => !isUp(L) && leader !== undefined,
       settles: true,
-      result: ({ L, leader, seconds, names, all }) => {
-        const votes = leader?.notes.findLast(({ note }) => note === 'becameLeader')?.['votes'];
+      result: ({ L, leader, seconds, names, seats }) => {
+        const votes = leader?.notes.findLast(({ note }) => note === 'becameLeader')?.ids;
         const split = leader?.term === L.term + 1 ? '' : 'At first, nobody got enough votes. ';
-        return `${split}After ${seconds} s, ${leader?.name} leads term ${leader?.term}. The votes of ${names(votes)} were enough: more than half of ${all.length}.`;
+        return `${split}After ${seconds} s, ${leader?.name} leads term ${leader?.term}. The votes of ${names(votes)} were enough: more than half of ${seats}.`;
       },
     },
     {

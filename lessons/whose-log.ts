@@ -78,7 +78,7 @@ export const whoseLog: Lesson = {
       settles: true,
       result: ({ L, events, names }) =>
         L.log[0]?.includes('soup')
-          ? `The log of ${names([events('viewStarted')[0]?.['winner']])} won: it was shorter, but its label was newer. Soup is still operation 1. The clients of pizza and cake send them again.`
+          ? `The log of ${names(events('viewStarted')[0]?.ids)} won: it was shorter, but its label was newer. Soup is still operation 1. The clients of pizza and cake send them again.`
           : unexpected('Soup is not operation 1.'),
     },
   ],

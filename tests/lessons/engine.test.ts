@@ -6,22 +6,22 @@ import { findTheLiar } from '#lessons/find-the-liar.ts';
 import { twoAreLeft } from '#lessons/two-are-left.ts';
 import { whoTakesOver } from '#lessons/who-takes-over.ts';
 import { castOf, inTurn } from '#lib/lesson/cast.ts';
-import { Conductor, patience } from '#lib/lesson/conductor.ts';
+import { Conductor, noProgress, patience } from '#lib/lesson/conductor.ts';
 import { firstRun, runAgain } from '#lib/lesson/moves.ts';
 import type { Report } from '#lib/lesson/messages.ts';
 import type { Participant } from '#lib/lesson/participant.ts';
-import { recordOf, sealOf } from '#lib/lesson/run.ts';
+import { isAsking, recordOf, sealOf } from '#lib/lesson/run.ts';
+import { publicRun } from '#lib/lesson/secret-roles.ts';
 import { roomMessageSchema } from '#lib/room/messages.ts';
 import { replicaNumbered } from '#lib/simulator/machine.ts';
 import { SimulatedLesson } from '#lib/view/lesson/simulated.ts';
-import { lessonView, ownPart } from '#lib/view/lesson/view.ts';
+import { lessonView, ownPart, viewWithNames } from '#lib/view/lesson/view.ts';
 import { runIn, workshopPage } from '#lib/view/lesson/workshop-file.ts';
 import { pass, play, playTo } from './play.ts';
 
 const persons = (length: number, isBot = false) =>
   Array.from({ length }, (_, i) => ({
     id: replicaNumbered(isBot ? 100 + i : i),
-    name: `${isBot ? 'Bot' : 'P'}${i}`,
     isBot,
   }));
 const draw = {
@@ -48,7 +48,7 @@ describe('votes', () => {
     const conductor = new Conductor(twoAreLeft, firstRun(twoAreLeft, cast, 0), () => around);
     const { turn } = conductor.run;
     const vote = (i: number, answer: number, sealedBy = i) => {
-      const opened = { answer, salt: 'salt' };
+      const opened = { answer, salt: 'ab' };
       const report: Report = {
         turn,
         replica: null,
@@ -100,7 +100,7 @@ describe('votes', () => {
     vote(1, 1);
     vote(3, 1);
     conductor.tick(patience.open);
-    expect(conductor.run.votes).toMatchObject([{ name: 'P0', answer: 1 }]);
+    expect(conductor.run.votes).toMatchObject([{ id: replicaNumbered(0), answer: 1 }]);
   });
 
   test.each([
@@ -123,7 +123,9 @@ describe('votes', () => {
       played.participants[0]?.answer(1);
       playTo(played, ({ phase }) => phase === (isSkipped ? 'watch' : 'result'));
       played.next();
-      expect(recordOf(twoAreLeft, played.run).points).toEqual([['You', isSkipped ? 0 : 1]]);
+      expect(recordOf(twoAreLeft, played.run).points).toEqual([
+        [replicaNumbered(0), isSkipped ? 0 : 1],
+      ]);
     }
   });
 });
@@ -146,9 +148,8 @@ describe('acts', () => {
     expect(conditions(played)).toEqual(['running', 'running', 'crashed', 'running']);
     pass(played, 2_000);
     expect(conditions(played)).toEqual(['running', 'running', 'crashed', 'crashed']);
-    expect(lessonView(twoAreLeft, played.run, played.conductor.progress, null).status).toContain(
-      'A bot did it for Ana and Ida.',
-    );
+    const view = lessonView(twoAreLeft, played.run, played.conductor.progress, null);
+    expect(viewWithNames(view, played.nameOf).status).toContain('A bot did it for Ana and Ida.');
   });
 
   test('a press can be undone, and so can a crash that the lesson did not ask for', async () => {
@@ -209,20 +210,26 @@ test('before the evidence, only the liar’s own screen tells who lies; and all 
   const knowing = new Set<number>();
   playTo(played, (run) => {
     if (run.step === 1 && run.phase === 'act') return true;
-    const { progress } = played.conductor;
+    // Alone, only the first player votes.
+    const progress = isAsking(run) ? noProgress : played.conductor.progress;
     v.assert(roomMessageSchema, {
       type: 'lesson',
       version: 1,
       progress,
-      workshop: { run, agenda: null, isScored: false, past: [] },
+      workshop: { run, cards: [], agenda: null, isScored: false, past: [] },
     });
     for (const [i, one] of played.participants.entries()) {
       v.assert(roomMessageSchema, { type: 'lessonReport', version: 1, report: one.report });
-      const view = lessonView(findTheLiar, run, progress, ownPart(findTheLiar, run, one));
+      const view = lessonView(
+        findTheLiar,
+        publicRun(findTheLiar, run),
+        progress,
+        ownPart(findTheLiar, run, one),
+      );
       const text = JSON.stringify(view);
       expect(view.isHidden).toBe(true);
-      // Every name appears equally often.
-      expect(new Set(run.cast.map(({ name }) => text.split(name).length)).size).toBe(1);
+      // Every player appears equally often.
+      expect(new Set(run.cast.map(({ id }) => text.split(id).length)).size).toBe(1);
       if (text.includes('You are the liar')) knowing.add(i);
     }
     return false;
@@ -231,7 +238,10 @@ test('before the evidence, only the liar’s own screen tells who lies; and all 
 });
 
 describe('roles', () => {
-  const names = (...of: Parameters<typeof castOf>) => castOf(...of).map(({ name }) => name);
+  const names = (...of: Parameters<typeof castOf>) =>
+    castOf(...of).map(({ id, isBot }) =>
+      isBot ? `Bot${parseInt(id, 16) - 100}` : `P${parseInt(id, 16)}`,
+    );
 
   test('people get the roles that act, and bots the rest', () => {
     expect(names(twoAreLeft, { ...draw, people: persons(2) })).toEqual([

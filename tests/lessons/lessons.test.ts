@@ -32,7 +32,7 @@ describe.each(lessons)('$title', { timeout: 60_000 }, (lesson) => {
       lesson.steps.flatMap(({ ask }) => (ask ? true : [])),
     );
     expect(record.polls).not.toEqual([]);
-    expect(JSON.stringify(record)).not.toMatch(/undefined|NaN|\{[A-Z]\}/);
+    expect(JSON.stringify(record)).not.toMatch(/undefined|NaN|something else|\{\w+\}/);
   });
 
   test('has another verdict without its fault', async () => {
@@ -42,13 +42,13 @@ describe.each(lessons)('$title', { timeout: 60_000 }, (lesson) => {
 });
 
 test.each([1, 5, 9])('in a room of %i, every role of every lesson gets a player', (length) => {
-  const person = (i: number) => ({ id: r(i), name: `P${i}`, isBot: i >= length });
+  const person = (i: number) => ({ id: r(i), isBot: i >= length });
   const all = Array.from({ length: 20 }, (_, i) => person(i));
   const [people, bots] = [all.slice(0, length), all.slice(length)];
   for (const lesson of lessons) {
     const cast = castOf(lesson, { people, bots, facilitator: r(0), holder: null, random: () => 0 });
     expect(
-      cast.filter(({ name }) => !name),
+      cast.filter(({ id }) => !id),
       lesson.id,
     ).toEqual([]);
   }

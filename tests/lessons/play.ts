@@ -1,7 +1,7 @@
 /** Plays lessons in a simulated cluster. */
 import type { Lesson } from '#lib/lesson/lesson.ts';
 import type { LessonRecord, Run } from '#lib/lesson/messages.ts';
-import { recordOf } from '#lib/lesson/run.ts';
+import { recordOf, withNames } from '#lib/lesson/run.ts';
 import { SimulatedLesson } from '#lib/view/lesson/simulated.ts';
 
 export function pass(played: SimulatedLesson, ms: number): void {
@@ -38,5 +38,5 @@ export function playTo(
 export async function play(lesson: Lesson, seed: number, hesitationMs = 0): Promise<LessonRecord> {
   const played = await SimulatedLesson.open(lesson, seed);
   playTo(played, ({ phase }) => phase === 'verdict', hesitationMs);
-  return recordOf(lesson, played.run);
+  return withNames(recordOf(lesson, played.run), played.nameOf);
 }

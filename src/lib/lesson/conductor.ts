@@ -3,32 +3,28 @@
  * It has no clock and does no I/O: a room and a simulated cluster drive the same code.
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { isSame } from '#protocols/kit/same.ts';
 import { list } from '#protocols/contract/words.ts';
-import { isUp, unexpected, type Lesson, type Replica, type Seen } from './lesson.ts';
-import {
-  roles,
-  type Progress,
-  type ReplicaReport,
-  type Report,
-  type Role,
-  type Run,
-  type Vote,
-} from './messages.ts';
+import { isSame } from '#protocols/kit/same.ts';
+import { isUp, unexpected, type Lesson, type Outcome, type Seen } from './lesson.ts';
+import { lessonLimits, type Progress, type Report, type Run, type Vote } from './messages.ts';
 import { entered } from './moves.ts';
+import { Words } from './report.ts';
 import {
   actOf,
+  choicesOf,
   clusterOf,
   filled,
+  hasCards,
   isAsking,
   isElected,
   isRunning,
-  playersOf,
+  mention,
   sealOf,
   sorted,
   stepOf,
   type Person,
 } from './run.ts';
+import { seenOf, without, type Heard, type Knowledge } from './seen.ts';
 
 /** All in ms. */
 export const patience = {
@@ -40,8 +36,14 @@ export const patience = {
   change: 2_000,
   open: 4_000,
   act: 30_000,
-  /** After this long, screens say that a step is slow. It still goes on waiting. */
+  /** For the reports that bots have acted. */
+  lateAct: 5_000,
+  /** After this long, the lesson goes on if only one report holds it up. */
+  dissent: 30_000,
+  /** After this long, screens say that a step is slow. */
   watch: 45_000,
+  /** After this long, it goes on with what it has: no player can stop a lesson. */
+  total: 120_000,
 } as const;
 
 /** What the driver knows at a tick. */
@@ -56,11 +58,6 @@ export interface Surroundings {
   readonly now: number;
 }
 
-const unheard: ReplicaReport = {
-  ...{ condition: 'starting', leads: false, follows: null, term: 0, committed: 0, voters: [] },
-  ...{ log: [], store: {}, decisions: [], answers: [], notes: [], messages: 0 },
-};
-
 export const noProgress: Progress = {
   secondsLeft: 0,
   done: [],
@@ -74,38 +71,43 @@ export class Conductor {
   readonly lesson: Lesson;
   /** Replaced at every change. While its `epoch` is 0, the driver must start the cluster and call {@link started}. */
   run: Run;
+  readonly #words: Words;
+  /** By sender. Only those of players have a replica and an act. */
   readonly #reports = new Map<MemberId, Report>();
+  /** By player: when its replica last changed in this phase, as a value of `#elapsed`. */
+  readonly #changedAt = new Map<MemberId, number>();
   /** As they were when the vote closed. */
   readonly #seals = new Map<MemberId, string>();
   readonly #look: () => Surroundings;
-  /** In ms: since the phase began, since a replica changed, and when the vote closes. */
+  /** In ms: since the phase began, and when the vote closes. */
   #elapsed = 0;
-  #still = 0;
   #closesAt = 0;
 
   constructor(lesson: Lesson, run: Run, look: () => Surroundings) {
     this.lesson = lesson;
+    this.#words = new Words(lesson);
     this.run = run;
     this.#look = look;
-    this.#go(run);
+    // After a reload the seals are lost. The voters send them again.
+    this.#go(run.phase === 'open' ? { ...run, phase: 'ask' } : run);
   }
 
   get progress(): Progress {
-    const { voters, present, wiped } = this.#look();
+    const { present, wiped } = this.#look();
     const { phase, cast } = this.run;
-    const names = (people: readonly Person[]) => sorted(people).map(({ name }) => name);
-    const asked = isAsking(this.run) ? voters : this.#actors;
+    const ids = (people: readonly Person[]) => sorted(people).map(({ id }) => id);
+    const asked = isAsking(this.run) ? this.#voters : this.#actors;
     const isDone = ({ id }: Person) =>
       this.#reports.get(id)?.[isAsking(this.run) ? 'seal' : 'actedBy'];
     const end = phase === 'ask' ? this.#closesAt : phase === 'act' ? patience.act : 0;
     return {
       secondsLeft: Math.max(0, Math.ceil((end - this.#elapsed) / 1_000)),
-      done: names(asked.filter(isDone)),
-      waiting: names(asked.filter((one) => !isDone(one))),
-      helped: names(
+      done: ids(asked.filter(isDone)),
+      waiting: ids(asked.filter((one) => !isDone(one))),
+      helped: ids(
         cast.filter(({ id, isBot }) => !isBot && this.#reports.get(id)?.actedBy === 'bot'),
       ),
-      gone: names(cast.filter(({ id }) => !present.includes(id) && !wiped.includes(id))),
+      gone: ids(cast.filter(({ id }) => !present.includes(id) && !wiped.includes(id))),
       isSlow: isRunning(this.run) && this.#elapsed > patience.watch,
     };
   }
@@ -114,21 +116,21 @@ export class Conductor {
     this.run = { ...this.run, epoch };
   }
 
+  /** Files a report under its sender. Without a role, only the vote in it counts. */
   take(from: MemberId, report: Report): void {
     if (report.turn !== this.run.turn) return;
-    if (!isSame(report.replica, this.#reports.get(from)?.replica ?? null)) this.#still = 0;
-    this.#reports.set(from, report);
+    const isPlayer = this.run.cast.some(({ id }) => id === from);
+    const before = this.#reports.get(from)?.replica ?? null;
+    if (isPlayer && !isSame(report.replica, before)) this.#changedAt.set(from, this.#elapsed);
+    this.#reports.set(from, isPlayer ? report : { ...report, replica: null, actedBy: null });
   }
 
   /** `ms` have passed. Ends the phase if what it waits for has happened. */
   tick(ms: number): void {
     this.#elapsed += ms;
-    this.#still += ms;
-    const { phase, isLate } = this.run;
-    if (phase === 'act' && this.#actors.every(({ id }) => this.#reports.get(id)?.actedBy)) {
-      this.#go({ ...this.run, phase: 'watch' });
-    } else if (phase === 'act' ? !isLate && this.#elapsed >= patience.act : this.#isDue())
-      this.next();
+    const haveActed = this.#actors.every(({ id }) => this.#reports.get(id)?.actedBy);
+    if (this.run.phase === 'act' && haveActed) this.#go({ ...this.run, phase: 'watch' });
+    else if (this.#isDue()) this.next();
   }
 
   /** Ends the phase now. If people have yet to act, bots do it for them first. */
@@ -154,6 +156,10 @@ export class Conductor {
     }
   }
 
+  get #voters(): readonly Person[] {
+    return this.#look().voters.slice(0, lessonLimits.peopleMax);
+  }
+
   get #actors(): readonly Person[] {
     return this.run.cast.filter(({ id }) => actOf(this.lesson, this.run, id));
   }
@@ -161,12 +167,14 @@ export class Conductor {
   #go(run: Run): void {
     if (run.turn !== this.run.turn) this.#reports.clear();
     this.run = run;
-    [this.#elapsed, this.#still] = [0, 0];
+    this.#elapsed = 0;
+    this.#changedAt.clear();
     const { ask = {} } = stepOf(this.lesson, run);
     this.#closesAt = 'suspects' in ask ? patience.accusation : patience.vote;
   }
 
   #isDue(): boolean {
+    const isOverdue = this.#elapsed >= patience.total;
     switch (this.run.phase) {
       case 'ask': {
         const { done, waiting } = this.progress;
@@ -177,93 +185,115 @@ export class Conductor {
       }
       case 'open':
         return this.#opened().length === this.#seals.size || this.#elapsed >= patience.open;
+      case 'act':
+        return this.#elapsed >= (this.run.isLate ? patience.lateAct : patience.act);
       case 'setup':
-        return this.#isReady();
+        return (
+          this.run.epoch > 0 && (isOverdue || this.#find((seen) => this.#isReady(seen)) !== null)
+        );
       case 'watch':
-        return this.#hasHappened(this.#seen());
+        return isOverdue || this.#findEffect() !== null;
       default:
         return false;
     }
   }
 
-  /** The votes that match their seals. */
+  /** One vote for each voter, if it matches the seal and is an answer to the question. */
   #opened(): Run['votes'] {
     const { step, turn } = this.run;
-    return this.#look().voters.flatMap(({ id, name }) => {
+    const { ask } = stepOf(this.lesson, this.run);
+    const choices = ask ? choicesOf(this.lesson, this.run, ask).answers.length : 0;
+    return this.#voters.flatMap(({ id }) => {
       const isSealed = (vote: Vote): boolean => sealOf(id, turn, vote) === this.#seals.get(id);
       const opened = this.#reports.get(id)?.opened.find(isSealed);
-      return opened ? { step, id, name, answer: opened.answer } : [];
+      return opened && opened.answer < choices ? { step, id, answer: opened.answer } : [];
     });
   }
 
-  #isReady(): boolean {
-    const { all, L, Z } = this.#seen();
+  #isReady({ all, leader, L, Z }: Seen): boolean {
     const cluster = clusterOf(this.lesson, this.run);
     if (!all.every(isUp) || (cluster.hasNewcomer && !isUp(Z))) return false;
-    const isLevel = all.every(
-      ({ term, committed }) => term === L.term && committed === L.log.length,
+    if (!isElected(cluster)) return true;
+    if (!leader || (leader !== L && !hasCards(this.lesson))) return false;
+    return all.every(
+      ({ term, committed }) => term === leader.term && committed === leader.log.length,
     );
-    return !isElected(cluster) || (L.leads && isLevel);
   }
 
-  /** Without a report, a replica would seem to be down. */
-  #hasHappened(seen: Seen): boolean {
+  /** Whether `holds` is true by all reports, or after a while by all but one. `null`: it is not. */
+  #find(holds: (seen: Seen) => boolean): { readonly leftOut: MemberId | null } | null {
     const { present } = this.#look();
-    const isHeard = this.run.cast.every(({ id }) => this.#reports.has(id) || !present.includes(id));
-    return isHeard && stepOf(this.lesson, this.run).until(seen);
+    const { cast } = this.run;
+    const knowledge = this.#knowledge();
+    const players = this.#elapsed >= patience.dissent ? sorted(cast).map(({ id }) => id) : [];
+    for (const leftOut of [null, ...players]) {
+      // Without a report, a replica would seem to be down.
+      const areHeard = cast.every(
+        ({ id }) => id === leftOut || this.#reports.has(id) || !present.includes(id),
+      );
+      if (areHeard && holds(seenOf(knowledge, leftOut))) return { leftOut };
+    }
+    return null;
+  }
+
+  #findEffect() {
+    return this.#find(stepOf(this.lesson, this.run).until);
   }
 
   #endStep(): void {
     const { lesson, run } = this;
-    const { result, waits } = stepOf(lesson, run);
-    const seen = this.#seen();
-    const told = this.#hasHappened(seen)
-      ? result?.(seen)
-      : unexpected(`The step was skipped while it waited for ${waits}.`);
-    if (told === undefined) return this.#go(entered(lesson, run, run.step + 1));
-    const outcome = typeof told === 'string' ? { text: told, isExpected: true } : told;
+    const { waits } = stepOf(lesson, run);
+    const effect = this.#findEffect();
+    const leftOut = effect?.leftOut ?? null;
+    const missed =
+      this.#elapsed >= patience.total
+        ? `The step has waited too long for ${waits}.`
+        : `The step was skipped while it waited for ${waits}.`;
+    const outcome = effect ? this.#outcome(seenOf(this.#knowledge(), leftOut)) : unexpected(missed);
+    if (!outcome) return this.#go(entered(lesson, run, run.step + 1));
     const last = {
       ...outcome,
-      text: filled(run, outcome.text).slice(0, 1_000),
+      text: filled(run, outcome.text),
       step: run.step,
+      source: effect ? this.#source(outcome, leftOut) : '',
       at: this.#look().now,
     };
     this.#go({ ...run, phase: 'result', results: [...run.results, last] });
     if (run.step < run.replayTo) this.next();
   }
 
-  #seen(): Seen {
+  /** `null` if the step has no result, or if its effect has not happened. */
+  #outcome(seen: Seen): Outcome | null {
+    const { until, result } = stepOf(this.lesson, this.run);
+    const told = until(seen) ? result?.(seen) : undefined;
+    return typeof told === 'string' ? { text: told, isExpected: true } : (told ?? null);
+  }
+
+  /** Names the players without whose report the step would not have this outcome. */
+  #source(outcome: Outcome, leftOut: MemberId | null): string {
+    const knowledge = this.#knowledge();
+    const players = sorted(this.run.cast).map(({ id }) => id);
+    const needed = players.filter(
+      (id) => !isSame(outcome, this.#outcome(seenOf(without(knowledge, id), leftOut))),
+    );
+    const who = needed.length === players.length ? 'every replica' : list(needed.map(mention));
+    return [
+      needed.length > 0 && `Reported by ${who}.`,
+      leftOut && `The report of ${mention(leftOut)} did not fit the others, and was left out.`,
+    ]
+      .filter(Boolean)
+      .join(' ');
+  }
+
+  #knowledge(): Knowledge {
     const { run, lesson } = this;
     const { convicted, wiped, isForked } = this.#look();
-    const replicaOf = (role: Role): Replica => {
-      const player = run.cast.find((one) => one.role === role);
-      const report = (player && this.#reports.get(player.id)?.replica) ?? unheard;
-      const condition = player && wiped.includes(player.id) ? 'wiped' : report.condition;
-      return {
-        ...report,
-        condition,
-        name: player?.name ?? '',
-        answer: report.answers.at(-1) ?? null,
-      };
-    };
-    const by = Object.fromEntries(roles.map((role) => [role, replicaOf(role)])) as Record<
-      Role,
-      Replica
-    >;
-    const all = playersOf(lesson, run, 'all').map(({ role }) => by[role]);
-    const among = (ids: unknown) =>
-      sorted(run.cast).filter(({ id }) => Array.isArray(ids) && ids.includes(id));
-    return {
-      ...{ ...by, all, isForked },
-      leader: all.toSorted((a, b) => b.term - a.term).find((one) => one.leads && isUp(one)),
-      isAnswered: Object.values(by).every(({ answers }) => !answers.includes(null)),
-      seconds: Math.floor(this.#elapsed / 1_000),
-      stillSeconds: Math.floor(this.#still / 1_000),
-      messages: all.reduce((sum, { messages }) => sum + messages, 0),
-      convicted: among(convicted).map(({ role }) => by[role]),
-      figure: run.results.findLast(({ figure }) => figure !== undefined)?.figure ?? 0,
-      events: (name) => all.flatMap(({ notes }) => notes.filter(({ note }) => note === name)),
-      names: (ids) => list(among(ids).map(({ name }) => name)),
-    };
+    const elapsedMs = this.#elapsed;
+    const heard = new Map<MemberId, Heard>();
+    for (const { id } of run.cast) {
+      const replica = this.#reports.get(id)?.replica ?? null;
+      heard.set(id, { replica, stillMs: elapsedMs - (this.#changedAt.get(id) ?? 0) });
+    }
+    return { lesson, words: this.#words, run, heard, elapsedMs, convicted, wiped, isForked };
   }
 }

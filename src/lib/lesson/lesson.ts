@@ -1,9 +1,11 @@
 /** What a file in `lessons/` consists of. In every text, `{L}` stands for the name of whoever plays the role L. */
 import type { Command, Served } from '#protocols/contract/client.ts';
+import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Bit } from '#protocols/contract/instances.ts';
 import type { ProfileName } from '#protocols/contract/timing.ts';
+import { isSame } from '#protocols/kit/same.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import type { Note, ReplicaReport, Role } from './messages.ts';
+import type { EventName, Note, ReplicaReport, Role } from './messages.ts';
 
 export interface Lesson {
   /** Lowercase words with hyphens. Part of its address, so it never changes. */
@@ -17,6 +19,8 @@ export interface Lesson {
   /** For the facilitator: the wrong belief that it corrects, and a question for the talk afterwards. */
   readonly notes: { readonly belief: string; readonly talk: string };
   readonly steps: readonly [Step & { readonly cluster: Cluster }, ...Step[]];
+  /** The commands of its scenario. Reports can name only these, and those of its acts. */
+  readonly commands?: readonly LessonCommand[];
   /** A page that shows more. The lesson alone offers it after the verdict. */
   readonly more?: { readonly title: string; readonly href: string };
   /** What the run has shown, if the result of every step is as expected. */
@@ -85,7 +89,10 @@ export interface Act {
   readonly does: readonly Action[];
   /** It takes effect only when everybody has pressed. */
   readonly isTogether?: true;
-  /** A secret order. Screens hide the cluster until the question of the next step is closed. */
+  /**
+   * A secret order. Screens hide the cluster until the question of the next step is closed. Until then a player knows
+   * only its own role: no action and no text may name another.
+   */
   readonly card?: string;
 }
 
@@ -120,18 +127,32 @@ export interface Outcome {
   readonly figure?: number;
 }
 
-/** One replica and its client, by its own report. */
-export interface Replica extends ReplicaReport {
+export interface Answer {
+  readonly ok: boolean;
+  readonly value: string | null;
+  readonly ms: number;
+}
+
+/** One replica and its client, by its own report. A text that the lesson did not write is `otherWord`. */
+export interface Replica extends Omit<ReplicaReport, 'log' | 'store' | 'decisions' | 'answers'> {
+  /** For a text. Screens put the name of its player in this place. */
   readonly name: string;
+  /** The first command of each of its newest entries. */
+  readonly log: readonly string[];
+  readonly store: Readonly<Record<string, string>>;
+  readonly decisions: readonly string[];
+  readonly answers: readonly (Answer | null)[];
   /** To the last command of its client; `null` while that waits. */
-  readonly answer: ReplicaReport['answers'][number];
+  readonly answer: Answer | null;
 }
 
 /** What the conductor knows of the cluster. */
 export interface Seen extends Readonly<Record<Role, Replica>> {
-  /** Those with a seat. */
+  /** Those with a seat. One is missing if only its report holds the step up. */
   readonly all: readonly Replica[];
-  /** The running leader with the highest term. */
+  /** The size of the cluster. */
+  readonly seats: number;
+  /** The running leader, if a majority reports that it leads. */
   readonly leader: Replica | undefined;
   /** Whether no command waits. */
   readonly isAnswered: boolean;
@@ -146,9 +167,9 @@ export interface Seen extends Readonly<Record<Role, Replica>> {
   /** The last figure of an earlier step; 0 if there is none. */
   readonly figure: number;
   /** The events of this step with this name. */
-  readonly events: (name: string) => readonly Note[];
+  readonly events: (name: EventName) => readonly Note[];
   /** The names of a list of ids in an event, as words. */
-  readonly names: (ids: unknown) => string;
+  readonly names: (ids: readonly MemberId[] | undefined) => string;
 }
 
 export const act = (who: Who, label: string, ...does: readonly Action[]): Act => ({
@@ -186,6 +207,15 @@ export const copies = ({ log }: Replica, word: string): number =>
 /** Whether all have executed `lunch = food` last. */
 export const allHave = (replicas: readonly Replica[], food: string | undefined): boolean =>
   food !== undefined && replicas.every(({ store }) => store['lunch'] === food);
+/** The value that more than half of `replicas` report. Use it for a sentence about all: one report may be false. */
+export function agreed<T>(replicas: readonly Replica[], read: (one: Replica) => T): T | undefined {
+  const values = replicas.map(read);
+  return values.find(
+    (one) => 2 * values.filter((other) => isSame(one, other)).length > values.length,
+  );
+}
+export const agreedLunch = ({ all }: Seen): string | undefined =>
+  agreed(all, ({ store }) => store['lunch']);
 /** Waits for all answers. That none comes can only be seen by waiting: for several election timeouts. */
 export const answeredOrStuck = ({ isAnswered, seconds }: Seen): boolean =>
   isAnswered || seconds >= 8;

@@ -4,11 +4,16 @@ import type { Result } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Operation } from '#protocols/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
-import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { LessonCommand, Lever } from './lesson.ts';
-import { listMax, type ReplicaReport } from './messages.ts';
+import type { ReplicaReport } from './messages.ts';
 
 export const noFaults = { delayMs: 0, jitterMs: 0, loss: 0, duplicate: 0, reorder: 0 };
+
+/** An event of the protocol, with its fields. */
+export interface ProtocolEvent {
+  readonly note: string;
+  readonly [field: string]: unknown;
+}
 
 export interface MachineState {
   readonly epoch: number;
@@ -33,23 +38,4 @@ export interface Machine {
   lie(behaviour: Behaviour | null): void;
   operate(operation: Operation): void;
   play?(after: number, until: number): void;
-}
-
-/** People can write long values with the other controls. */
-export const short = (text: string): string => text.slice(0, 40);
-
-/** The part of a report that is the state of the replica. */
-export function reportOn({ condition, summary, store }: MachineState, protocol: ProtocolName) {
-  const { role, leader, term, commitIndex, log, configuration, instances } = summary;
-  const values = protocolNamed(protocol).instances?.values;
-  const begun = instances ? [...instances.past, instances.open] : [];
-  return {
-    ...{ condition, leads: role === 'leader', follows: leader, term, committed: commitIndex },
-    voters: configuration.voters,
-    log: log.map(({ text }) => text),
-    store: Object.fromEntries(store.slice(0, listMax).map(([key, value]) => [key, short(value)])),
-    decisions: begun.flatMap(({ decision }) =>
-      decision === null ? [] : (values?.[decision] ?? []),
-    ),
-  };
 }

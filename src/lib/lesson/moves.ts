@@ -3,7 +3,7 @@ import type { Lesson } from './lesson.ts';
 import type { Run } from './messages.ts';
 import { clusterStep, hasCards, stepOf } from './run.ts';
 
-/** The start of a lesson. `turn` must be higher than all before it in this room. */
+/** The start of a lesson. `turn` must differ from all before it in this room. */
 export function firstRun(lesson: Lesson, cast: Run['cast'], turn: number): Run {
   const empty = { epoch: 0, replayTo: 0, isLate: false, votes: [], results: [] };
   return entered(lesson, { lesson: lesson.id, turn, step: 0, phase: 'setup', cast, ...empty }, 0);

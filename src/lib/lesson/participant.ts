@@ -6,9 +6,9 @@ import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Act, Action, Lesson, Who } from './lesson.ts';
-import { noFaults, reportOn, short, type Machine, type MachineState } from './machine.ts';
+import { noFaults, type Machine, type MachineState, type ProtocolEvent } from './machine.ts';
 import {
-  listMax,
+  lessonLimits,
   type Note,
   type ReplicaReport,
   type Report,
@@ -16,10 +16,12 @@ import {
   type Vote,
   type Memory,
 } from './messages.ts';
+import { counted, noteOn, reportOn, Words } from './report.ts';
 import {
   actOf,
   clusterOf,
   clusterStep,
+  hasCards,
   isAsking,
   isElected,
   playersOf,
@@ -32,7 +34,7 @@ const readingMs = 3_000;
 /** The pause before it repeats a request to the leader, in ms. */
 const againMs = 3_000;
 /** An input waits for this like for an event. */
-const wantsInput: Note = { note: 'wants input' };
+const wantsInput: ProtocolEvent = { note: 'wants input' };
 const conditionAfter = {
   crash: 'crashed',
   restartWiped: 'wiped',
@@ -50,6 +52,7 @@ export class Participant {
   firstEntry = '';
   readonly #machine: Machine;
   readonly #lesson: Lesson;
+  readonly #words: Words;
   #run: Run;
   #answers: ReplicaReport['answers'][number][] = [];
   #notes: Note[] = [];
@@ -67,6 +70,7 @@ export class Participant {
     this.id = id;
     this.#machine = machine;
     this.#lesson = lesson;
+    this.#words = new Words(lesson);
     this.#run = run;
     // After a reload: the act of a step that is over must not be done again.
     this.#isPerformed = run.phase === 'result' || run.phase === 'verdict';
@@ -143,10 +147,11 @@ export class Participant {
   }
 
   /** Its replica has reported an event. */
-  note(note: Note): void {
-    if (note !== wantsInput) this.#notes = [...this.#notes.slice(1 - listMax), note];
+  note(event: ProtocolEvent): void {
+    const note = noteOn(event);
+    if (note) this.#notes = [...this.#notes, note].slice(-lessonLimits.notesMax);
     const awaited = this.#awaited;
-    if (!awaited || awaited.on !== note.note) return;
+    if (!awaited || awaited.on !== event.note) return;
     this.#awaited = null;
     this.#perform(awaited.rest);
   }
@@ -154,7 +159,8 @@ export class Participant {
   /** Gives or changes its answer, while the question is open. */
   answer(answer: number): void {
     const vote = { answer, salt: bytesToHex(randomBytes(16)) };
-    if (this.#run.phase === 'ask') this.votes = [...this.votes.slice(-7), vote];
+    if (this.#run.phase === 'ask')
+      this.votes = [...this.votes, vote].slice(-lessonLimits.openedMax);
   }
 
   press(by: 'person' | 'bot'): void {
@@ -184,7 +190,7 @@ export class Participant {
     return playersOf(this.#lesson, this.#run, who).map(({ id }) => id);
   }
 
-  /** If its replica leads: transfers leadership to the role L at the start, or changes the voters. */
+  /** If its replica leads: transfers leadership to the role L at the start, unless that role is secret, or changes the voters. */
   #lead({ summary }: MachineState, ms: number): void {
     const run = this.#run;
     const { cluster, acts = [] } = stepOf(this.#lesson, run);
@@ -195,6 +201,7 @@ export class Participant {
     if (
       cluster &&
       isElected(cluster) &&
+      !hasCards(this.#lesson) &&
       to !== this.id &&
       (isAsking(run) || run.phase === 'setup')
     ) {
@@ -219,7 +226,8 @@ export class Participant {
       const answers = this.#answers;
       const place = answers.push(null) - 1;
       return machine.send(action.send, ({ ok, value }, ms) => {
-        answers[place] = { ok, value: value && short(value), ms: Math.round(ms) };
+        const word = value === null ? null : this.#words.numberOf(value);
+        answers[place] = { ok, value: word, ms: counted(ms) };
         if (answers === this.#answers && !goesOn) this.#perform(rest);
       });
     }
@@ -287,10 +295,10 @@ export class Participant {
     // A command that waits for the others to press counts as unanswered.
     const isDue = !this.#isPerformed && this.act?.does.some((one) => 'send' in one);
     return {
-      ...reportOn(state, clusterOf(this.#lesson, this.#run).protocol),
-      answers: isDue ? [...this.#answers, null] : [...this.#answers],
+      ...reportOn(state, clusterOf(this.#lesson, this.#run).protocol, this.#words),
+      answers: [...this.#answers, ...(isDue ? [null] : [])].slice(-lessonLimits.itemsMax),
       notes: this.#notes,
-      messages: Math.max(0, this.#sent(state) - (this.#sentBefore ?? Infinity)),
+      messages: counted(this.#sent(state) - (this.#sentBefore ?? Infinity)),
     };
   }
 }

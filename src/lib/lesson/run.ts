@@ -4,6 +4,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { sha256Hex } from '#protocols/kit/digest.ts';
 import type { Act, Cluster, Lesson, Question, Step, Who } from './lesson.ts';
 import {
+  lessonLimits,
   roles,
   type LessonRecord,
   type Player,
@@ -70,13 +71,27 @@ export const actOf = (
 ): Act | undefined =>
   step.acts?.find(({ who }) => playersOf(lesson, run, who).some((one) => one.id === id));
 
-/** `text` with names instead of roles. */
-export const filled = ({ cast }: Run, text: string): string =>
-  text.replace(/\{([A-Z])\}/g, (all, role) => cast.find((one) => one.role === role)?.name ?? all);
+/** Stands in a text for the name of `id`. */
+export const mention = (id: MemberId): string => `{${id}}`;
 
-/** By name, so that the order tells nothing about the roles. */
-export const sorted = <T extends Pick<Person, 'id' | 'name'>>(people: readonly T[]): readonly T[] =>
-  people.toSorted((a, b) => a.name.localeCompare(b.name, 'en') || a.id.localeCompare(b.id, 'en'));
+/** `text` with players instead of roles. */
+export const filled = ({ cast }: Run, text: string): string =>
+  text.replace(/\{([A-Z])\}/g, (all, role) => {
+    const player = cast.find((one) => one.role === role);
+    return player ? mention(player.id) : all;
+  });
+
+/** Plain data with names instead of the mentions in all its texts. */
+export const withNames = <T>(data: T, nameOf: (id: MemberId) => string): T =>
+  JSON.parse(JSON.stringify(data), (_key, value: unknown) =>
+    typeof value === 'string'
+      ? value.replace(/\{([\da-f]{32})\}/g, (_all, id: MemberId) => nameOf(id))
+      : value,
+  ) as T;
+
+/** By id, so that the order tells nothing about the roles, and is the same on every screen. */
+export const sorted = <T extends Pick<Person, 'id'>>(people: readonly T[]): readonly T[] =>
+  people.toSorted((a, b) => (a.id < b.id ? -1 : 1));
 
 export function choicesOf(
   lesson: Lesson,
@@ -87,7 +102,7 @@ export function choicesOf(
     return { answers: ask.answers.map((text) => filled(run, text)), right: ask.right };
   const suspects = sorted(playersOf(lesson, run, ask.suspects));
   return {
-    answers: suspects.map(({ name }) => name),
+    answers: suspects.map(({ id }) => mention(id)),
     right: suspects.findIndex(({ role }) => role === ask.right),
   };
 }
@@ -95,6 +110,14 @@ export function choicesOf(
 /** It covers the voter and the turn, so that nobody can copy a seal, and a salt, so that nobody can guess it. */
 export const sealOf = (id: MemberId, turn: number, { answer, salt }: Vote): string =>
   sha256Hex(`${id} ${turn} ${answer} ${salt}`);
+
+/** A screen names this many of those who chose one suspect. */
+const accusersMax = 20;
+
+function accusersOf(votes: Run['votes']): string {
+  const names = votes.slice(0, accusersMax).map(({ id }) => mention(id));
+  return names.join(', ') + (votes.length > accusersMax ? ' and others' : '');
+}
 
 /** The questions that a result has answered so far. */
 export function pollsOf(lesson: Lesson, run: Run): readonly Poll[] {
@@ -108,7 +131,7 @@ export function pollsOf(lesson: Lesson, run: Run): readonly Poll[] {
       return {
         text,
         count: votes.length,
-        names: 'suspects' in ask ? votes.map(({ name }) => name) : [],
+        chosenBy: 'suspects' in ask ? accusersOf(votes) : '',
       };
     });
     const isShown = results.every(({ isExpected }) => isExpected);
@@ -127,17 +150,17 @@ export function recordOf(lesson: Lesson, run: Run): LessonRecord {
     ? `This run did not go as the lesson expects. ${other.text}`
     : filled(run, lesson.verdict);
   const points = added(
-    votes.map(({ name, step, answer }) => [
-      name,
+    votes.map(({ id, step, answer }) => [
+      id,
       Number(polls.some((one) => one.step === step && one.right === answer)),
     ]),
-  );
+  ).slice(0, lessonLimits.peopleMax);
   return { lesson: lesson.id, title: lesson.title, verdict, results, polls, points };
 }
 
-/** The sum for each name, the highest first. */
+/** The sum for each person, the highest first. */
 export function added(points: LessonRecord['points']): LessonRecord['points'] {
-  const sums = new Map<string, number>();
-  for (const [name, more] of points) sums.set(name, (sums.get(name) ?? 0) + more);
+  const sums = new Map<MemberId, number>();
+  for (const [id, more] of points) sums.set(id, (sums.get(id) ?? 0) + more);
   return [...sums].sort(([, a], [, b]) => b - a);
 }

@@ -76,9 +76,10 @@ export const charterSchema = v.strictObject({
   lies: v.boolean(),
   /** Whether the tabs record what their replicas do. */
   recorded: v.boolean(),
-  /** Whether the screens show lessons. A latecomer must know this at once, because a lesson may hide the cluster. */
-  lessons: v.boolean(),
-  /** The facilitator whose tab conducts the lessons; `null`: the founder. */
+  /**
+   * The facilitator who conducts lessons; `null`: the screens show none. A latecomer must know this at once, because a
+   * lesson may hide the cluster.
+   */
   conductor: v.nullable(replicaIdSchema),
   /** Members without a person. `tab`: the member in whose tab the bot runs, and over whose links it is reached. */
   bots: v.pipe(
@@ -126,7 +127,6 @@ export function firstCharter(room: string): Charter {
     partition: null,
     lies: true,
     recorded: true,
-    lessons: false,
     conductor: null,
     bots: [],
     relayed: false,

@@ -115,9 +115,8 @@ export class Facilitator {
     return this.#order(() => ({ recorded }));
   }
 
-  /** Whether the screens show lessons. This tab conducts them, also if another one has begun. */
-  showLessons(lessons: boolean): Promise<void> {
-    return this.#order(() => ({ lessons, conductor: this.#session.id }));
+  conductLessons(conductor: MemberId | null): Promise<void> {
+    return this.#order(() => ({ conductor }));
   }
 
   freeze(frozen: boolean): Promise<void> {

@@ -7,7 +7,7 @@ import { integerSchema } from '#protocols/contract/client.ts';
 
 export const lookBackSchema = v.strictObject({
   type: v.literal('lookBack'),
-  /** Each time that the facilitator shows the past is a tour, with a higher number. A screen can leave it for good. */
+  /** Names one time that a facilitator shows the past. Tours have no order. A screen can leave one for good. */
   tour: integerSchema,
   /** How long ago the moment was: clocks of devices differ. `null`: the tour is over. */
   agoMs: v.nullable(integerSchema),

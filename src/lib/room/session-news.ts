@@ -28,9 +28,7 @@ export type SessionNews =
     }
   | Settled
   | { readonly type: 'epoch'; readonly run: EpochRun }
-  | LookBackOrder
-  | Extract<LessonMessage, { type: 'lesson' }>
-  | (Extract<LessonMessage, { type: 'lessonReport' }> & { readonly from: MemberId })
+  | ((LookBackOrder | LessonMessage) & { readonly from: MemberId })
   | { readonly type: 'link'; readonly status: LinkStatus }
   /** What a member declares about the honesty of its replica. */
   | {

@@ -40,6 +40,7 @@ export class RoomSession {
   readonly #listeners = new Set<(news: SessionNews) => void>();
   readonly freeze: Freeze;
   #left = false;
+  #isSecret = false;
   readonly #changed = (): void => this.#tell({ type: 'changed' });
 
   constructor(options: SessionOptions) {
@@ -56,7 +57,9 @@ export class RoomSession {
       self: this.id,
       signer: seat.signer,
       say: (to, message) => this.gossip.say(to, message),
-      tellAll: (message) => this.gossip.tellAll(message),
+      tellAll: (message) => {
+        if (!this.#isSecret) this.gossip.tellAll(message);
+      },
       tell: (news) => this.#tell(news),
     });
     this.gossip = new Gossip({
@@ -71,7 +74,7 @@ export class RoomSession {
       steppedByHand: () => this.freeze.prolong(),
       histories: (from, said) => void this.inquiry?.take(from, said),
       forensics: (from, message) => this.forensics.receive(from, message),
-      known: () => this.forensics.known(),
+      known: () => (this.#isSecret ? [] : this.forensics.known()),
       changed: this.#changed,
     });
     this.freeze = new Freeze(clock, (frozen) => {
@@ -108,14 +111,6 @@ export class RoomSession {
     return this.facilitators.includes(this.id);
   }
 
-  /**
-   * The facilitator whose tab conducts the lessons and gets their reports: the one who started or took on the last
-   * lesson, otherwise the founder. For the right to give orders, ask {@link facilitators}.
-   */
-  get facilitator(): MemberId {
-    return this.facilitators.find((id) => id === this.charter?.conductor) ?? this.founder;
-  }
-
   /** The order that signed {@link charter}; `null` before the first. */
   get order(): Order | null {
     return this.gossip.keeper.newest?.order ?? null;
@@ -127,6 +122,28 @@ export class RoomSession {
 
   get charter(): Charter | null {
     return this.gossip.keeper.newest?.charter ?? null;
+  }
+
+  /** The facilitator who conducts lessons; `null` if there are none, or if that deputy was withdrawn. */
+  get conductor(): MemberId | null {
+    const conductor = this.charter?.conductor;
+    return conductor && this.facilitators.includes(conductor) ? conductor : null;
+  }
+
+  get isSecret(): boolean {
+    return this.#isSecret;
+  }
+
+  /**
+   * While the roles of a lesson are secret, this tab tells nobody what its person does to the replica: no crash, no
+   * fault, no lie, and no evidence against others. Afterwards it tells all of that.
+   */
+  setSecret(isSecret: boolean): void {
+    if (isSecret === this.#isSecret) return;
+    this.#isSecret = isSecret;
+    if (isSecret) return;
+    this.#declare();
+    for (const message of this.forensics.known()) this.gossip.tellAll(message);
   }
 
   /** Calls `listener` with all news. Returns a function that stops this. */
@@ -175,7 +192,7 @@ export class RoomSession {
     const { run, machine, mesh } = this;
     if (!run?.machine || !machine) return;
     const report = machineReport(run, machine, { mesh, pace: this.options.pace() });
-    if (isShown(this))
+    if (isShown(this) && !this.#isSecret)
       this.relays.messenger.tellAll({ kind: 'trace', bytes: encodeJson(report) }, 'other');
     this.#tell({ type: 'machine', from: this.id, report });
   }
@@ -283,7 +300,9 @@ export class RoomSession {
         return this.#changed();
       case 'trace':
         // For all screens; this tab's own shows it at once.
-        if (isShown(this)) this.relays.messenger.tellScreens(news.bytes);
+        // A replica that is secretly cut off is as silent as a crashed one, also for watchers.
+        if (isShown(this) && !(this.#isSecret && this.mesh.hasOwnFaults))
+          this.relays.messenger.tellScreens(news.bytes);
         this.#onTrace(this.id, news.bytes);
         return run.machine?.traceTaken();
       case 'store':
@@ -304,7 +323,8 @@ export class RoomSession {
 
   #declare(): void {
     const { run } = this;
-    if (run) this.gossip.declare(run.setting.cluster, declaredFaults(run, this.mesh));
+    if (run && !this.#isSecret)
+      this.gossip.declare(run.setting.cluster, declaredFaults(run, this.mesh));
     this.report();
   }
 

@@ -77,7 +77,7 @@ export class RoomScreen {
       () => this.#picture(),
       idleMs,
     );
-    this.lessons = new RoomLessons(visit, this);
+    this.lessons = new RoomLessons(visit, this, (id) => this.#name(id));
     if (this.session.run) this.#begin(this.session.run);
     this.#redraw.soon();
   }

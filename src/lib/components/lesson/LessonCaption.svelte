@@ -2,7 +2,6 @@
   import type { LessonActions, LessonView, OwnPart } from '../../view/lesson/view.ts';
   import Explained from '../parts/Explained.svelte';
   import Icon from '../parts/Icon.svelte';
-  import type { TimeHeader } from '../time/TimeBar.svelte';
   import Predictions from './Predictions.svelte';
 
   /** The lower part of a lesson, where the thumb is: the answers, or one sentence and one button. */
@@ -11,9 +10,9 @@
     readonly own: OwnPart | null;
     readonly actions: LessonActions;
     /** `null` alone. */
-    readonly header: TimeHeader | null;
+    readonly room: { readonly conductorName: string; readonly isConductor: boolean } | null;
   }
-  const { view, own, actions, header }: Props = $props();
+  const { view, own, actions, room }: Props = $props();
   const { question, poll, phase, turn, progress } = $derived(view);
   const button = $derived(own?.button ?? '');
   const isOver = $derived(phase === 'result' || phase === 'verdict');
@@ -25,7 +24,7 @@
     if (document.activeElement === document.body) box.focus({ preventScroll: true });
   });
   $effect(() => {
-    if (header && button !== '' && navigator.userActivation?.hasBeenActive) navigator.vibrate?.(60);
+    if (room && button !== '' && navigator.userActivation?.hasBeenActive) navigator.vibrate?.(60);
   });
 </script>
 
@@ -39,43 +38,43 @@
       {#if poll?.why}<p><Explained text={poll.why} /></p>{/if}
     {/if}
     <p class="soft note">
+      {room ? view.source : ''}
       {button === '' ? view.status : ''}
       {#if own?.isAudience && !isOver}You have no seat in this lesson, but you answer its questions.{/if}
-      {#if progress.isSlow && (header?.facilitator ?? true)}“Back” tries again, and “Skip” goes on.{/if}
-      {#if isOver && own && header && !header.facilitator}{header.facilitatorName} will start the next
-        step.{/if}
+      {#if progress.isSlow && (room?.isConductor ?? true)}“Back” tries again, and “Skip” goes on.{/if}
+      {#if isOver && own && room && !room.isConductor}{room.conductorName} will start the next step.{/if}
     </p>
   </div>
   {#if question}
     <div class="answers" class:many={question.answers.length > 3} role="group" aria-label="Answers">
-      {#each question.answers as text, i (i)}
+      {#each question.answers as { answer, text } (answer)}
         {#if own}
           <button
             type="button"
-            class:primary={own.chosen === i}
-            aria-pressed={own.chosen === i}
-            onclick={() => actions.answer(i)}
+            class:primary={own.chosen === answer}
+            aria-pressed={own.chosen === answer}
+            onclick={() => actions.answer(answer)}
           >
-            {text}{#if own.chosen === i}<Icon name="lock" />{/if}
+            {text}{#if own.chosen === answer}<Icon name="lock" />{/if}
           </button>
         {:else}<p>{text}</p>{/if}
       {/each}
     </div>
     <p class="soft note">
-      {#if !header}Guess first. Then you will see it happen.
+      {#if !room}Guess first. Then you will see it happen.
       {:else if !own}Answer on your own device.
       {:else if own.chosen === null}Just guess. Nobody can read your answer before the vote closes.
       {:else}Your answer is sealed. You can change it until the vote closes.{/if}
     </p>
   {:else if poll}
-    <Predictions {poll} chosen={own?.chosen ?? null} isAlone={!header} />
+    <Predictions {poll} chosen={own?.chosen ?? null} isAlone={!room} />
   {:else if button !== '' || own?.undo}
     <div class="do">
       {#if button !== ''}
-        {#if header}<strong>It is your turn.</strong>{/if}
+        {#if room}<strong>It is your turn.</strong>{/if}
         <button class="primary" type="button" onclick={() => actions.press()}>{button}</button>
         <p class="soft note number">
-          {header && /Crash|Wipe|Switch off/.test(button) ? 'Your device itself is safe.' : ''} In {progress.secondsLeft}
+          {room && /Crash|Wipe|Switch off/.test(button) ? 'Your device itself is safe.' : ''} In {progress.secondsLeft}
           s, a bot does it for you.
         </p>
       {/if}

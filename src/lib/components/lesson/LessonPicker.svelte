@@ -75,7 +75,7 @@
             Workshop of {minutes} minutes ({planned.length} lessons)
           </button>
         {/each}
-        {#if lessons.view}
+        {#if lessons.view && lessons.isConductor}
           <button type="button" onclick={() => (lessons.conducting?.finish(), close())}>
             End the lessons
           </button>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
   import type { Workshop } from '../../lesson/messages.ts';
-  import type { LessonActions, LessonView } from '../../view/lesson/view.ts';
+  import type { LessonActions, LessonView, Summary } from '../../view/lesson/view.ts';
   import Explained from '../parts/Explained.svelte';
   import Icon from '../parts/Icon.svelte';
   import Board from '../stage/Board.svelte';
@@ -17,7 +17,14 @@
     readonly view: LessonView;
     readonly actions: LessonActions;
     /** `null` alone. */
-    readonly room: { header: TimeHeader; workshop: Workshop; isWall: boolean } | null;
+    readonly room: {
+      header: TimeHeader;
+      workshop: Workshop;
+      scores: Summary['scores'];
+      conductorName: string;
+      isConductor: boolean;
+      isWall: boolean;
+    } | null;
     /** `null` until the cluster of this step runs. */
     readonly picture: ComponentProps<typeof Board>['picture'] | null;
     readonly corner?: Snippet;
@@ -28,12 +35,13 @@
   const { question, record, progress } = $derived(view);
   const isWall = $derived(room?.isWall ?? false);
   const own = $derived(isWall ? null : view.own);
+  const secrets = $derived(own ? [...own.secrets, ...own.testimonies] : []);
   const turnInRoom = $derived(room && view.turn);
   /** Each step covers the card again. */
   let isCardOpen = $derived(turnInRoom === null);
   let isCardSeen = $derived(turnInRoom === null);
   /** Nobody can say that they have read their card before they have opened it. */
-  const isCardDue = $derived(!isCardSeen && Boolean(own?.button && own.secrets.length));
+  const isCardDue = $derived(!isCardSeen && Boolean(own?.button && secrets.length));
   const toCard: LessonActions = {
     answer: (answer) => actions.answer(answer),
     undo: () => actions.undo(),
@@ -54,7 +62,7 @@
     </TimeFrame>
   {:else}
     <div class="text" class:large={isWall}>
-      {#if own?.secrets.length}
+      {#if secrets.length}
         <details
           bind:open={isCardOpen}
           ontoggle={({ currentTarget }) => (isCardSeen ||= currentTarget.open)}
@@ -64,7 +72,7 @@
               ? 'Your secret card. Hide your screen, then tap.'
               : 'What they say'}
           </summary>
-          {#each own.secrets as text (text)}<p>{text}</p>{/each}
+          {#each secrets as text (text)}<p>{text}</p>{/each}
         </details>
       {/if}
       {#if question}
@@ -73,8 +81,8 @@
         {#if room}
           <p class="soft number">
             {progress.done.length} of {progress.done.length + progress.waiting.length} have answered.
-            {#if progress.done.length > 0 && progress.waiting.length > 0 && progress.waiting.length < 4}
-              Missing: {progress.waiting.join(', ')}.
+            {#if progress.done.length > 0 && question.missing.length > 0 && question.missing.length < 4}
+              Missing: {question.missing.join(', ')}.
             {/if}
             <strong>{progress.secondsLeft} s left</strong>
           </p>
@@ -82,10 +90,13 @@
       {:else if record}
         <h2>What happened</h2>
         <ol>
-          {#each record.results as { step, text } (step)}<li><Explained {text} /></li>{/each}
+          {#each record.results as { step, text, source } (step)}<li>
+              <Explained {text} />
+              {#if room}<small class="soft">{source}</small>{/if}
+            </li>{/each}
         </ol>
-        {#if room}<Scores workshop={room.workshop} />{/if}
-      {:else if view.isHidden && !own?.secrets.length}
+        {#if room?.workshop.isScored}<Scores scores={room.scores} />{/if}
+      {:else if view.isHidden && !secrets.length}
         <h2>The cards are secret</h2>
         <p class="soft">The screens show the computers again after you have guessed.</p>
       {/if}
@@ -95,7 +106,7 @@
       {view}
       own={own && isCardDue ? { ...own, button: 'Show my card' } : own}
       actions={isCardDue ? toCard : actions}
-      header={room?.header ?? null}
+      {room}
     />{/snippet}
 </Slide>
 

@@ -9,7 +9,7 @@
 <div>
   <p class="soft">{poll.text}</p>
   <ul aria-label="Predictions">
-    {#each poll.answers as { text, count, names }, i (i)}
+    {#each poll.answers as { text, count, chosenBy }, i (i)}
       {#if poll.answers.length <= 3 || count > 0 || i === poll.right}
         <li class:right={i === poll.right}>
           {#if !isAlone}<span class="count number">{count} ×</span>{/if}
@@ -17,8 +17,8 @@
             {text}
             {#if i === poll.right}<span class="tag tone-ok">✓ right</span>{/if}
             {#if i === chosen}<span class="tag">your answer</span>{/if}
-            {#if !isAlone && names.length > 0}<span class="soft">
-                chosen by {names.join(', ')}
+            {#if !isAlone && chosenBy !== ''}<span class="soft">
+                chosen by {chosenBy}
               </span>{/if}
           </span>
         </li>

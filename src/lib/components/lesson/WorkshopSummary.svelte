@@ -14,31 +14,31 @@
     readonly isWall: boolean;
   }
   const { screen, workshop, isWall, notes, foot }: Props = $props();
-  const { conducting } = $derived(screen.lessons);
+  const { conducting, summary } = $derived(screen.lessons);
   let saving = $state('');
 
   async function save() {
     saving = 'Collecting the recordings…';
     const told = (answered: number, asked: number) =>
       (saving = `Collecting the recordings: ${answered} of ${asked}`);
-    await saveWorkshop(screen.session, workshop.past, told).finally(() => (saving = ''));
+    await saveWorkshop(screen.session, summary.past, told).finally(() => (saving = ''));
   }
 </script>
 
 <Slide {isWall} {notes} {foot}>
   {#snippet head()}<h1>What we have seen</h1>{/snippet}
   <div class="verdicts">
-    {#each workshop.past as { title, verdict }, i (i)}
+    {#each summary.past as { title, verdict }, i (i)}
       <div>
         <h2>{title}</h2>
         <Explained text={verdict} />
       </div>
     {:else}<p>No lesson has reached its end.</p>{/each}
-    <Scores {workshop} />
+    {#if workshop.isScored}<Scores scores={summary.scores} />{/if}
   </div>
   {#snippet caption()}
     <div class="row">
-      {#if workshop.past.length > 0}
+      {#if summary.past.length > 0}
         <p role="status">
           {saving ||
             'What surprised you? One file has the predictions, the results and the recording.'}

@@ -25,7 +25,7 @@
   const { screen, view, actions, isWall, onControls }: Props = $props();
   const { lessons, lookBack } = $derived(screen);
   const { header } = $derived(view);
-  const { workshop, conducting, view: lesson } = $derived(lessons);
+  const { workshop, conducting, view: lesson, isConductor, conductorName } = $derived(lessons);
   const picture = $derived(
     lookBack.picture ?? { ...view, convictions: view.forensics?.convictions ?? [] },
   );
@@ -70,7 +70,13 @@
       {header.frozen ? 'Let time run' : 'Freeze'}
     </button>
     <LessonPicker {lessons} members={view.members} quiet />
-    {#if lesson && workshop}<ConductorButtons view={lesson} {workshop} {conducting} />{/if}
+    {#if lesson && workshop && isConductor}
+      <ConductorButtons view={lesson} {workshop} {conducting} />
+    {:else if lesson}
+      <button type="button" onclick={() => conducting.takeOver()}>
+        Lead instead of {conductorName}
+      </button>
+    {/if}
   {:else if !isWall}
     <button class="quiet leave" type="button" onclick={actions.leave}>Leave</button>
   {/if}
@@ -82,7 +88,7 @@
   <LessonSlide
     view={lesson}
     actions={lessons}
-    room={{ header, workshop, isWall }}
+    room={{ header, workshop, scores: lessons.summary.scores, conductorName, isConductor, isWall }}
     picture={header.epoch === lesson.epoch && lesson.epoch > 0 ? picture : null}
     {corner}
     {notes}

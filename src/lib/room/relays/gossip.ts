@@ -249,7 +249,7 @@ export class Gossip {
       case 'lesson':
         if (!this.keeper.facilitators.includes(from))
           return 'an order that is not the facilitator’s';
-        this.#options.forScreens(message);
+        this.#options.forScreens({ ...message, from });
         return null;
       case 'lessonReport':
         this.#options.forScreens({ ...message, from });

@@ -228,7 +228,7 @@ export class Bots {
       }
     }
     // The next step of a lesson may need a bot that has no seat now.
-    if (news.type !== 'epoch' || this.#person?.session.charter?.lessons) return;
+    if (news.type !== 'epoch' || this.#person?.session.conductor) return;
     const { voters } = news.run.setting;
     for (const id of this.#ids()) if (!voters.includes(id)) void this.remove(id);
   }
@@ -240,7 +240,7 @@ export class Bots {
     const { configuration, commitIndex, lastIndex, instances } = news.batch.summary;
     bot.wants = instances?.open.wantsInput ? instances.open.instance : null;
     this.#giveInputs();
-    if (instances?.open.wantsToss && !bot.session.charter?.lessons) {
+    if (instances?.open.wantsToss && !bot.session.conductor) {
       bot.session.run?.machine?.operate({ type: 'toss' });
     }
     const { voters, votersOld, learners } = configuration;
@@ -250,7 +250,7 @@ export class Bots {
 
   /** Bots follow a person into an instance, with random inputs. In a lesson they do only what its steps say. */
   #giveInputs(): void {
-    if (this.#person?.session.charter?.lessons) return;
+    if (this.#person?.session.conductor) return;
     for (const bot of this.#bots) {
       const machine = bot.session.run?.machine;
       const given = `${machine?.incarnation} ${bot.wants}`;

@@ -52,6 +52,7 @@ function absenceOf({ gossip, facilitators }: RoomSession, home: string): Absence
 }
 
 /** The facilitator whom a screen names: the one who conducts the lessons, unless only another one is here. */
-export function leadingOf({ gossip, facilitator, facilitators }: RoomSession): MemberId {
-  return [facilitator, ...facilitators].find((id) => gossip.attendance.isHere(id)) ?? facilitator;
+export function leadingOf({ gossip, conductor, founder, facilitators }: RoomSession): MemberId {
+  const first = conductor ?? founder;
+  return [first, ...facilitators].find((id) => gossip.attendance.isHere(id)) ?? first;
 }

@@ -5,7 +5,14 @@ import { LookBack } from '../time/look-back.svelte.ts';
 import type { Picture } from '../time/run.ts';
 import { flightsAt, pictureOf } from '../world/picture.ts';
 import type { SimulatedLesson } from './simulated.ts';
-import { lessonView, nextToAct, partAlone, type LessonActions, type LessonView } from './view.ts';
+import {
+  lessonView,
+  nextToAct,
+  partAlone,
+  viewWithNames,
+  type LessonActions,
+  type LessonView,
+} from './view.ts';
 
 /** The page simulates at most this many ticks at once. On a slow device, time then runs slower. */
 const ticksMax = 1_000;
@@ -103,8 +110,9 @@ export class LessonAlone implements LessonActions {
   }
 
   #publish(): void {
-    const { lesson, run, conductor, participants } = this.#played;
+    const { lesson, run, conductor, participants, nameOf } = this.#played;
     const progress = { ...conductor.progress, waiting: [] };
-    this.view = lessonView(lesson, run, progress, partAlone(lesson, run, participants));
+    const own = partAlone(lesson, run, participants);
+    this.view = viewWithNames(lessonView(lesson, run, progress, own), nameOf);
   }
 }

@@ -1,4 +1,7 @@
-/** The facilitator's side of lessons in a room: it gives out the roles, starts the epochs, and runs the conductor. */
+/**
+ * A facilitator's side of lessons in a room: it gives out the roles, starts the epochs, and runs the conductor. Only
+ * one facilitator does so at a time. Another takes over by an order, and the charter decides between two such orders.
+ */
 import { agendas, lessonNamed } from '#lessons/index.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { defaultProtocol } from '#protocols/registry.ts';
@@ -7,7 +10,7 @@ import { Conductor, noProgress, type Surroundings } from '../../lesson/conductor
 import { firstRun, runAgain, runBefore } from '../../lesson/moves.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import {
-  listMax,
+  lessonLimits,
   type Progress,
   type Report,
   type Run,
@@ -17,14 +20,17 @@ import {
   actionsOf,
   clusterOf,
   hasCards,
+  isAsking,
   isRunning,
-  playersOf,
   recordOf,
   rolesOf,
+  sorted,
   type Person,
 } from '../../lesson/run.ts';
+import { areRolesSecret, publicRun, seatsOf } from '../../lesson/secret-roles.ts';
 import type { Visit } from '../../room/entry/room-entry.ts';
 import type { RoomScreen } from '../room-screen.svelte.ts';
+import type { Envelopes } from './envelopes.ts';
 
 /** A member that has not reported for this long counts as gone, in ms. */
 const silentMs = 10_000;
@@ -43,10 +49,11 @@ export function upcoming({ agenda, run }: Workshop): Lesson | undefined {
 }
 
 export class Conducting {
-  /** Replaced at every change. */
+  /** Replaced at every change. While this tab conducts, it has the true roles and no cards. */
   workshop: Workshop;
   readonly #visit: Visit;
   readonly #screen: RoomScreen;
+  readonly #envelopes: Envelopes;
   #conductor: Conductor | null = null;
   /** For how many ms each member has not reported. */
   readonly #silent = new Map<MemberId, number>();
@@ -55,16 +62,48 @@ export class Conducting {
   #working = 0;
   #goneMs = 0;
 
-  /** @param workshop as this tab last knew it: before a reload, or from the previous facilitator */
-  constructor(visit: Visit, screen: RoomScreen, workshop: Workshop) {
+  /** @param workshop as this tab last knew it: before a reload, or from the conductor */
+  constructor(visit: Visit, screen: RoomScreen, envelopes: Envelopes, workshop: Workshop) {
     this.#visit = visit;
     this.#screen = screen;
+    this.#envelopes = envelopes;
     this.workshop = workshop;
     this.#conduct(workshop.run);
   }
 
   get progress(): Progress {
     return this.#conductor?.progress ?? noProgress;
+  }
+
+  /** The workshop as every member may know it. */
+  publicWorkshop(): Workshop {
+    const { run } = this.workshop;
+    const lesson = lessonNamed(run?.lesson);
+    if (!run || !lesson || !areRolesSecret(lesson, run)) return { ...this.workshop, cards: [] };
+    const holders = run.epoch > 0 ? sorted(run.cast) : [];
+    const cards = holders.flatMap(({ id, role }) => {
+      const sealed = this.#envelopes.sealCard(id, role);
+      return sealed ? { holder: id, role: sealed } : [];
+    });
+    return { ...this.workshop, run: publicRun(lesson, run), cards };
+  }
+
+  /** Another facilitator conducts, and has sent this. */
+  follow(workshop: Workshop): void {
+    if (this.#working > 0) return;
+    this.workshop = workshop;
+    this.#conductor = null;
+    this.#silent.clear();
+  }
+
+  /** Conducts in the place of another facilitator. The step begins again, with new cards if there are any. */
+  takeOver(): Promise<void> {
+    return this.#inTurn(async () => {
+      const { run } = this.workshop;
+      this.#conduct(run && { ...run, turn: Date.now() });
+      if (run?.phase !== 'verdict') await this.#restart(runAgain);
+      await this.#visit.facilitator.conductLessons(this.#visit.session.id);
+    });
   }
 
   start(lesson: Lesson, { holder, ...plan }: LessonPlan): Promise<void> {
@@ -76,7 +115,7 @@ export class Conducting {
       const cast = await this.#cast(lesson, inTurn(guestsFirst, this.workshop.past.length), holder);
       this.workshop = { ...this.workshop, ...plan };
       this.#conduct(firstRun(lesson, cast, Date.now()));
-      if (!session.charter?.lessons) await facilitator.showLessons(true);
+      if (session.conductor !== session.id) await facilitator.conductLessons(session.id);
     });
   }
 
@@ -90,20 +129,18 @@ export class Conducting {
   }
 
   back(): void {
-    this.#restart(runBefore);
+    void this.#inTurn(() => this.#restart(runBefore));
   }
 
   /** People keep their roles, unless somebody is gone or the roles are secret. */
-  #restart(move: typeof runAgain): void {
-    void this.#inTurn(async () => {
-      if (!this.#conductor) return;
-      const { lesson, run } = this.#conductor;
-      const { present } = this.#surroundings();
-      const isKept = run.cast.every(({ id }) => present.includes(id)) && !hasCards(lesson);
-      this.#conduct(
-        move(lesson, run, isKept ? run.cast : await this.#cast(lesson, this.#people, null)),
-      );
-    });
+  async #restart(move: typeof runAgain): Promise<void> {
+    if (!this.#conductor) return;
+    const { lesson, run } = this.#conductor;
+    const { present } = this.#surroundings();
+    const isKept = run.cast.every(({ id }) => present.includes(id)) && !hasCards(lesson);
+    this.#conduct(
+      move(lesson, run, isKept ? run.cast : await this.#cast(lesson, this.#people, null)),
+    );
   }
 
   /** Shows the summary on all screens. */
@@ -121,7 +158,7 @@ export class Conducting {
         orders.chooseProfile('wifi'),
       ]);
       await orders.start();
-      await this.#visit.facilitator.showLessons(false);
+      await this.#visit.facilitator.conductLessons(null);
     });
   }
 
@@ -143,17 +180,20 @@ export class Conducting {
         ...this.workshop.past,
         ...(run.phase === 'verdict' ? [recordOf(lesson, run)] : []),
       ];
-      this.workshop = { ...this.workshop, run, past: past.slice(-listMax) };
+      this.workshop = { ...this.workshop, run, past: past.slice(-lessonLimits.pastMax) };
     }
     if (this.#working > 0) return;
     const isBlocked = isRunning(run) && !session.freeze.frozen && this.progress.gone.length > 0;
     this.#goneMs = isBlocked ? this.#goneMs + ms : 0;
-    if (this.#goneMs >= goneMsMax) this.#restart(runAgain);
-    else if (run.epoch === 0) void this.#inTurn(() => this.#startCluster(conductor));
-    else if (run.epoch < (session.run?.genesis.epoch ?? 0)) {
-      // The facilitator has started an epoch of their own.
+    if (this.#goneMs >= goneMsMax) void this.#inTurn(() => this.#restart(runAgain));
+    else if (run.epoch === 0) {
+      // The order of the seats can tell a secret role, so such a cluster starts only with the cards.
+      const isEarly = hasCards(lesson) && isAsking(run);
+      if (!isEarly) void this.#inTurn(() => this.#startCluster(conductor));
+    } else if (run.epoch < (session.run?.genesis.epoch ?? 0)) {
+      // A facilitator has started an epoch of their own.
       this.finish();
-      void facilitator.showLessons(false);
+      void facilitator.conductLessons(null);
     }
   }
 
@@ -183,7 +223,7 @@ export class Conducting {
     return this.#present
       .filter(({ id, wantsSeat }) => wantsSeat && !charter?.bots.some((bot) => bot.id === id))
       .filter(({ id }) => id === own || relays.keyOf(id))
-      .map(({ id, name }) => ({ id, name, isBot: false }));
+      .map(({ id }) => ({ id, isBot: false }));
   }
 
   async #cast(
@@ -197,11 +237,7 @@ export class Conducting {
     const problem = missing() > 0 ? await own.add(missing()) : '';
     if (missing() > 0)
       throw new Error(`This lesson needs ${missing()} more people or bots. ${problem}`);
-    const bots = own.visits.map(({ session: { id, options } }) => ({
-      id,
-      name: options.seat.name,
-      isBot: true,
-    }));
+    const bots = own.visits.map(({ session: { id } }) => ({ id, isBot: true }));
     return castOf(lesson, { people, bots, holder, facilitator: session.id, random: Math.random });
   }
 
@@ -210,7 +246,7 @@ export class Conducting {
     const { orders, session } = this.#screen;
     const cluster = clusterOf(lesson, run);
     const { protocol, pace: profile = 'wifi', bug = null, switches = [] } = cluster;
-    const seats = playersOf(lesson, run, 'all').map(({ id }) => id);
+    const seats = seatsOf(lesson, run);
     // A new bot proves its key a moment later.
     if (seats.some((id) => id !== session.id && !session.relays.keyOf(id))) return;
     if (!session.charter?.lies && actionsOf(lesson).some((one) => 'lie' in one))

@@ -6,8 +6,8 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { Conductor, type Surroundings } from '../../lesson/conductor.ts';
 import { firstRun, runBefore } from '../../lesson/moves.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
-import type { Note, Run } from '../../lesson/messages.ts';
-import type { Machine } from '../../lesson/machine.ts';
+import type { Run } from '../../lesson/messages.ts';
+import type { Machine, ProtocolEvent } from '../../lesson/machine.ts';
 import { Participant } from '../../lesson/participant.ts';
 import { clusterOf, hasCards, isElected, playersOf, rolesOf } from '../../lesson/run.ts';
 import { Random } from '../../simulator/random.ts';
@@ -31,6 +31,8 @@ export class SimulatedLesson {
   readonly #harnesses: readonly AnyHarness[];
   readonly #seed: number;
   #epoch = 0;
+  /** By machine. */
+  #names: readonly string[] = [];
   #scenario: Script | undefined;
   /** Steps of the scenario that are still to come. */
   #planned: Step[] = [];
@@ -62,6 +64,9 @@ export class SimulatedLesson {
   get run(): Run {
     return this.conductor.run;
   }
+
+  readonly nameOf = (id: MemberId): string =>
+    this.#names[this.run.cast.findIndex((one) => one.id === id)] ?? '';
 
   /** Lets at most a tenth of a second pass. */
   tick(ms = tickMs): void {
@@ -102,11 +107,10 @@ export class SimulatedLesson {
     const roles = rolesOf(this.lesson, 0);
     const random = new Random(this.#seed + this.#epoch, 'cards');
     const inOrder = aloneNames.slice(0, roles.length);
-    const names = hasCards(this.lesson) ? random.shuffle(inOrder) : inOrder;
+    this.#names = hasCards(this.lesson) ? random.shuffle(inOrder) : inOrder;
     return roles.map((role, i) => ({
       role,
       id: replicaNumbered(i),
-      name: names[i] as string,
       isBot: false,
     }));
   }
@@ -120,7 +124,7 @@ export class SimulatedLesson {
     this.#scenario = harness.scenarios.find(({ name }) => name === cluster.scenario)?.script;
     const script =
       this.#scenario ?? alone(protocol, { nodes, profile, switches, entries: [] }).scenario.script;
-    const names = this.run.cast.map(({ name }) => name);
+    const names = [...this.#names];
     const world = { ...script.world, names, newcomers, seed: this.#seed + this.#epoch };
     // Here, unlike in a room, L can simply be the first to stand for election.
     const [timer = ''] = harness.protocol.terms.patience;
@@ -136,7 +140,7 @@ export class SimulatedLesson {
     this.timeline.onEvent = ({ replica, effects }) => {
       const participant = this.participants.find(({ id }) => id === replica);
       for (const effect of effects)
-        if (effect.type === 'note') participant?.note(effect.note as Note);
+        if (effect.type === 'note') participant?.note(effect.note as ProtocolEvent);
     };
     this.#planned = [];
     this.#waiting.clear();
@@ -147,7 +151,7 @@ export class SimulatedLesson {
   #surroundings(): Surroundings {
     const { last, now } = this.timeline;
     return {
-      voters: [{ id: replicaNumbered(0), name: 'You', isBot: false }],
+      voters: [{ id: replicaNumbered(0), isBot: false }],
       present: this.participants.map(({ id }) => id),
       convicted: last.convictions.map(({ accused }) => accused as MemberId),
       ...{ wiped: [], isForked: last.fork !== null, now },

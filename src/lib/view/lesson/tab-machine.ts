@@ -1,12 +1,11 @@
 /** This tab's replica, as a lesson uses it: by the same controls as its owner, and seen by its own trace. */
 import type { Result } from '#protocols/contract/client.ts';
 import type { TraceBatch } from '../../host/trace-wire.ts';
-import type { Note } from '../../lesson/messages.ts';
-import type { Machine, MachineState } from '../../lesson/machine.ts';
+import type { Machine, MachineState, ProtocolEvent } from '../../lesson/machine.ts';
 import type { RoomScreen } from '../room-screen.svelte.ts';
 
 interface Hooks {
-  readonly noted: (note: Note) => void;
+  readonly noted: (event: ProtocolEvent) => void;
   readonly wipe: () => void;
 }
 
@@ -26,7 +25,8 @@ export function tabMachine(screen: RoomScreen, { noted, wipe }: Hooks): Machine 
     else if (news.type === 'steps' && news.from === session.id) {
       batch = news.batch;
       for (const { effects } of batch.events) {
-        for (const effect of effects) if (effect.type === 'note') noted(effect.note as Note);
+        for (const effect of effects)
+          if (effect.type === 'note') noted(effect.note as ProtocolEvent);
       }
     }
   });

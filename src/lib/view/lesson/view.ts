@@ -1,21 +1,24 @@
 /** What one screen shows of a lesson. It contains nothing that this screen must not show yet. */
 
+import type { MemberId } from '#protocols/contract/ids.ts';
 import { list } from '#protocols/contract/words.ts';
 import type { Lesson, Step } from '../../lesson/lesson.ts';
 import type { LessonRecord, Poll, Progress, Run } from '../../lesson/messages.ts';
 import type { Participant } from '../../lesson/participant.ts';
 import {
   actOf,
+  added,
   choicesOf,
   filled,
   isAsking,
   isSecret,
+  mention,
   playersOf,
   pollsOf,
   recordOf,
   secretStep,
-  sorted,
   stepOf,
+  withNames,
 } from '../../lesson/run.ts';
 
 export interface LessonView
@@ -26,13 +29,20 @@ export interface LessonView
   readonly look: Step['look'];
   /** What happens now, or what has happened. */
   readonly caption: string;
+  /** Whose reports the result in `caption` comes from. */
+  readonly source: string;
   /** What the lesson waits for, and what bots have done. */
   readonly status: string;
   readonly progress: Progress;
   readonly question: {
     readonly given: string;
     readonly text: string;
-    readonly answers: readonly string[];
+    /** `answer`: the number to vote with. */
+    readonly answers: readonly { readonly answer: number; readonly text: string }[];
+    /** Whether the answers are people. */
+    readonly isAccusation: boolean;
+    /** Those who have yet to answer. */
+    readonly missing: readonly string[];
   } | null;
   /** The question that the result has just answered. */
   readonly poll: Poll | null;
@@ -52,6 +62,8 @@ export interface OwnPart {
   readonly button: string;
   /** The secret card, and what this tab's replica has learned. */
   readonly secrets: readonly string[];
+  /** Alone: what the players say before an accusation. */
+  readonly testimonies: readonly string[];
   /** What can be undone. */
   readonly undo: 'press' | 'other controls' | null;
 }
@@ -62,6 +74,44 @@ export interface LessonActions {
   undo(): void;
 }
 
+/** The finished lessons of a workshop, with names. */
+export interface Summary {
+  readonly past: readonly LessonRecord[];
+  /** Right answers by person, the highest first. */
+  readonly scores: readonly {
+    readonly id: MemberId;
+    readonly name: string;
+    readonly sum: number;
+  }[];
+}
+
+export type NameOf = (id: MemberId) => string;
+
+export const summaryOf = (past: readonly LessonRecord[], nameOf: NameOf): Summary => ({
+  past: withNames(past, nameOf),
+  scores: added(past.flatMap(({ points }) => points)).map(([id, sum]) => ({
+    id,
+    name: nameOf(id),
+    sum,
+  })),
+});
+
+const alphabetically = (a: string, b: string): number => a.localeCompare(b, 'en');
+
+/** Suspects and what they say are sorted by name, so that the order tells nothing about the roles. */
+export function viewWithNames(unnamed: LessonView, nameOf: NameOf): LessonView {
+  const view = withNames(unnamed, nameOf);
+  const { question, own } = view;
+  if (!question?.isAccusation) return view;
+  const answers = question.answers.toSorted((a, b) => alphabetically(a.text, b.text));
+  return {
+    ...view,
+    question: { ...question, answers },
+    own: own && { ...own, testimonies: own.testimonies.toSorted(alphabetically) },
+  };
+}
+
+/** Its texts have mentions in the place of names: see {@link viewWithNames}. */
 export function lessonView(
   lesson: Lesson,
   run: Run,
@@ -72,21 +122,25 @@ export function lessonView(
   const { turn, step, phase, epoch } = run;
   const { ask, say, look } = stepOf(lesson, run);
   const record = phase === 'verdict' ? recordOf(lesson, run) : null;
-  const result = phase === 'result' ? run.results.at(-1)?.text : undefined;
+  const result = phase === 'result' ? run.results.at(-1) : undefined;
   const replay =
     step < run.replayTo
       ? `Back to step ${run.replayTo + 1}. Bots play the earlier steps again.`
       : undefined;
   const question = ask &&
     isAsking(run) && {
-      ...{ given: filled(run, ask.given), text: filled(run, ask.text) },
-      answers: choicesOf(lesson, run, ask).answers,
+      given: filled(run, ask.given),
+      text: filled(run, ask.text),
+      answers: choicesOf(lesson, run, ask).answers.map((text, answer) => ({ answer, text })),
+      isAccusation: 'suspects' in ask,
+      missing: progress.waiting.map(mention),
     };
   return {
     ...{ id, title, chapter, turn, step, phase, epoch, look, progress, record, own },
     steps: lesson.steps.map((one) => one.title),
     isHidden: isAsking(run) || secretStep(lesson, run) !== undefined,
-    caption: record?.verdict ?? replay ?? result ?? filled(run, say),
+    caption: record?.verdict ?? replay ?? result?.text ?? filled(run, say),
+    source: result?.source ?? '',
     status: statusOf(lesson, run, progress),
     question: question || null,
     poll: pollOf(lesson, run),
@@ -97,8 +151,8 @@ export function lessonView(
 export function ownPart(lesson: Lesson, run: Run, participant: Participant): OwnPart {
   const { id, act, actedBy, firstEntry } = participant;
   const secret = secretStep(lesson, run);
-  // The cards are dealt after the question of their step.
-  const isDealt = secret && !(secret === stepOf(lesson, run) && isAsking(run));
+  // The cards are dealt after the question of their step, when its cluster has started.
+  const isDealt = secret && run.epoch > 0 && !(secret === stepOf(lesson, run) && isAsking(run));
   const secrets = isDealt
     ? [actOf(lesson, run, id, secret)?.card, firstEntry && secret.clue?.(firstEntry)]
     : [];
@@ -107,6 +161,7 @@ export function ownPart(lesson: Lesson, run: Run, participant: Participant): Own
     chosen: chosenBy(lesson, run, participant),
     button: act && run.phase === 'act' && !actedBy ? filled(run, act.label) : '',
     secrets: secrets.flatMap((text) => text || []),
+    testimonies: [],
     undo: participant.isAstray ? 'other controls' : participant.mayUndo ? 'press' : null,
   };
 }
@@ -128,13 +183,14 @@ export function partAlone(lesson: Lesson, run: Run, all: readonly Participant[])
   const who =
     !act || act.who === 'all'
       ? 'All'
-      : list(playersOf(lesson, run, act.who).map(({ name }) => name));
+      : list(playersOf(lesson, run, act.who).map(({ id }) => mention(id)));
 
   return {
     isAudience: false,
     chosen: all[0] ? chosenBy(lesson, run, all[0]) : null,
     button: !act ? '' : act.card ? 'Give the cards to bots' : `${who}: ${filled(run, act.label)}`,
-    secrets: testimonies(lesson, run, all),
+    secrets: [],
+    testimonies: testimonies(lesson, run, all),
     undo: all.some(({ mayUndo }) => mayUndo) ? 'press' : null,
   };
 }
@@ -144,9 +200,9 @@ function testimonies(lesson: Lesson, run: Run, all: readonly Participant[]): rea
   const { ask } = stepOf(lesson, run);
   const clue = secretStep(lesson, run)?.clue;
   if (!clue || !ask || !('suspects' in ask)) return [];
-  return sorted(run.cast).map(({ id, name, role }) => {
+  return run.cast.map(({ id, role }) => {
     const source = all.find((one) => (one.id === id) !== (role === ask.right));
-    return `${name}: ${clue(source?.firstEntry ?? '')}`;
+    return `${mention(id)}: ${clue(source?.firstEntry ?? '')}`;
   });
 }
 
@@ -161,15 +217,17 @@ function chosenBy(lesson: Lesson, run: Run, { id, votes }: Participant): number 
   );
 }
 
+const names = (ids: readonly MemberId[]): string => list(ids.map(mention));
+
 function statusOf(lesson: Lesson, run: Run, { waiting, helped, gone, isSlow }: Progress): string {
   if (run.phase === 'verdict') return '';
   if (gone.length > 0)
-    return `We do not hear from ${list(gone)}. If a step has to wait for them, somebody else gets the role.`;
+    return `We do not hear from ${names(gone)}. If a step has to wait for them, somebody else gets the role.`;
   if (run.step < run.replayTo) return '';
   return [
     run.phase === 'setup' && 'The computers are starting.',
-    helped.length > 0 && `A bot did it for ${list(helped)}.`,
-    run.phase === 'act' && waiting.length > 0 && `Waiting for ${list(waiting)}.`,
+    helped.length > 0 && `A bot did it for ${names(helped)}.`,
+    run.phase === 'act' && waiting.length > 0 && `Waiting for ${names(waiting)}.`,
     run.phase === 'watch' && `Waiting for ${filled(run, stepOf(lesson, run).waits)}.`,
     isSlow && 'This takes longer than usual.',
   ]

@@ -20,11 +20,11 @@ function sectionOf({ title, verdict, polls, results }: LessonRecord, site: strin
     );
     return `<p>${escaped(given)}<h3>${escaped(text)}</h3><ul>${rows.join('')}</ul><p>${escaped(why)}`;
   });
-  const moments = results.map(({ text, at }) => {
+  const moments = results.map(({ text, source, at }) => {
     const link =
       site &&
       `<a target="_blank" rel="opener" href="${escaped(site)}#/moment/${at}">Watch this moment</a>`;
-    return `<li>${escaped(text)} ${link ?? ''}`;
+    return `<li>${escaped(text)} <small>${escaped(source)}</small> ${link ?? ''}`;
   });
   return `<h2>${escaped(title)}</h2>${predictions.join('')}<h3>What happened</h3><ol>${moments.join('')}</ol><p><b>${escaped(verdict)}</b>`;
 }

@@ -160,14 +160,15 @@ export class LookBack {
     this.#tellSoon();
   }
 
-  /** Follows the facilitator's screen, unless the person here has left this tour. */
+  /** Follows a facilitator's screen, unless the person here has left this tour. It ends a tour of this screen's own. */
   follow({ tour, agoMs, percent }: LookBackOrder): void {
     if (tour === this.#left) return;
-    this.#tour = tour;
     if (agoMs === null) {
       if (this.isFollowing) this.#leave();
       return;
     }
+    this.#tour = tour;
+    this.isShared = false;
     this.isFollowing = true;
     this.isPlaying = percent > 0;
     this.rate = rates.find((rate) => rate * 100 === percent) ?? this.rate;

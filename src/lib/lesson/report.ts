@@ -1,0 +1,113 @@
+/**
+ * A replica's state as numbers, and back. People can write any value, and a console can report any. So a report only
+ * points into a list of words that the lesson's file gives, and no foreign text can get into a result (T6).
+ */
+import { isMemberId, type MemberId } from '#protocols/contract/ids.ts';
+import { shortCommand } from '#protocols/contract/words.ts';
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import type { Lesson, Replica } from './lesson.ts';
+import type { MachineState, ProtocolEvent } from './machine.ts';
+import {
+  eventNames,
+  lessonLimits,
+  reasons,
+  roles,
+  type Note,
+  type ReplicaReport,
+} from './messages.ts';
+import { actionsOf } from './run.ts';
+
+/** It stands for every text that is not the lesson's. */
+export const otherWord = 'something else';
+
+/** The commands, keys and values of one lesson. */
+export class Words {
+  readonly keys: readonly string[];
+  /** The longest first: `count=10` begins with `count=1`. */
+  readonly #commands: readonly string[];
+  readonly #all: readonly string[];
+
+  constructor(lesson: Lesson) {
+    const sent = actionsOf(lesson).flatMap((one) => ('send' in one ? one.send : []));
+    const commands = [...sent, ...(lesson.commands ?? [])];
+    const values = commands.flatMap((one) => ('value' in one ? one.value : []));
+    const decisions = lesson.steps.flatMap(({ cluster }) =>
+      cluster ? (protocolNamed(cluster.protocol).instances?.values ?? []) : [],
+    );
+    this.keys = [...new Set(commands.map(({ key }) => key))];
+    this.#commands = commands.map(shortCommand).sort((a, b) => b.length - a.length);
+    this.#all = [otherWord, '', ...this.#commands, ...this.keys, ...values, ...decisions];
+  }
+
+  numberOf(text: string): number {
+    return Math.max(0, this.#all.indexOf(text));
+  }
+
+  /** An entry may be a batch. Its text then has the first command. */
+  numberOfEntry(text: string): number {
+    return this.numberOf(this.#commands.find((command) => text.includes(command)) ?? text);
+  }
+
+  at(number: number): string {
+    return this.#all[number] ?? otherWord;
+  }
+}
+
+/** The nearest number that a report can carry. */
+export const counted = (number: number): number =>
+  Math.min(lessonLimits.countMax, Math.max(0, Math.round(number) || 0));
+
+/** The part of a report that is the state of the replica. */
+export function reportOn(state: MachineState, protocol: ProtocolName, words: Words) {
+  const { role, leader, term, commitIndex, log, configuration, instances } = state.summary;
+  const values = protocolNamed(protocol).instances?.values;
+  const begun = instances ? [...instances.past, instances.open] : [];
+  return {
+    condition: state.condition,
+    leads: role === 'leader',
+    follows: leader,
+    term: counted(term),
+    committed: counted(commitIndex),
+    voters: configuration.voters.slice(0, roles.length),
+    log: log.map(({ text }) => words.numberOfEntry(text)),
+    store: state.store
+      .filter(([key]) => words.keys.includes(key))
+      .map(([key, value]) => [words.numberOf(key), words.numberOf(value)] as const),
+    decisions: begun
+      .flatMap(({ decision }) => (decision === null ? [] : (values?.[decision] ?? [])))
+      .slice(-lessonLimits.itemsMax)
+      .map((value) => words.numberOf(value)),
+  };
+}
+
+/** `null` if no lesson asks for this event. */
+export function noteOn(event: ProtocolEvent): Note | null {
+  const note = eventNames.find((name) => name === event.note);
+  if (!note) return null;
+  const { coin, phase, view, votes, without, removed, winner } = event;
+  const named: unknown[] = [votes, without, removed, winner].flat();
+  return {
+    note,
+    number: counted(Number(coin ?? view ?? phase)),
+    ids: named
+      .filter((id): id is MemberId => typeof id === 'string' && isMemberId(id))
+      .slice(0, roles.length),
+    reason: reasons.find((reason) => reason === event['reason']) ?? null,
+  };
+}
+
+/** A report in the lesson's words. */
+export function replicaFrom(report: ReplicaReport, name: string, words: Words): Replica {
+  const answers = report.answers.map(
+    (one) => one && { ...one, value: one.value === null ? null : words.at(one.value) },
+  );
+  return {
+    ...report,
+    name,
+    log: report.log.map((entry) => words.at(entry)),
+    store: Object.fromEntries(report.store.map(([key, value]) => [words.at(key), words.at(value)])),
+    decisions: report.decisions.map((value) => words.at(value)),
+    answers,
+    answer: answers.at(-1) ?? null,
+  };
+}

@@ -1,0 +1,111 @@
+/**
+ * What the reports of the players say about the cluster. Any one of them may be false (T4). So a leader needs a
+ * majority, a step can end without one report, and a result names the reports on which it depends.
+ */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { majority } from '#protocols/contract/quorum.ts';
+import { list } from '#protocols/contract/words.ts';
+import { isUp, type Lesson, type Replica, type Seen } from './lesson.ts';
+import { roles, type ReplicaReport, type Role, type Run } from './messages.ts';
+import { replicaFrom, type Words } from './report.ts';
+import { actOf, clusterStep, mention, playersOf, sorted } from './run.ts';
+
+/** A replica may send this many times the messages of all others together. A higher count is not believed. */
+const messagesRatioMax = 4;
+
+const unheard: ReplicaReport = {
+  condition: 'starting',
+  leads: false,
+  follows: null,
+  term: 0,
+  committed: 0,
+  voters: [],
+  log: [],
+  store: [],
+  decisions: [],
+  answers: [],
+  notes: [],
+  messages: 0,
+};
+
+/** The last report of one player on its replica. */
+export interface Heard {
+  readonly replica: ReplicaReport | null;
+  /** Since it last changed, or since the phase began. */
+  readonly stillMs: number;
+}
+
+export interface Knowledge {
+  readonly lesson: Lesson;
+  readonly words: Words;
+  readonly run: Run;
+  readonly heard: ReadonlyMap<MemberId, Heard>;
+  /** Since the phase began. */
+  readonly elapsedMs: number;
+  readonly convicted: readonly MemberId[];
+  readonly wiped: readonly MemberId[];
+  readonly isForked: boolean;
+}
+
+/** @param leftOut its report still tells about its own role, but counts for nothing about the whole cluster */
+export function seenOf(knowledge: Knowledge, leftOut: MemberId | null): Seen {
+  const { lesson, words, run, heard, elapsedMs, convicted, wiped, isForked } = knowledge;
+  const replicaOf = (role: Role): Replica => {
+    const id = run.cast.find((one) => one.role === role)?.id;
+    if (!id) return replicaFrom(unheard, '', words);
+    const replica = replicaFrom(heard.get(id)?.replica ?? unheard, mention(id), words);
+    return wiped.includes(id) ? { ...replica, condition: 'wiped' } : replica;
+  };
+  const by = Object.fromEntries(roles.map((role) => [role, replicaOf(role)])) as Record<
+    Role,
+    Replica
+  >;
+  const seats = playersOf(lesson, run, 'all');
+  const all = seats.filter(({ id }) => id !== leftOut).map(({ role }) => by[role]);
+  const among = (ids: readonly MemberId[]) => sorted(run.cast).filter(({ id }) => ids.includes(id));
+  const stillMs = [...heard].flatMap(([id, one]) => (id === leftOut ? [] : one.stillMs));
+  return {
+    ...by,
+    all,
+    seats: seats.length,
+    leader: all.find((one) => isFollowed(one, all, majority(seats.length))),
+    isAnswered: run.cast.every(
+      ({ id, role }) => !hasCommands(lesson, run, id) || !by[role].answers.includes(null),
+    ),
+    seconds: Math.floor(elapsedMs / 1_000),
+    stillSeconds: Math.floor(Math.min(elapsedMs, ...stillMs) / 1_000),
+    messages: messagesOf(all),
+    convicted: among(convicted).map(({ role }) => by[role]),
+    isForked,
+    figure: run.results.findLast(({ figure }) => figure !== undefined)?.figure ?? 0,
+    events: (name) => all.flatMap(({ notes }) => notes.filter(({ note }) => note === name)),
+    names: (ids = []) => list(among(ids).map(({ id }) => mention(id))),
+  };
+}
+
+/** The same knowledge, as if `id` had never reported. */
+export function without(knowledge: Knowledge, id: MemberId): Knowledge {
+  return { ...knowledge, heard: new Map([...knowledge.heard].filter(([from]) => from !== id)) };
+}
+
+/** Whether `leader` leads by its own report and by those of enough others. */
+function isFollowed(leader: Replica, all: readonly Replica[], needed: number): boolean {
+  const followers = all.filter(
+    ({ follows, term, leads }) =>
+      !leads && follows !== null && mention(follows) === leader.name && term === leader.term,
+  );
+  return leader.leads && isUp(leader) && 1 + followers.filter(isUp).length >= needed;
+}
+
+/** Whether the lesson has asked `id` for a command in this cluster. */
+function hasCommands(lesson: Lesson, run: Run, id: MemberId): boolean {
+  return lesson.steps
+    .slice(clusterStep(lesson, run.step), run.step + 1)
+    .some((step) => actOf(lesson, run, id, step)?.does.some((one) => 'send' in one));
+}
+
+function messagesOf(all: readonly Replica[]): number {
+  const [most = 0, ...counts] = all.map(({ messages }) => messages).sort((a, b) => b - a);
+  const others = counts.reduce((sum, count) => sum + count, 0);
+  return others + Math.min(most, messagesRatioMax * others);
+}

@@ -1,0 +1,237 @@
+/** Guests with a console against a lesson: false reports, and attempts to learn the secret roles. */
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { deadOrSlow } from '#lessons/dead-or-slow.ts';
+import { findTheLiar } from '#lessons/find-the-liar.ts';
+import { oneLiar } from '#lessons/one-liar.ts';
+import { oneList } from '#lessons/one-list.ts';
+import { twoAreLeft } from '#lessons/two-are-left.ts';
+import { whoTakesOver } from '#lessons/who-takes-over.ts';
+import { whoTalks } from '#lessons/who-talks.ts';
+import { patience } from '#lib/lesson/conductor.ts';
+import type { Lesson } from '#lib/lesson/lesson.ts';
+import {
+  lessonLimits,
+  reportSchema,
+  workshopSchema,
+  type ReplicaReport,
+  type Report,
+  type Run,
+} from '#lib/lesson/messages.ts';
+import { entered, firstRun } from '#lib/lesson/moves.ts';
+import { otherWord, Words } from '#lib/lesson/report.ts';
+import { actOf, playersOf, recordOf, rolesOf, sealOf, withNames } from '#lib/lesson/run.ts';
+import { publicRun, seatsOf, withCard } from '#lib/lesson/secret-roles.ts';
+import { createIdentity } from '#lib/room/seats/identity.ts';
+import { replicaNumbered } from '#lib/simulator/machine.ts';
+import { Envelopes } from '#lib/view/lesson/envelopes.ts';
+import { SimulatedLesson } from '#lib/view/lesson/simulated.ts';
+import { summaryOf } from '#lib/view/lesson/view.ts';
+import { pass, playTo } from './play.ts';
+
+/** `lesson`, in which the player on `machine` changes each of its reports. */
+async function withLiar(lesson: Lesson, machine: number, lie: (report: Report) => Report) {
+  const played = await SimulatedLesson.open(lesson, 1);
+  const { conductor } = played;
+  const take = conductor.take.bind(conductor);
+  conductor.take = (from, report) =>
+    take(from, from === replicaNumbered(machine) ? v.parse(reportSchema, lie(report)) : report);
+  return played;
+}
+
+const claiming = (change: Partial<ReplicaReport>) => (report: Report) => ({
+  ...report,
+  replica: report.replica && { ...report.replica, ...change },
+});
+
+function firstResult(played: SimulatedLesson) {
+  playTo(played, ({ phase }) => phase === 'result');
+  return withNames(played.run.results[0], played.nameOf);
+}
+
+/** The same report, with `text` in the place of one value after the other. */
+function* withText(value: unknown, text: string): Generator {
+  yield text;
+  if (typeof value !== 'object' || value === null) return;
+  for (const [key, part] of Object.entries(value)) {
+    for (const changed of withText(part, text))
+      yield Array.isArray(value) ? value.with(Number(key), changed) : { ...value, [key]: changed };
+  }
+}
+
+describe('reports', () => {
+  test('[T6] no field of a report takes a word', async () => {
+    const played = await SimulatedLesson.open(whoTakesOver, 1);
+    played.participants[1]?.answer(0);
+    playTo(played, ({ phase }) => phase === 'result');
+    const reports = played.participants.map(({ report }) => report);
+    expect(reports.some(({ replica }) => replica?.notes.length)).toBe(true);
+    for (const report of reports) {
+      expect(v.is(reportSchema, report)).toBe(true);
+      expect([...withText(report, 'RUDE')].filter((one) => v.is(reportSchema, one))).toEqual([]);
+    }
+  });
+
+  test('[T6] a value that the lesson did not write does not get into a result', async () => {
+    const words = new Words(oneLiar);
+    expect(words.at(words.numberOf('RUDE'))).toBe(otherWord);
+    expect(words.at(words.numberOfEntry('put price=10 RUDE'))).toBe('put price=10');
+    expect(words.at(lessonLimits.countMax)).toBe(otherWord);
+  });
+
+  test('[T6] a finished lesson has ids, so a new name shows in it', async () => {
+    const played = await SimulatedLesson.open(whoTakesOver, 1);
+    playTo(played, ({ phase }) => phase === 'verdict');
+    const record = recordOf(whoTakesOver, played.run);
+    expect(JSON.stringify(record)).not.toMatch(/Ana|Ben|Eva/);
+    expect(summaryOf([record], () => 'Guest').past[0]?.results[0]?.text).toContain('Guest leads');
+  });
+
+  test('[T4] a seat that claims to lead does not become the leader of a result', async () => {
+    const claim = claiming({ leads: true, term: 999 });
+    const played = await withLiar(whoTakesOver, 4, (report) =>
+      played.run.phase === 'watch' ? claim(report) : report,
+    );
+    expect(firstResult(played)?.text).not.toContain('999');
+  });
+
+  test('[T4] a result that needs one report names its sender', async () => {
+    const answers = [{ ok: true, value: null, ms: 1 }];
+    expect(firstResult(await withLiar(twoAreLeft, 0, claiming({ answers })))).toMatchObject({
+      isExpected: false,
+      source: expect.stringMatching(/^Reported by Ana/),
+    });
+  });
+
+  test('[T4] one false store neither decides a step nor stops it', async () => {
+    const played = await withLiar(oneList, 0, claiming({ store: [] }));
+    expect(firstResult(played)).toMatchObject({
+      text: expect.stringMatching(/^All 4 computers have (pizza|soup|rice)/),
+      source: expect.stringContaining('The report of Ana did not fit the others'),
+    });
+  });
+
+  test('[T4] a report that changes for ever, and waits for a command that it never had, stops no step', async () => {
+    let term = 0;
+    const played = await withLiar(oneList, 4, (report) =>
+      claiming({ term: term++, answers: [null] })(report),
+    );
+    expect(firstResult(played)?.isExpected).toBe(true);
+  });
+
+  test('[T4] one huge count does not decide a sum', async () => {
+    const played = await withLiar(whoTalks, 1, claiming({ messages: lessonLimits.countMax }));
+    expect(firstResult(played)?.figure).toBeLessThan(150);
+    const workshop = { run: played.run, cards: [], agenda: null, isScored: false, past: [] };
+    expect(v.is(workshopSchema, workshop)).toBe(true);
+  });
+
+  test('[T5] a player that denies its act and its effect only delays the result', async () => {
+    const played = await withLiar(whoTakesOver, 0, (report) => ({
+      ...claiming({ condition: 'running' })(report),
+      actedBy: null,
+    }));
+    playTo(played, ({ phase }) => phase === 'act');
+    pass(played, patience.act + patience.lateAct + patience.total + 1_000);
+    expect(played.run.results[0]?.text).toMatch(/^The step has waited too long/);
+  });
+
+  test('[T4] a member without a role reports on no replica, and delays nothing', async () => {
+    const [honest, played] = [
+      await SimulatedLesson.open(oneList, 1),
+      await SimulatedLesson.open(oneList, 1),
+    ];
+    playTo(honest, ({ phase }) => phase === 'result');
+    playTo(played, ({ phase }) => {
+      const { report } = played.participants[0] ?? expect.unreachable();
+      played.conductor.take(replicaNumbered(50), claiming({ term: played.timeline.now })(report));
+      return phase === 'result';
+    });
+    expect(played.run.results).toEqual(honest.run.results);
+  });
+
+  test.each([
+    ['one vote, however often it is opened', 1, 1],
+    ['no vote for an answer that does not exist', 7, 0],
+  ])('[T4] a voter has %s', async (_, answer, count) => {
+    const vote = { answer, salt: '' };
+    const played = await withLiar(twoAreLeft, 0, (report) => ({
+      ...report,
+      seal: sealOf(replicaNumbered(0), report.turn, vote),
+      opened: Array.from({ length: lessonLimits.openedMax }, () => vote),
+    }));
+    playTo(played, ({ phase }) => phase === 'act');
+    expect(played.run.votes).toHaveLength(count);
+  });
+});
+
+describe.each([findTheLiar, deadOrSlow])('the secret roles of “$title”', (lesson) => {
+  /** The players with these numbers have the roles L, A, B … */
+  function dealt(numbers: readonly number[]): Run {
+    const cast = rolesOf(lesson, 5).map((role, i) => ({
+      role,
+      id: replicaNumbered(numbers[i] as number),
+      isBot: false,
+    }));
+    return firstRun(lesson, cast, 0);
+  }
+  // A, B and C are the same three people in both: a question may name them as its suspects.
+  const [one, other] = [dealt([4, 1, 2, 3, 0]), dealt([0, 3, 1, 2, 4])];
+
+  test('[T6] the public run is the same, whoever has which card, until the vote on them has closed', () => {
+    expect(publicRun(lesson, one)).toEqual(publicRun(lesson, other));
+    const [asked, askedToo] = [entered(lesson, one, 1), entered(lesson, other, 1)];
+    expect(publicRun(lesson, asked)).toEqual(publicRun(lesson, askedToo));
+    expect(publicRun(lesson, { ...asked, phase: 'act' }).cast).toEqual(one.cast);
+  });
+
+  test('the public run has the true suspects', () => {
+    const asked = entered(lesson, one, 1);
+    const { ask } = lesson.steps[1] ?? {};
+    const suspects = (run: Run) =>
+      playersOf(lesson, run, ask && 'suspects' in ask ? ask.suspects : []).map(({ id }) => id);
+    expect(suspects(publicRun(lesson, asked)).sort()).toEqual(suspects(asked).sort());
+  });
+
+  test('with its card, a player has its true act', () => {
+    for (const { id, role } of one.cast) {
+      const known = withCard(publicRun(lesson, one), id, role);
+      expect(actOf(lesson, known, id)).toBe(actOf(lesson, one, id));
+    }
+  });
+
+  test('[T6] the ring tells only who the primary is, where the protocol has a first one', () => {
+    const inOrder = [0, 1, 2, 3, 4].map(replicaNumbered);
+    expect(seatsOf(lesson, other)).toEqual(inOrder);
+    expect(seatsOf(lesson, one)).toEqual(
+      lesson === findTheLiar ? [4, 0, 1, 2, 3].map(replicaNumbered) : inOrder,
+    );
+  });
+});
+
+describe('envelopes', () => {
+  const all = [createIdentity(), createIdentity(), createIdentity()] as const;
+  const [ana, ben] = all;
+  const [anas, bens, eves] = all.map(
+    (own) => new Envelopes(own, (id) => all.find((one) => one.id === id)?.publicKey ?? null),
+  ) as [Envelopes, Envelopes, Envelopes];
+
+  test('[T6] only its holder opens a card, and equal cards look different', () => {
+    const card = anas.sealCard(ben.id, 'L') ?? '';
+    expect([bens.openCard(ana.id, card), eves.openCard(ana.id, card)]).toEqual(['L', null]);
+    expect(anas.sealCard(ben.id, 'L')).not.toBe(card);
+  });
+
+  test('[T6] only the conductor opens a sealed report, and all have one length', async () => {
+    const played = await SimulatedLesson.open(findTheLiar, 1);
+    playTo(played, ({ phase }) => phase === 'result');
+    const reports = played.participants.map(({ report }) => report);
+    const note = { note: 'proposed', number: 1, ids: [ana.id], reason: null } as const;
+    const notes = Array.from({ length: lessonLimits.notesMax }, () => note);
+    const longest = claiming({ notes })(reports[0] as Report);
+    const sealed = [...reports, longest].map((report) => bens.sealReport(ana.id, report) ?? '');
+    expect(new Set(sealed.map(({ length }) => length)).size).toBe(1);
+    expect(sealed.slice(0, -1).map((one) => anas.openReport(ben.id, one))).toEqual(reports);
+    expect(eves.openReport(ben.id, sealed[0] ?? '')).toBeNull();
+  });
+});

@@ -87,10 +87,14 @@ const look = (name: string): string =>
 /** Replaces Latin letters and digits that look alike in many fonts; this needs their original case. */
 const strokes = (shape: string): string => shape.replace(/[I1|]/g, 'l').replace(/0/g, 'O');
 
-/**
- * Whether people would confuse the two names. Names that differ only in case do look alike; accents make a difference.
- */
+/** Two names that people would confuse have one of these texts in common. Case makes no difference; accents do. */
+export function looksOf(name: string): readonly [lower: string, stroked: string] {
+  const shape = look(name);
+  return [shape.toLowerCase(), strokes(shape)];
+}
+
+/** Whether people would confuse the two names. */
 export function looksLike(name: string, other: string): boolean {
-  const [a, b] = [look(name), look(other)];
-  return a.toLowerCase() === b.toLowerCase() || strokes(a) === strokes(b);
+  const others = looksOf(other);
+  return looksOf(name).some((shape) => others.includes(shape));
 }

@@ -1,7 +1,12 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { defaultProtocol } from '#protocols/registry.ts';
   import type { LobbyActions, RoomActions } from '$lib/components/actions.ts';
+  import { keyAction } from '#lib/components/keys.ts';
+  import BlankWall from '#lib/components/people/BlankWall.svelte';
+  import { setPeopleOpener } from '#lib/components/people/context.ts';
+  import PeopleSheet from '#lib/components/people/PeopleSheet.svelte';
   import GuestLobby from '#lib/components/lobby/GuestLobby.svelte';
   import Lobby from '#lib/components/lobby/Lobby.svelte';
   import ScreenNote from '#lib/components/room/ScreenNote.svelte';
@@ -72,6 +77,19 @@
     else tabNotes.drop(wallNote);
   }
 
+  const isFacilitator = $derived(view?.header.facilitator ?? false);
+  /** A facilitator's laptop may be at the projector, whatever it shows. */
+  const large = new MediaQuery('(min-width: 761px) and (min-height: 501px)');
+  const isBlank = $derived(
+    Boolean(view?.people.isBlank && (isWall || ((seatless || isFacilitator) && large.current))),
+  );
+  let isPeopleOpen = $state(false);
+  setPeopleOpener(() => (isFacilitator ? () => (isPeopleOpen = true) : null));
+
+  function onkeydown(event: KeyboardEvent) {
+    if (isFacilitator && keyAction(event, event.target) === 'people') isPeopleOpen = true;
+  }
+
   const seated = $derived(lessons.isOn || (view?.header.phase === 'running' && view.header.seated));
   $effect(() => {
     app.life.holdScreen(seated);
@@ -105,8 +123,12 @@
   });
 </script>
 
+<svelte:window {onkeydown} />
+
 {#if view}
-  {#if isHidden || (!controls && (lessons.isOn || (isWall && view.header.phase === 'running')))}
+  {#if isBlank}
+    <BlankWall onShow={isFacilitator ? () => screen.orders.blankWall(false) : null} />
+  {:else if isHidden || (!controls && (lessons.isOn || (isWall && view.header.phase === 'running')))}
     <RoomSlide
       {screen}
       {view}
@@ -145,6 +167,9 @@
     >
       <LessonPicker {lessons} members={view.members} />
     </Lobby>
+  {/if}
+  {#if isPeopleOpen && isFacilitator}
+    <PeopleSheet {view} actions={room} isOnWall={isBlank} onClose={() => (isPeopleOpen = false)} />
   {/if}
 {/if}
 

@@ -88,9 +88,9 @@ test('the lobby shows who is connected, and its facilitator removes somebody', a
 }) => {
   const room = await openLobby(context, 2);
   const [ana, ben] = [at(room.tabs, 0), at(room.tabs, 1)];
-  await press(ana.page.getByRole('button', { name: /^Ben/ }));
+  await press(ana.page.getByRole('button', { name: 'People' }));
   await press(ana.page.getByRole('button', { name: 'Remove Ben' }));
-  await press(ana.page.getByRole('button', { name: 'Yes, remove Ben' }));
+  await ana.page.keyboard.press('Escape');
   await expect(heading(ben.page)).toHaveText('The facilitator removed you from this room');
   await expect(heading(ana.page)).toContainText('1 here');
 });
@@ -228,10 +228,9 @@ test('a lab: every replica has the same bug, and every screen says so', async ()
 test('a guest who is removed is told so, and stays out', async () => {
   const room = await begin();
   const [ana, cleo] = [at(room.tabs, 0), at(room.tabs, 2)];
-  await press(ana.page.getByRole('button', { name: '3 here' }));
-  const guest = ana.page.getByRole('listitem').filter({ hasText: 'Cleo' });
-  await press(guest.getByRole('button', { name: 'Remove', exact: true }));
-  await press(guest.getByRole('button', { name: 'Remove Cleo?' }));
+  await press(ana.page.getByRole('button', { name: 'People' }));
+  await press(ana.page.getByRole('dialog').getByRole('button', { name: 'Remove Cleo' }));
+  await ana.page.keyboard.press('Escape');
   await expect(heading(cleo.page)).toHaveText('The facilitator removed you from this room');
   const rest = without(room.tabs, cleo);
   await waitForLeader(rest);

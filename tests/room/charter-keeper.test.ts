@@ -158,7 +158,7 @@ describe('a deputy', () => {
   test('[T1] cannot remove the founder, lock it out or call it a bot', async () => {
     const door = { ...openDoor, removed: [ana.id] };
     await expectRefused(await signedBy(ben, { door }), 'removal of a facilitator');
-    const bots = [{ id: ana.id, tab: ben.id }];
+    const bots = [{ id: ana.id, tab: ben.id, name: 'Bot 1' }];
     await expectRefused(await signedBy(ben, {}, { bots }), 'a facilitator a bot');
     await deputy.orderDoor(() => ({ entry: 'locked', admitted: [], removed: [ana.id] }));
     await spread();

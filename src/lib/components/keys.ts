@@ -1,12 +1,13 @@
 /** The keyboard shortcuts of the room. */
 
-export type KeyAction = 'legend' | 'command' | 'freeze' | 'measured' | 'steps';
+export type KeyAction = 'legend' | 'command' | 'freeze' | 'measured' | 'people' | 'steps';
 
 const actions: Readonly<Record<string, KeyAction>> = {
   '?': 'legend',
   c: 'command',
   f: 'freeze',
   m: 'measured',
+  p: 'people',
   w: 'steps',
 };
 

@@ -37,6 +37,8 @@ import {
 } from './epoch/genesis.ts';
 import { verifySignature } from './seats/identity.ts';
 import { shareKeyProblem } from './accountability/share-keys.ts';
+import { moderationSchema, noModeration } from './moderation/orders.ts';
+import { nameSchema } from '#signaling/names.ts';
 import { splitSchema } from './epoch/split.ts';
 
 /** A freeze ends by itself after this long: the facilitator's battery may be empty. */
@@ -83,13 +85,14 @@ export const charterSchema = v.strictObject({
   conductor: v.nullable(replicaIdSchema),
   /** Members without a person. `tab`: the member in whose tab the bot runs, and over whose links it is reached. */
   bots: v.pipe(
-    v.array(v.strictObject({ id: replicaIdSchema, tab: replicaIdSchema })),
+    v.array(v.strictObject({ id: replicaIdSchema, tab: replicaIdSchema, name: nameSchema })),
     v.maxLength(botsMax),
   ),
   /** Whether the room is too large for links between all: then members without a seat hear the others by relay. */
   relayed: v.boolean(),
   /** The groups that the room is split into; `null`: it is not split. */
   split: v.nullable(splitSchema),
+  moderation: moderationSchema,
   /** How many changes of each facilitator this charter contains. So each can see that one of its own is missing. */
   changes: v.pipe(
     v.array(v.strictObject({ by: replicaIdSchema, count: integerSchema })),
@@ -131,6 +134,7 @@ export function firstCharter(room: string): Charter {
     bots: [],
     relayed: false,
     split: null,
+    moderation: noModeration,
     changes: [],
   };
 }

@@ -15,6 +15,7 @@ import {
   type RosterSeat,
 } from './epoch/genesis.ts';
 import type { EndReport } from './epoch/base-state.ts';
+import { drawNames, type Moderate, moderatedMax } from './moderation/orders.ts';
 import { linkedMax, roomNow } from './relays/relays.ts';
 import type { RoomSession } from './session.ts';
 import type { Drawn } from './epoch/split.ts';
@@ -52,12 +53,16 @@ export class Facilitator {
   readonly #signaling: SignalingOrders;
   /** Whether this tab has ordered relays. */
   #relays = false;
+  /** Whether an order that draws names is being written. */
+  #isDrawing = false;
 
   constructor(session: RoomSession, signaling: SignalingOrders) {
     this.#session = session;
     this.#signaling = signaling;
     session.listen(() => {
-      if (session.isFacilitator) this.#relayWhenMany();
+      if (!session.isFacilitator) return;
+      this.#relayWhenMany();
+      this.#drawForNewcomers();
     });
   }
 
@@ -152,6 +157,13 @@ export class Facilitator {
     }));
   }
 
+  /** Gives or takes back names, hides values, or blanks the wall. */
+  moderate(change: Moderate): Promise<void> {
+    return this.#order(({ moderation }) => ({
+      moderation: { ...moderation, ...change(moderation) },
+    }));
+  }
+
   /** Sends all drawn members to the rooms of their groups. The first member of each group runs its room. */
   async split(groups: readonly (readonly Drawn[])[]): Promise<void> {
     const drawn = groups.flatMap((members) =>
@@ -228,6 +240,18 @@ export class Facilitator {
     if (roomNow(this.#session).present.length <= linkedMax) return;
     this.#relays = true;
     void this.#order(() => ({ relayed: true }));
+  }
+
+  /** Two newcomers may draw the same name. The charter says who was first, so that all screens agree. */
+  #drawForNewcomers(): void {
+    const { charter, gossip } = this.#session;
+    const drawn = new Set(charter?.moderation.drawn);
+    if (drawn.size === 0 || drawn.size >= moderatedMax || this.#isDrawing) return;
+    const people = gossip.members.present().map(({ id }) => id);
+    if (people.every((id) => drawn.has(id))) return;
+    this.#isDrawing = true;
+    const drawing = this.moderate((before) => (before.drawn ? drawNames(people)(before) : {}));
+    void drawing.finally(() => (this.#isDrawing = false));
   }
 
   #order(change: (charter: Charter) => Partial<Charter>): Promise<void> {

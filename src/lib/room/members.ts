@@ -5,7 +5,7 @@ import type { ShareKey } from './accountability/share-keys.ts';
 
 export interface MemberInfo {
   readonly id: MemberId;
-  /** Empty until it is known. */
+  /** What the person typed; empty until it is known. Screens show `Moderation.nameOf` instead. */
   readonly name: string;
   /** Whether the signaling server or a link says that it is here. */
   readonly present: boolean;
@@ -29,6 +29,12 @@ const unknown = {
 
 export class Members {
   readonly #members = new Map<MemberId, MemberInfo>();
+  #version = 0;
+
+  /** Grows when somebody comes, goes or gets a name. */
+  get version(): number {
+    return this.#version;
+  }
 
   get(id: MemberId): MemberInfo | undefined {
     return this.#members.get(id);
@@ -42,12 +48,13 @@ export class Members {
     return this.all().filter(({ present }) => present);
   }
 
-  /** Updates a member; `true` if anything has changed. An empty name never replaces a name. */
+  /** Updates a member; `true` if anything has changed. The first name stays: it is bound to the key. */
   note(id: MemberId, news: Partial<Omit<MemberInfo, 'id'>>): boolean {
     const before = this.#members.get(id) ?? { id, ...unknown };
-    const name = news.name || before.name;
+    const name = before.name || (news.name ?? '');
     const after = { ...before, ...news, name };
     this.#members.set(id, after);
+    if (name !== before.name || after.present !== before.present) this.#version++;
     return JSON.stringify(before) !== JSON.stringify(after);
   }
 }

@@ -20,6 +20,7 @@ import { Gossip } from './relays/gossip.ts';
 import { isRelayed, isShown, Relays, roomNow } from './relays/relays.ts';
 import { declaredFaults, machineReport, reportPauseMs, storeReport } from './reports.ts';
 import { Inquiry } from './epoch/inquiry.ts';
+import { Moderation } from './moderation/moderation.ts';
 import type { SessionNews } from './session-news.ts';
 import type { SessionOptions } from './session-options.ts';
 
@@ -29,6 +30,7 @@ export class RoomSession {
   readonly mesh: FaultyMesh;
   readonly gossip: Gossip;
   readonly relays: Relays;
+  readonly moderation: Moderation = new Moderation(this);
   /** Who lies, by declaration and by evidence. */
   readonly forensics: RoomForensics;
   /** Number of frames and messages that this tab refused, by member. */

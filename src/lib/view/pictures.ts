@@ -88,10 +88,7 @@ function linksOf({ mesh, relays }: RoomSession): ReadonlyMap<MemberId, LinkStatu
 }
 
 /** The name of `id` on all screens. */
-export function nameOf({ run, gossip }: RoomSession, id: MemberId): string {
-  const seat = run?.genesis.roster.find((seat) => seat.id === id);
-  return seat?.name ?? (gossip.members.get(id)?.name || 'somebody');
-}
+export const nameOf = ({ moderation }: RoomSession, id: MemberId): string => moderation.nameOf(id);
 
 /** The members of the cluster: first those of the roster, in its order, then newcomers. */
 function inRosterOrder({ setting, membership }: EpochRun): readonly ReplicaId[] {
@@ -197,9 +194,9 @@ function wipedBecause({ setting }: EpochRun): string {
 
 export function lobbyMembersOf(session: RoomSession): readonly LobbyMember[] {
   const links = linksOf(session);
-  return session.gossip.members.present().map(({ id, name, wantsSeat, linkedWith, device }) => ({
+  return session.gossip.members.present().map(({ id, wantsSeat, linkedWith, device }) => ({
     id,
-    name,
+    name: nameOf(session, id),
     mine: id === session.id,
     facilitator: session.facilitators.includes(id),
     bot: botWords(session, id),

@@ -21,6 +21,7 @@ import { handOf } from './controls/hand.ts';
 import { RoomLessons } from './lesson/room-lessons.svelte.ts';
 import { Measured } from './measured/measured.ts';
 import { type Orders, ordersOf } from './controls/orders.ts';
+import { peopleOf } from './controls/people.ts';
 import { leadershipIn } from './controls/leadership.ts';
 import { headerOf, lobbyMembersOf, nameOf, seatsOf, vitalsOf, whyNotStart } from './pictures.ts';
 import { leversIn, partitionHolds } from './controls/forecast.ts';
@@ -259,6 +260,7 @@ export class RoomScreen {
       asked: this.#cluster?.asked.text ?? '',
       faults: folds.of(session.id).faults,
       members: lobbyMembersOf(session),
+      people: peopleOf(session),
       counts: this.#measured.counts(folds, seats.length, now),
       inquiry: this.#measured.inquiry,
       forensics: forensicsIn(session, this.#cluster?.proposals),

@@ -20,6 +20,7 @@ import type { HandView } from './controls/hand.ts';
 import type { Silence } from './seat-fold.ts';
 import type { Slowness } from './links/slowness.ts';
 import type { FacilitationView } from './controls/facilitation.ts';
+import type { PeopleView } from './controls/people.ts';
 import type { GroupView, SplitView } from './controls/split.ts';
 import type { StepsView } from './space-time/chart.ts';
 import type { StoreView } from './store.ts';
@@ -270,6 +271,7 @@ export interface RoomView {
   /** The faults of this tab's own links. */
   readonly faults: readonly LinkFaultView[];
   readonly members: readonly LobbyMember[];
+  readonly people: PeopleView;
   readonly vitals: Vitals;
   /** `null` if the protocol counts nothing. */
   readonly counts: CountsView | null;

@@ -12,6 +12,7 @@
   import LobbyMembers from './LobbyMembers.svelte';
   import LobbyStart from './LobbyStart.svelte';
   import LobbyLinkQuality from './LobbyLinkQuality.svelte';
+  import PeopleButton from '../people/PeopleButton.svelte';
   import RoomNotes from '../room/RoomNotes.svelte';
   import SignalingNote from '../room/SignalingNote.svelte';
   import ThemeToggle from '../parts/ThemeToggle.svelte';
@@ -49,8 +50,11 @@
   </section>
 
   <section class="people" aria-label="People">
-    <h1>{hereWords(members)}</h1>
-    <LobbyMembers {members} actions={header.facilitator ? actions : undefined} />
+    <div class="count">
+      <h1>{hereWords(members)}</h1>
+      <PeopleButton />
+    </div>
+    <LobbyMembers {members} />
     {#if members.length > 1 && !split.groups}
       <LobbyLinks {members} relayed={header.relayed} />
       {#if devices.length > 1}
@@ -123,6 +127,12 @@
     background: var(--surface);
     border: 1px solid var(--line);
     border-radius: var(--radius-l);
+  }
+
+  .count {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
   }
 
   h1 {

@@ -1,13 +1,11 @@
 <script lang="ts">
-  import type { BotsView, SeatGift } from '../../view/controls/bots.ts';
+  import type { SeatGift } from '../../view/controls/bots.ts';
   import type { LobbyMember, RoomHeader, SeatView } from '../../view/types.ts';
   import type { Orders } from '../../view/controls/orders.ts';
-  import ConfirmButton from '../parts/ConfirmButton.svelte';
   import EpochSheet from './EpochSheet.svelte';
   import Icon from '../parts/Icon.svelte';
   import Partition from './Partition.svelte';
   import SeatGifts from './SeatGifts.svelte';
-  import { linkTones, linkWords } from '../words.ts';
 
   /** The controls that only the facilitator has. */
   interface Props {
@@ -15,14 +13,11 @@
     readonly members: readonly LobbyMember[];
     /** The voters of the running epoch. */
     readonly seats: readonly SeatView[];
-    readonly bots: BotsView;
     readonly gifts: readonly SeatGift[];
     readonly actions: Orders;
   }
-  const { header, members, seats, bots, gifts, actions }: Props = $props();
+  const { header, members, seats, gifts, actions }: Props = $props();
   let planning = $state(false);
-  let listing = $state(false);
-  const guests = $derived(members.filter((member) => !member.mine));
 </script>
 
 <button
@@ -63,9 +58,6 @@
   <button type="button" aria-haspopup="dialog" onclick={() => (planning = true)}>
     <Icon name="epoch" />New epoch
   </button>
-  <button type="button" aria-expanded={listing} onclick={() => (listing = !listing)}>
-    <Icon name="person" />{members.length} here
-  </button>
   <button type="button" aria-pressed={!header.lies} onclick={() => actions.allowLies(!header.lies)}>
     <Icon name="broken" />{header.lies ? 'Forbid lies' : 'Allow lies'}
   </button>
@@ -81,32 +73,6 @@
 </div>
 
 {#if gifts.length > 0}<SeatGifts {gifts} onGive={actions.giveSeat} />{/if}
-
-{#if listing}
-  <ul>
-    {#each guests as guest (guest.id)}
-      <li>
-        <span class="who">
-          {guest.name}
-          {#if guest.bot !== ''}<span class="small">{guest.bot}</span>{/if}
-          <span class="small {guest.link ? `tone-${linkTones[guest.link.state]}` : 'soft'}">
-            {linkWords(guest.link)}
-          </span>
-        </span>
-        <ConfirmButton
-          label="Remove"
-          confirm="Remove {guest.name}?"
-          onConfirm={() => actions.remove(guest.id)}
-        />
-      </li>
-    {:else}
-      <li class="soft small">Nobody but you.</li>
-    {/each}
-  </ul>
-  <button type="button" disabled={bots.fullBecause !== null} onclick={() => actions.addBots(1)}>
-    <Icon name="bot" />Add a bot
-  </button>
-{/if}
 
 {#if planning}
   <EpochSheet
@@ -145,20 +111,5 @@
     font-size: var(--t-s);
     line-height: 1.2;
     text-align: left;
-  }
-
-  li {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: var(--s2);
-    padding: var(--s1) 0;
-    border-top: 1px solid var(--line);
-  }
-
-  .who {
-    display: grid;
-    min-width: 0;
-    line-height: 1.25;
   }
 </style>

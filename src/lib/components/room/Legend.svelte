@@ -21,6 +21,7 @@
     ['m', 'what was measured'],
     ['w', 'steps and messages of all replicas'],
     ['f', 'freeze or resume the room (facilitator)'],
+    ['p', 'people: rename, remove, hide a value (facilitator)'],
     ['Tab', 'from replica to replica; Enter opens one'],
     ['Esc', 'closes what is open; then like End'],
   ] as const;

@@ -42,7 +42,7 @@
 
   function onkeydown(event: KeyboardEvent) {
     const action = keyAction(event, event.target);
-    if (action === null || sheet !== null) return;
+    if (action === null || document.querySelector('dialog[open]')) return;
     if (action === 'legend' || action === 'measured' || action === 'steps') {
       sheet = { kind: action };
     }

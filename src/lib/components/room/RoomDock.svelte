@@ -28,7 +28,6 @@
               header={view.header}
               members={view.members}
               seats={view.seats}
-              bots={view.bots}
               gifts={view.gifts}
               {actions}
             />

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Icon, { type IconName } from '../parts/Icon.svelte';
+  import PeopleButton from '../people/PeopleButton.svelte';
   import ThemeToggle from '../parts/ThemeToggle.svelte';
   import type { SheetKind } from './RoomSheets.svelte';
 
@@ -37,6 +38,7 @@
 </script>
 
 <nav aria-label="Room">
+  <PeopleButton tight />
   {#each items.filter(({ kind }) => kind !== without) as { kind, icon, label, title, key } (kind)}
     <button
       class="icon quiet"

@@ -8,6 +8,7 @@
   import LessonSlide from '../lesson/LessonSlide.svelte';
   import WorkshopSummary from '../lesson/WorkshopSummary.svelte';
   import Icon from '../parts/Icon.svelte';
+  import PeopleButton from '../people/PeopleButton.svelte';
   import RoomNotes from '../room/RoomNotes.svelte';
   import RoomSheets, { type OpenSheet } from '../room/RoomSheets.svelte';
   import YouLead from '../room/YouLead.svelte';
@@ -58,6 +59,7 @@
 {#snippet notes()}<RoomNotes {header} />{/snippet}
 
 {#snippet foot()}
+  <PeopleButton tight />
   <button class="quiet" type="button" onclick={() => (sheet = { kind: 'legend' })}>Help</button>
   {#if onControls}<button class="quiet" type="button" onclick={onControls}>Controls</button>{/if}
   {#if lesson?.record && view.forensics?.exports && header.seated}
@@ -98,6 +100,7 @@
   <WorkshopSummary {screen} {workshop} {isWall} {notes} {foot} />
 {:else}
   <main>
+    <PeopleButton />
     {@render notes()}
     <p class="entering" role="status">
       {workshop

@@ -139,6 +139,7 @@ export class TabSession {
 
   #onGroup(visit: Visit, { group }: GroupPlace): void {
     const { session } = visit;
+    if (this.#visit) session.moderation.follow(this.#visit.session.moderation);
     for (const { id, name } of group.members) {
       if (id !== session.id) session.noteMember(id, { name, present: false });
     }

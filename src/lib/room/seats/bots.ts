@@ -179,6 +179,7 @@ export class Bots {
       isInTab: (id) => this.isInTab(id),
     });
     const { session, mesh } = member;
+    session.moderation.follow(person.session.moderation);
     const leave = (reason: string): void => session.leave(reason);
     const visit: Visit = { ...person.visit, session, leave };
     const bot: Bot = { ...member, seat, visit, seated: false, wants: null, given: '' };
@@ -289,19 +290,19 @@ export class Bots {
   /** Orders a charter that names the bots of this tab. */
   async #tellOf(): Promise<void> {
     const tab = this.#options.seat.id;
-    const own = this.#ids();
+    const own = this.#bots.map(({ seat: { id, name } }) => ({ id, tab, name }));
     // Bots keep their places in the list, so that a reload needs no order.
     await this.#person?.session.gossip.keeper.order(({ bots }) => {
-      const kept = bots.filter((bot) => bot.tab !== tab || own.includes(bot.id));
-      const added = own.filter((id) => !kept.some((bot) => bot.id === id));
-      return { bots: [...kept, ...added.map((id) => ({ id, tab }))].slice(0, botsMax) };
+      const kept = bots.filter((bot) => bot.tab !== tab || own.some(({ id }) => id === bot.id));
+      const added = own.filter(({ id }) => !kept.some((bot) => bot.id === id));
+      return { bots: [...kept, ...added].slice(0, botsMax) };
     });
   }
 
   #freeName(): string {
-    const { gossip, run } = this.#person?.session ?? {};
+    const { run } = this.#person?.session ?? {};
     const taken = new Set([
-      ...(gossip?.members.present().map(({ name }) => name) ?? []),
+      ...this.#charted().map(({ name }) => name),
       ...(run?.genesis.roster.map(({ name }) => name) ?? []),
       ...this.#bots.map(({ seat }) => seat.name),
     ]);

@@ -9,11 +9,12 @@ import type { RoomSession } from '../../room/session.ts';
 import { isSharing, type RosterSeat } from '../../room/epoch/genesis.ts';
 import type { Drawn } from '../../room/epoch/split.ts';
 import { giveSeat, seatOrder, type SeatGift } from './bots.ts';
+import { type Moderating, moderatingOf } from './moderating.ts';
 import { firstSeats } from '../pictures.ts';
 import type { EpochPlan } from '../types.ts';
 
 /** What the person at a screen may ask of the room. Each resolves when the order is written; what fails is said. */
-export interface Orders {
+export interface Orders extends Moderating {
   chooseProtocol(protocol: ProtocolName): Promise<void>;
   /** One of the protocol's switches, by its name. */
   turnSwitch(name: string, on: boolean): Promise<void>;
@@ -62,6 +63,7 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
   };
 
   return {
+    ...moderatingOf(visit),
     newEpoch,
     chooseProtocol: (protocol) => facilitator.setProtocol(protocol),
     turnSwitch: (name, on) => facilitator.turnSwitch(name, on),
@@ -115,8 +117,9 @@ function rosterSeat(session: RoomSession, id: MemberId): RosterSeat | null {
   const member = gossip.members.get(id);
   const shareKey = member?.shareKey ? { shareKey: member.shareKey } : {};
   const seated = run?.genesis.roster.find((seat) => seat.id === id);
-  if (seated) return { ...seated, ...shareKey };
+  const name = session.moderation.nameOf(id);
+  if (seated) return { ...seated, name, ...shareKey };
   const publicKey = id === own ? options.seat.signer.publicKey : relays.keyOf(id);
   if (!publicKey) return null;
-  return { id, name: member?.name ?? '?', publicKey: bytesToHex(publicKey), ...shareKey };
+  return { id, name, publicKey: bytesToHex(publicKey), ...shareKey };
 }

@@ -1,0 +1,122 @@
+<script lang="ts">
+  import type { Orders } from '../../view/controls/orders.ts';
+  import type { RoomView } from '../../view/types.ts';
+  import Icon from '../parts/Icon.svelte';
+  import Sheet from '../parts/Sheet.svelte';
+  import PersonRow from './PersonRow.svelte';
+
+  /** Everything about people, for a facilitator. One press opens it from every screen, and the second press acts. */
+  interface Props {
+    readonly view: RoomView;
+    readonly actions: Orders;
+    /** Whether this screen is a blank wall: then the hall may look at it. */
+    readonly isOnWall: boolean;
+    readonly onClose: () => void;
+  }
+  const { view, actions, isOnWall, onClose }: Props = $props();
+  const { all, isBlank, isDrawn } = $derived(view.people);
+
+  let isInFull = $state(false);
+  const isCovered = $derived(isOnWall && !isInFull);
+
+  const counts = $derived(
+    (['here', 'absent', 'removed'] as const).flatMap((state) => {
+      const { length } = all.filter((person) => person.state === state);
+      return length > 0 ? `${length} ${state}` : [];
+    }),
+  );
+</script>
+
+<Sheet title="People" {onClose} wide>
+  <div class="all">
+    <button class:primary={isBlank} type="button" onclick={() => actions.blankWall(!isBlank)}>
+      <Icon name="screen" />{isBlank ? 'Show the wall again' : 'Blank the wall'}
+    </button>
+    <button class:primary={isDrawn} type="button" onclick={() => actions.drawNames(!isDrawn)}>
+      <Icon name="epoch" />{isDrawn ? 'Show typed names' : 'Draw all names'}
+    </button>
+    {#if isOnWall}
+      <label>
+        <input type="checkbox" bind:checked={isInFull} />
+        Show names and values in full. The hall may see this screen.
+      </label>
+    {/if}
+  </div>
+  <div class="columns">
+    <section aria-labelledby="people-everybody">
+      <h3 id="people-everybody">Everybody <span class="soft number">{counts.join(', ')}</span></h3>
+      <p class="small soft">Removing somebody also hides their name and all that they wrote.</p>
+      <ul>
+        {#each all as person (person.id)}
+          <PersonRow {person} {actions} isCovered={isCovered && !isDrawn} />
+        {/each}
+      </ul>
+      <button
+        type="button"
+        disabled={view.bots.fullBecause !== null}
+        onclick={() => actions.addBots(1)}
+      >
+        <Icon name="bot" />Add a bot
+      </button>
+    </section>
+    <div class="more"></div>
+  </div>
+</Sheet>
+
+<style>
+  .all,
+  .columns {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: var(--s2) var(--s5);
+    align-items: start;
+  }
+
+  .all label {
+    display: flex;
+    grid-column: 1 / -1;
+    gap: var(--s2);
+    align-items: center;
+    min-height: var(--touch);
+  }
+
+  section {
+    display: grid;
+    gap: var(--s2);
+  }
+
+  section > button {
+    justify-self: start;
+  }
+
+  h3 {
+    font-size: var(--t-m);
+  }
+
+  h3 span {
+    margin-left: var(--s1);
+    font-weight: 400;
+  }
+
+  .more {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s5);
+  }
+
+  @media (max-width: 760px) {
+    .all {
+      gap: var(--s2);
+    }
+
+    .all button {
+      padding-inline: var(--s2);
+      font-size: var(--t-s);
+    }
+
+    .columns {
+      grid-template-columns: minmax(0, 1fr);
+      gap: var(--s5);
+    }
+  }
+</style>

@@ -1,0 +1,102 @@
+/** What the screens of one member may show of other people: their names, and the keys and values that they wrote. */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import type { Charter } from '../charter.ts';
+import type { Members } from '../members.ts';
+import { type Named, nameTable, unknownName } from './name-table.ts';
+import { noModeration, type ModerationOrders } from './orders.ts';
+
+/** What moderation reads of a session. */
+export interface Moderated {
+  readonly charter: Charter | null;
+  readonly door: { readonly removed: readonly MemberId[] };
+  readonly gossip: { readonly members: Members };
+}
+
+/** The orders of all facilitators above this member. It stays the same object until one of them changes. */
+export interface Rules extends ModerationOrders {
+  readonly removed: ReadonlySet<MemberId>;
+}
+
+export class Moderation {
+  /** Its own room last. */
+  #rooms: readonly Moderated[];
+  /** Every bot that a charter named: the past still shows those that are gone. */
+  readonly #bots = new Map<MemberId, Named>();
+  /** What `#rules` and `#names` were made from. */
+  #sources: readonly unknown[] = [];
+  #rulesText = '';
+  #rules: Rules = { ...noModeration, removed: new Set() };
+  #names: ReadonlyMap<MemberId, string> = new Map();
+
+  constructor(room: Moderated) {
+    this.#rooms = [room];
+  }
+
+  /**
+   * Also follows the rooms of `other`, and their orders come first. A group follows the big room, and a bot follows
+   * the person in whose tab it runs.
+   */
+  follow(other: Moderation): void {
+    this.#rooms = [...other.#rooms, ...this.#rooms];
+  }
+
+  get rules(): Rules {
+    this.#update();
+    return this.#rules;
+  }
+
+  /** The name of each known member on all screens. It stays the same object until somebody comes, goes or is renamed. */
+  get names(): ReadonlyMap<MemberId, string> {
+    this.#update();
+    return this.#names;
+  }
+
+  /** The name of `id` now. Do not keep it: the facilitator may take it back. */
+  nameOf(id: MemberId): string {
+    return this.names.get(id) ?? unknownName;
+  }
+
+  #update(): void {
+    const sources = this.#rooms.flatMap(({ charter, door, gossip }) => [
+      charter,
+      door,
+      gossip.members.version,
+    ]);
+    if (sources.every((source, i) => source === this.#sources[i])) return;
+    this.#sources = sources;
+    const charters = this.#rooms.flatMap(({ charter }) => charter ?? []);
+    for (const bot of charters.flatMap(({ bots }) => bots)) this.#bots.set(bot.id, bot);
+    this.#takeOrders(charters);
+    this.#names = nameTable({
+      ...this.#rules,
+      bots: [...this.#bots.values()],
+      typed: this.#typed(charters),
+    });
+  }
+
+  #takeOrders(charters: readonly Charter[]): void {
+    const all = charters.map(({ moderation }) => moderation);
+    const removed = this.#rooms.flatMap(({ door }) => door.removed);
+    const text = JSON.stringify([all, removed]);
+    if (text === this.#rulesText) return;
+    this.#rulesText = text;
+    this.#rules = {
+      given: all.flatMap(({ given }) => given),
+      drawn: all.find(({ drawn }) => drawn !== null)?.drawn ?? null,
+      hidden: all.flatMap(({ hidden }) => hidden),
+      blank: all.some(({ blank }) => blank),
+      removed: new Set(removed),
+    };
+  }
+
+  /** Seats first, so that nobody takes the name of a seat. The roster also names seats that left before this tab came. */
+  #typed(charters: readonly Charter[]): readonly (Named & { readonly present: boolean })[] {
+    const roster = charters.flatMap(({ genesis }) => genesis?.genesis.roster ?? []);
+    const heard = this.#rooms.flatMap(({ gossip }) => gossip.members.all());
+    const ids = new Set([...roster, ...heard].map(({ id }) => id));
+    const names = new Map(roster.map(({ id, name }) => [id, name]));
+    for (const { id, name } of heard.toReversed()) if (name !== '') names.set(id, name);
+    const here = new Set(heard.flatMap(({ id, present }) => (present ? id : [])));
+    return [...ids].map((id) => ({ id, name: names.get(id) ?? '', present: here.has(id) }));
+  }
+}

@@ -1,0 +1,71 @@
+/**
+ * The name of each member on all screens. A removed member has none. Otherwise the first of these counts: a bot's name,
+ * a name that the facilitator gave, a drawn name if the room draws names, the name that the person typed. A person who
+ * typed a name that is not free gets a drawn one.
+ */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { looksOf } from '#signaling/names.ts';
+import { drawnName } from './drawn-names.ts';
+import type { ModerationOrders } from './orders.ts';
+
+export const removedName = 'Removed guest';
+/** For a member whose name this tab has not heard. */
+export const unknownName = 'somebody';
+
+export interface Named {
+  readonly id: MemberId;
+  readonly name: string;
+}
+
+export interface NameSources extends Pick<ModerationOrders, 'given' | 'drawn'> {
+  readonly removed: ReadonlySet<MemberId>;
+  readonly bots: readonly Named[];
+  /** What people typed; empty if it is unknown. Of two present people with one name, the first keeps it. */
+  readonly typed: readonly (Named & { readonly present: boolean })[];
+}
+
+/** A set of names that also contains their look-alikes. */
+export class TakenNames {
+  readonly #looks = new Set<string>();
+
+  /** Starts with `names`, and with the words that screens use for people. */
+  constructor(names: Iterable<string> = []) {
+    for (const name of [removedName, unknownName, 'you', 'nobody', ...names]) this.add(name);
+  }
+
+  add(name: string): void {
+    for (const look of looksOf(name)) this.#looks.add(look);
+  }
+
+  /** The names of bots are always taken, also of those that do not exist yet. */
+  has(name: string): boolean {
+    return looksOf(name).some((look) => this.#looks.has(look) || /^b[oO]t ?[\dlO]+$/i.test(look));
+  }
+}
+
+export function nameTable(sources: NameSources): ReadonlyMap<MemberId, string> {
+  const { removed, bots, given, drawn, typed } = sources;
+  const table = new Map([...removed].map((id) => [id, removedName]));
+  const taken = new TakenNames();
+  const give = (id: MemberId, name: string): void => {
+    table.set(id, name);
+    taken.add(name);
+  };
+  for (const { id, name } of [...bots, ...given]) if (!table.has(id)) give(id, name);
+  const known = typed.filter(({ name }) => name !== '');
+  if (drawn === null) {
+    // A person who is gone does not block the name: after a wiped disk, that person comes back with a new key.
+    for (const { id, name, present } of known) {
+      if (!present && !table.has(id) && !taken.has(name)) table.set(id, name);
+    }
+    for (const { id, name } of known) if (!table.has(id) && !taken.has(name)) give(id, name);
+  }
+  const without = known.map(({ id }) => id).filter((id) => !table.has(id));
+  // Those in `drawn` draw even if they have another name by now. So a removal changes nobody else's name.
+  for (const id of new Set([...(drawn ?? []), ...without])) {
+    const name = drawnName(id, (word) => taken.has(word));
+    taken.add(name);
+    if (!table.has(id)) table.set(id, name);
+  }
+  return table;
+}

@@ -1,0 +1,60 @@
+/** What the facilitator has ordered about names and values. It is part of the charter, and has no text of a guest. */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/contract/client.ts';
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { sha256Hex } from '#protocols/kit/digest.ts';
+import { nameSchema } from '#signaling/names.ts';
+
+/** Entries of each list. New keys and values cost a guest nothing, and a charter must stay small. */
+export const moderatedMax = 256;
+
+const fingerprintDigits = 16;
+const upToMax = <T>(item: v.GenericSchema<unknown, T>) =>
+  v.pipe(v.array(item), v.maxLength(moderatedMax));
+
+export const moderationSchema = v.strictObject({
+  /** Names that the facilitator gave, oldest first. */
+  given: upToMax(v.strictObject({ id: replicaIdSchema, name: nameSchema })),
+  /** The order in which people draw their names; `null`: they have the names that they typed. */
+  drawn: v.nullable(upToMax(replicaIdSchema)),
+  /** Keys and values that no screen shows, by {@link fingerprintOf}, oldest first. */
+  hidden: upToMax(v.pipe(v.string(), v.length(fingerprintDigits), v.hexadecimal())),
+  /** Whether big screens show an empty page. */
+  blank: v.boolean(),
+});
+export type ModerationOrders = v.InferOutput<typeof moderationSchema>;
+
+export const noModeration: ModerationOrders = { given: [], drawn: null, hidden: [], blank: false };
+
+/** Stands for a key or a value in the charter. 64 bits: a guest cannot find a text that hides somebody else's. */
+export const fingerprintOf = (text: string): string =>
+  sha256Hex(`synod/hidden/1 ${text}`).slice(0, fingerprintDigits);
+
+/** An order: it returns the fields that it changes. */
+export type Moderate = (before: ModerationOrders) => Partial<ModerationOrders>;
+
+/** `name`: `null` gives the person's own name back. */
+export const rename =
+  (id: MemberId, name: string | null): Moderate =>
+  ({ given }) => {
+    const others = given.filter((one) => one.id !== id);
+    return { given: name === null ? others : [...others, { id, name }].slice(-moderatedMax) };
+  };
+
+/** Draws names for those of `people` who have none yet. Everybody else keeps the name that they drew. */
+export const drawNames =
+  (people: readonly MemberId[]): Moderate =>
+  ({ drawn }) => ({ drawn: [...new Set([...(drawn ?? []), ...people])].slice(0, moderatedMax) });
+
+export const hide =
+  (texts: readonly string[]): Moderate =>
+  ({ hidden }) => ({
+    hidden: [...new Set([...hidden, ...texts.map(fingerprintOf)])].slice(-moderatedMax),
+  });
+
+export const showAgain =
+  (texts: readonly string[]): Moderate =>
+  ({ hidden }) => {
+    const shown = new Set(texts.map(fingerprintOf));
+    return { hidden: hidden.filter((fingerprint) => !shown.has(fingerprint)) };
+  };

@@ -16,7 +16,7 @@ import {
   requestEnvelopeSchema,
   encodeJson,
 } from '#lib/host/wire.ts';
-import { Assembler, frameType, pack, unpack } from '#lib/mesh/framing.ts';
+import { Assemblers, frameType, pack, unpack } from '#lib/mesh/framing.ts';
 import { meshLimits } from '#lib/mesh/limits.ts';
 import type { Section } from '#lib/mesh/transport.ts';
 import { Termination } from '#lib/simulator/checks/termination.ts';
@@ -75,7 +75,7 @@ class Attack {
   readonly #simulation: Simulation;
   /** For protocols without signatures: gets all well-formed messages, and only must not throw. */
   readonly #gullible: Simulation | null;
-  readonly #assembler = new Assembler();
+  readonly #assembler = new Assemblers().create();
   readonly #nodes: number;
   readonly #isSigned: boolean;
   readonly #hasLog: boolean;
@@ -182,8 +182,8 @@ class Attack {
           to?.receive(from, { type: 'envelope', from, envelope: decoded.value });
         }
       } else if (section.kind === 'request') {
-        const decoded = decodeRequests(this.#requests, section.bytes, from);
-        if (!decoded.ok) this.#counts.undecoded++;
+        const decoded = decodeRequests(this.#requests, section.bytes, { from, cluster });
+        if (!decoded.ok || !decoded.value) this.#counts.undecoded++;
         else {
           this.#counts.handed++;
           to?.receive(from, { type: 'requests', requests: decoded.value.requests });

@@ -74,9 +74,9 @@ describe('foreign bytes', () => {
     expect(unpackText(announced(2 ** 32 - 1, honest), mebibyte)).toMatchObject({ ok: false });
   });
 
-  test('that hold more than they announce are cut there', () => {
+  test('that hold more than they announce are refused', () => {
     const bomb = deflateSync(new Uint8Array(8 * mebibyte).fill(0x20), { level: 9 });
-    expect(unpackText(announced(10, bomb), mebibyte)).toEqual({ ok: true, text: ' '.repeat(10) });
+    expect(unpackText(announced(10, bomb), mebibyte)).toEqual({ ok: false, error: 'damaged' });
   });
 
   const long = deflateSync(utf8('x'.repeat(4_000)));
@@ -87,6 +87,7 @@ describe('foreign bytes', () => {
     ['an incomplete stream', announced(4_000, long.slice(0, 6))],
     ['less than announced', announced(4_001, long)],
     ['a block type that does not exist', announced(10, new Uint8Array([7, 7, 7]))],
+    ['several blocks', announced(4_000, new Uint8Array([0, 0, 0, 255, 255, ...long]))],
     ['too long a stream', announced(10, new Uint8Array(16_385))],
   ])('with %s are damaged', (_, bytes) => {
     expect(unpackText(bytes, mebibyte)).toEqual({ ok: false, error: 'damaged' });

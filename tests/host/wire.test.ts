@@ -50,7 +50,7 @@ describe('JSON', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (noise) => {
         const { ok } = decodeJson(v.never(), noise, 10_000);
-        const requests = decodeRequests(unsigned, noise, id(1));
+        const requests = decodeRequests(unsigned, noise, { from: id(1), cluster });
         expect([ok, requests.ok, decodeReplies(noise).ok]).toEqual([false, false, false]);
       }),
     );
@@ -63,8 +63,8 @@ describe('requests', () => {
   const encoded = encodeJson({ cluster, requests: [{ ...request, command }] });
 
   test('[K9] a member may only send requests of its own clients', () => {
-    expect(decodeRequests(unsigned, encoded, id(1)).ok).toBe(true);
-    expect(decodeRequests(unsigned, encoded, id(2))).toEqual({
+    expect(decodeRequests(unsigned, encoded, { from: id(1), cluster }).ok).toBe(true);
+    expect(decodeRequests(unsigned, encoded, { from: id(2), cluster })).toEqual({
       ok: false,
       error: "a request in another member's name",
     });
@@ -74,14 +74,14 @@ describe('requests', () => {
     const signed = requestEnvelopeSchema(signedRequestSchema);
     const proof = { key: 'ab'.repeat(32), signature: 'cd'.repeat(64) };
     const proved = encodeJson({ cluster, requests: [{ ...request, command, proof }] });
-    expect(decodeRequests(signed, proved, id(1)).ok).toBe(true);
-    expect(decodeRequests(signed, encoded, id(1)).ok).toBe(false);
-    expect(decodeRequests(unsigned, proved, id(1)).ok).toBe(false);
+    expect(decodeRequests(signed, proved, { from: id(1), cluster }).ok).toBe(true);
+    expect(decodeRequests(signed, encoded, { from: id(1), cluster }).ok).toBe(false);
+    expect(decodeRequests(unsigned, proved, { from: id(1), cluster }).ok).toBe(false);
   });
 
   test('a lone surrogate is refused, because two commands would have the same digest', () => {
     const text = JSON.stringify({ cluster, requests: [{ ...request, command }] });
     const lone = text.replace('"value":"x"', String.raw`"value":"\ud800"`);
-    expect(decodeRequests(unsigned, bytes(lone), id(1)).ok).toBe(false);
+    expect(decodeRequests(unsigned, bytes(lone), { from: id(1), cluster }).ok).toBe(false);
   });
 });

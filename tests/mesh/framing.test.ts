@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bye, byeReason } from '../../src/lib/mesh/control.ts';
-import { Assembler, frameType, pack, unpack, type Bytes } from '../../src/lib/mesh/framing.ts';
+import { Assemblers, frameType, pack, unpack, type Bytes } from '../../src/lib/mesh/framing.ts';
 import { decodeHello } from '../../src/lib/mesh/hello.ts';
 import { meshLimits } from '../../src/lib/mesh/limits.ts';
 import { parseIntroduction } from '../../src/lib/mesh/signaling.ts';
@@ -21,7 +21,7 @@ const kinds: readonly SectionKind[] = [
 
 /** The sections that a receiver gets from frames; `bad` counts malformed ones. */
 function receive(frames: readonly Uint8Array[]): { sections: Section[]; bad: number } {
-  const assembler = new Assembler();
+  const assembler = new Assemblers().create();
   const sections: Section[] = [];
   let bad = 0;
   for (const frame of frames) {

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { bye } from '../../src/lib/mesh/control.ts';
-import { pack } from '../../src/lib/mesh/framing.ts';
+import { Assemblers, pack } from '../../src/lib/mesh/framing.ts';
 import { meshLimits } from '../../src/lib/mesh/limits.ts';
-import { Link } from '../../src/lib/mesh/link.ts';
+import { Link, unmetered } from '../../src/lib/mesh/link.ts';
 import { HeldChannel } from './held-channel.ts';
 import { ManualClock } from './manual-clock.ts';
 import { newKeys, pattern, section } from './members.ts';
@@ -19,7 +19,8 @@ beforeEach(() => {
   channel = new HeldChannel();
   events = [];
   const { publicKey, id } = newKeys();
-  link = new Link({ id, publicKey, name: '', incarnation: 1 }, channel, clock, {
+  const context = { clock, meter: unmetered, assemblers: new Assemblers() };
+  link = new Link({ id, publicKey, name: '', incarnation: 1 }, channel, context, {
     sections: (sections) => events.push(`sections ${sections.length}`),
     changed: () => events.push(link.state),
     ended: (how, why) => events.push(`${how}: ${why}`),

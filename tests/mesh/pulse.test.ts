@@ -1,8 +1,8 @@
 /** Silent links: whether the device at the other end still answers. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { pack } from '../../src/lib/mesh/framing.ts';
+import { Assemblers, pack } from '../../src/lib/mesh/framing.ts';
 import { meshLimits } from '../../src/lib/mesh/limits.ts';
-import { Link } from '../../src/lib/mesh/link.ts';
+import { Link, unmetered } from '../../src/lib/mesh/link.ts';
 import { HeldChannel } from './held-channel.ts';
 import { ManualClock } from './manual-clock.ts';
 import { newKeys, pattern, section } from './members.ts';
@@ -18,7 +18,8 @@ beforeEach(() => {
   channel = new HeldChannel();
   events = [];
   const { publicKey, id } = newKeys();
-  link = new Link({ id, publicKey, name: '', incarnation: 1 }, channel, clock, {
+  const context = { clock, meter: unmetered, assemblers: new Assemblers() };
+  link = new Link({ id, publicKey, name: '', incarnation: 1 }, channel, context, {
     sections: () => undefined,
     changed: () => events.push(link.state),
     ended: (how, why) => events.push(`${how}: ${why}`),

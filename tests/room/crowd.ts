@@ -1,10 +1,11 @@
 /** A room of many members in one process: real links and keys, the signaling server a list, and no replicas. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { LoopbackHub, LoopbackSource } from '../../src/lib/mesh/loopback.ts';
-import type { Section } from '../../src/lib/mesh/transport.ts';
+import type { Guard } from '#lib/room/guard/guard.ts';
 import { Relays } from '#lib/room/relays/relays.ts';
 import type { ManualClock } from '../mesh/manual-clock.ts';
 import { TestMember, type Keys } from '../mesh/members.ts';
+import { guardOf, worded, wordsOf } from './words.ts';
 
 export interface Room {
   readonly hub: LoopbackHub;
@@ -20,6 +21,7 @@ export interface Room {
 
 export class Guest extends TestMember {
   readonly relays: Relays;
+  readonly guard: Guard;
   /** Relayed messages received, as `author words`. */
   readonly heard: string[] = [];
   readonly #bed: { asleep: boolean };
@@ -38,8 +40,7 @@ export class Guest extends TestMember {
     });
     this.#bed = bed;
     const { mesh } = this;
-    const words = (from: MemberId, { bytes }: Section) =>
-      this.heard.push(`${from} ${new TextDecoder().decode(bytes)}`);
+    this.guard = guardOf(keys.id, room.clock);
     this.relays = new Relays({
       seat: { id: keys.id, signer: keys, pageIncarnation: incarnation },
       code: 'ABCDEF',
@@ -52,16 +53,12 @@ export class Guest extends TestMember {
       },
       now: () => ({ ...room, present: [...room.present.keys()] }),
       knows: (id) => !room.tabs.has(id),
-      receive: words,
-      refuse: (from) => this.heard.push(`false from ${from}`),
+      guard: this.guard,
+      receive: (from, message) => this.heard.push(`${from} ${wordsOf(message)}`),
     });
     mesh.onLink((status) => this.relays.heard(status));
     mesh.onSections((from, sections) => {
-      for (const section of sections) {
-        if (section.kind === 'relayed' || section.kind === 'relayedTrace') {
-          this.relays.messenger.receive(from, section.bytes);
-        } else words(from, section);
-      }
+      for (const section of sections) this.relays.messenger.take(from, section);
     });
   }
 
@@ -93,8 +90,7 @@ export class Guest extends TestMember {
   }
 
   say(words: string): void {
-    const bytes = new TextEncoder().encode(words);
-    this.relays.messenger.tellAll({ kind: 'room', bytes }, 'other');
+    this.relays.messenger.tellAll(worded('stepped', words));
   }
 
   get peers(): readonly MemberId[] {

@@ -1,11 +1,12 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { LinkStatus, MeshTransport, Section } from '../../src/lib/mesh/transport.ts';
+import type { Guard } from '#lib/room/guard/guard.ts';
 import { Messenger } from '#lib/room/relays/messenger.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
-import { newKeys, section, verify, type Keys } from '../mesh/members.ts';
+import { newKeys, verify, type Keys } from '../mesh/members.ts';
+import { guardOf, worded, wordsOf } from './words.ts';
 
-const text = (words: string): Uint8Array => new TextEncoder().encode(words);
 const settled = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 60));
 
 /** Tabs with links between some of them. Links deliver at once. */
@@ -31,7 +32,7 @@ class Street {
 
 class House {
   readonly heard: string[] = [];
-  readonly refused: MemberId[] = [];
+  readonly guard: Guard;
   readonly messenger: Messenger;
   messages = 0;
 
@@ -40,6 +41,7 @@ class House {
     readonly keys: Keys = newKeys(),
   ) {
     street.houses.set(this.id, this);
+    this.guard = guardOf(this.id, street.clock);
     this.messenger = new Messenger({
       self: this.id,
       room: 'ABCDEF',
@@ -49,9 +51,8 @@ class House {
       verify,
       incarnation: 1,
       knows: (member) => street.houses.has(member),
-      receive: (from, { kind, bytes }) =>
-        this.heard.push(`${from} ${kind} ${new TextDecoder().decode(bytes)}`),
-      refuse: (from) => this.refused.push(from),
+      guard: this.guard,
+      receive: (from, message) => this.heard.push(`${from} ${wordsOf(message)}`),
     });
     this.messenger.fellows = new Set();
   }
@@ -71,7 +72,7 @@ class House {
       if (kind !== 'relayed' && kind !== 'relayedTrace')
         return void house.heard.push(`${this.id} ${kind}`);
       house.messages++;
-      house.messenger.receive(this.id, arrived);
+      house.messenger.take(this.id, { kind, bytes: arrived });
     };
     return {
       kind: 'loopback',
@@ -105,10 +106,10 @@ describe('messages along the tree', () => {
     street.link(top, leaf);
     top.messenger.attachTo(leaf.id);
     await settled();
-    leaf.messenger.tellAll(section('room', text('hello')), 'other');
+    leaf.messenger.tellAll(worded('stepped', 'hello'));
     await settled();
     const others = houses.filter((house) => house !== leaf);
-    for (const { heard } of others) expect(heard).toEqual([`${leaf.id} room hello`]);
+    for (const { heard } of others) expect(heard).toEqual([`${leaf.id} hello`]);
     expect(leaf.heard).toEqual([]);
   });
 
@@ -118,14 +119,14 @@ describe('messages along the tree', () => {
     const side = new House(street);
     street.link(top, side);
     side.messenger.attachTo(top.id);
-    leaf.messenger.tellAll(section('room', text('here')), 'member');
+    leaf.messenger.tellAll(worded('member', 'here'));
     await settled();
     const before = side.messages;
-    side.messenger.say(leaf.id, [section('reply', text('done'))]);
+    side.messenger.say(leaf.id, [worded('lessonReport', 'done')]);
     await settled();
-    expect(leaf.heard).toEqual([`${side.id} reply done`]);
+    expect(leaf.heard).toEqual([`${side.id} done`]);
     for (const house of [top, second, third]) {
-      expect(house.heard).toEqual([`${leaf.id} room here`]);
+      expect(house.heard).toEqual([`${leaf.id} here`]);
     }
     expect(side.messages).toBe(before);
   });
@@ -139,11 +140,11 @@ describe('messages along the tree', () => {
       forged[forged.length - 1] = (forged.at(-1) ?? 0) ^ 1;
       return forged;
     };
-    top.messenger.tellAll(section('trace', text('leader')), 'other');
+    top.messenger.tellAll(worded('steps', 'leader'));
     await settled();
     expect(liar.heard).toHaveLength(1);
     expect([...third.heard, ...leaf.heard]).toEqual([]);
-    expect(third.refused).toEqual([liar.id]);
+    expect([...third.guard.budgets.refused.keys()]).toEqual([liar.id]);
   });
 
   test('messages of strangers are ignored', async () => {
@@ -153,7 +154,7 @@ describe('messages along the tree', () => {
     street.link(top, stranger);
     street.houses.delete(stranger.id);
     stranger.messenger.attachTo(top.id);
-    stranger.messenger.tellAll(section('room', text('hello')), 'other');
+    stranger.messenger.tellAll(worded('stepped', 'hello'));
     await settled();
     expect([...top.heard, ...second.heard]).toEqual([]);
   });
@@ -161,28 +162,60 @@ describe('messages along the tree', () => {
   test('a latecomer gets the newest message of each author on each subject, and no older one after it', async () => {
     const [top, second, third, late] = houses;
     street.chain(top, second, third);
-    third.messenger.tellAll(section('room', text('one')), 'member');
-    third.messenger.tellAll(section('room', text('two')), 'member');
-    top.messenger.tellAll(section('room', text('gone by')), 'other');
+    third.messenger.tellAll(worded('member', 'one'));
+    third.messenger.tellAll(worded('member', 'two'));
+    top.messenger.tellAll(worded('stepped', 'gone by'));
     await settled();
     street.link(second, late);
     late.messenger.attachTo(second.id);
     await settled();
-    expect(late.heard).toEqual([`${third.id} room two`]);
+    expect(late.heard).toEqual([`${third.id} two`]);
   });
 
   test('[K11] a member that asks for them again and again gets them only a few times', async () => {
     const [top, second, , late] = houses;
     street.chain(top, second);
-    second.messenger.tellAll(section('room', text('one')), 'member');
+    second.messenger.tellAll(worded('member', 'one'));
     await settled();
     street.link(top, late);
-    for (let i = 0; i < 100; i++) late.messenger.attachTo(top.id);
+    for (let i = 0; i < 30; i++) late.messenger.attachTo(top.id);
     expect(late.messages).toBeLessThan(10);
-    street.clock.advance(2_000);
+    street.clock.advance(10_000);
     late.messages = 0;
     late.messenger.attachTo(top.id);
     expect(late.messages).toBeGreaterThan(0);
+  });
+
+  test('[T5] a forwarder that holds messages back and sends them at once does not harm their author', async () => {
+    const [top, liar, victim] = houses;
+    street.chain(top, liar, victim);
+    const held: Uint8Array[] = [];
+    street.tamper = (from, bytes) => (from === top.id && held.push(bytes) ? null : bytes);
+    for (let i = 0; i < 200; i++) top.messenger.tellAll(worded('device', `${i}`));
+    await expect.poll(() => held.length).toBe(200);
+    for (const bytes of [...held, ...held])
+      victim.messenger.take(liar.id, { kind: 'relayed', bytes });
+    await expect.poll(() => (street.clock.advance(1_000), victim.heard)).toContain(`${top.id} 199`);
+    expect(victim.guard.budgets.isMuted(top.id)).toBe(false);
+    expect(victim.guard.budgets.refused.size).toBe(0);
+  });
+
+  test('[T5] an author that floods is muted by its parent, and no forwarder is blamed', async () => {
+    const [top, second, flooder] = houses;
+    street.chain(top, second, flooder);
+    for (let i = 0; i < 200; i++) flooder.messenger.tellAll(worded('device', `${i}`));
+    await expect.poll(() => second.guard.budgets.isMuted(flooder.id)).toBe(true);
+    await expect.poll(() => top.heard.length).toBe(8);
+    expect(top.guard.budgets.refused.size).toBe(0);
+  });
+
+  test('[T5] a forged message for a distant member stops at the first honest tab', async () => {
+    const [top, second, liar] = houses;
+    street.chain(top, second, liar);
+    street.tamper = (from, bytes) => (from === liar.id ? bytes.with(-1, 0) : bytes);
+    liar.messenger.say(top.id, [worded('lessonReport', 'forged')]);
+    await expect.poll(() => [...second.guard.budgets.refused.keys()]).toEqual([liar.id]);
+    expect(top.guard.budgets.refused.size).toBe(0);
   });
 
   test('members of the cluster hear each other over links only: a member that is cut off hears nothing', async () => {
@@ -191,11 +224,11 @@ describe('messages along the tree', () => {
     street.chain(watcher, ana);
     street.chain(watcher, ben);
     street.chain(watcher, other);
-    ana.messenger.tellScreens(text('I lead'));
-    other.messenger.tellAll(section('room', text('hello')), 'member');
+    ana.messenger.tellScreens(worded('steps', 'I lead'));
+    other.messenger.tellAll(worded('member', 'hello'));
     await settled();
-    expect(other.heard).toEqual([`${ana.id} trace I lead`]);
-    expect(ben.heard).toEqual([`${other.id} room hello`]);
+    expect(other.heard).toEqual([`${ana.id} I lead`]);
+    expect(ben.heard).toEqual([`${other.id} hello`]);
   });
 
   test('hidden screens get traces in a small room, but not in a large one', () => {
@@ -203,10 +236,10 @@ describe('messages along the tree', () => {
     teller.messenger.fellows = null;
     for (const house of [seen, unseen]) street.link(teller, house);
     teller.messenger.unseen.add(unseen.id);
-    teller.messenger.tellScreens(text('I lead'));
+    teller.messenger.tellScreens(worded('steps', 'I lead'));
     expect([...seen.heard, ...unseen.heard]).toHaveLength(2);
     for (let i = 3; i < 9; i++) street.link(teller, new House(street));
-    teller.messenger.tellScreens(text('still'));
+    teller.messenger.tellScreens(worded('steps', 'still'));
     expect([seen.heard, unseen.heard]).toEqual([
       Array(2).fill(`${teller.id} trace`),
       [`${teller.id} trace`],

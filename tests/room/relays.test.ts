@@ -3,6 +3,7 @@ import { LoopbackHub } from '../../src/lib/mesh/loopback.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { newKeys, until } from '../mesh/members.ts';
 import { Guest, type Room } from './crowd.ts';
+import { worded } from './words.ts';
 
 describe('the links of a room with more people than seats', () => {
   let room: Room;
@@ -83,7 +84,7 @@ describe('the links of a room with more people than seats', () => {
     const members = [...voters, ...watchers.slice(0, 2)];
     const tellers = async (): Promise<readonly number[]> => {
       for (const { heard } of watchers) heard.splice(0);
-      for (const { relays } of members) relays.tellStore(() => new TextEncoder().encode('store'));
+      for (const { relays } of members) relays.tellStore(() => worded('store', 'store'));
       await pass(1_000);
       const { heard } = watchers.at(-1) as Guest;
       return members.flatMap(({ id }, i) => (heard.includes(`${id} store`) ? i : []));

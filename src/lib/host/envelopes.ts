@@ -23,26 +23,35 @@ import { bytesOfJson, clusterSchema, held, parse, type Decoded } from './wire.ts
 export const binaryMark = 1;
 const clusterBytes = 8;
 
+export function envelopeSchema<M>(
+  message: v.GenericSchema<unknown, M>,
+): v.GenericSchema<unknown, Envelope<M>> {
+  return v.strictObject({
+    cluster: clusterSchema,
+    incarnation: integerSchema,
+    lamport: integerSchema,
+    clock: v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax)),
+    messages: v.pipe(v.array(message), v.maxLength(limits.messagesPerEnvelopeMax)),
+  });
+}
+
 export class Envelopes<M> {
   readonly #schema: v.GenericSchema<unknown, Envelope<M>>;
   readonly #codec: Codec<M> | null;
 
   constructor({ message, codec }: Pick<Protocol<M, unknown, unknown>, 'message' | 'codec'>) {
     this.#codec = codec ?? null;
-    this.#schema = v.strictObject({
-      cluster: clusterSchema,
-      incarnation: integerSchema,
-      lamport: integerSchema,
-      clock: v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax)),
-      messages: v.pipe(v.array(message), v.maxLength(limits.messagesPerEnvelopeMax)),
-    });
+    this.#schema = envelopeSchema(message);
   }
 
   /** One envelope, or several if one would exceed what a receiver accepts. */
   encode(envelope: Envelope<M>): Uint8Array[] {
     const { messages } = envelope;
     const plain = this.#codec ? write(this.#codec, envelope) : bytesOfJson(envelope);
-    if (messages.length < 2 || plain.byteLength <= limits.messageBytesMax) return [pack(plain)];
+    const fits =
+      plain.byteLength <= limits.messageBytesMax &&
+      messages.length <= limits.messagesPerEnvelopeMax;
+    if (fits || messages.length < 2) return [pack(plain)];
     const middle = messages.length >> 1;
     return [messages.slice(0, middle), messages.slice(middle)].flatMap((some) =>
       this.encode({ ...envelope, messages: some }),

@@ -7,7 +7,7 @@
  * |---|---|
  * | 0 | zero; any other first byte means a plain message |
  * | 1–4 | its plain length in bytes, little-endian |
- * | 5– | in raw DEFLATE (RFC 1951), at most {@link deflatedBytesMax} |
+ * | 5– | one block of raw DEFLATE (RFC 1951), at most {@link deflatedBytesMax} |
  */
 import { deflateSync, inflateSync } from 'fflate';
 
@@ -17,8 +17,7 @@ type Bytes = Uint8Array<ArrayBuffer>;
 const plainBytesMax = 1_100;
 /**
  * Messages whose deflated form is longer than this are sent plain. A liar's bytes may inflate to 1,032 times their
- * size, whatever length they announce. The excess is thrown away, but inflating it takes time: up to 20 ms with this
- * bound.
+ * size, whatever length they announce. They are refused, but inflating them takes time: up to 20 ms with this bound.
  */
 const deflatedBytesMax = 16_384;
 const mark = 0;
@@ -31,7 +30,7 @@ export function pack(plain: Bytes): Bytes {
   if (plain.byteLength <= plainBytesMax) return plain;
   const body = deflateSync(plain, { level: 1 });
   const size = headBytes + body.byteLength;
-  if (size >= plain.byteLength || body.byteLength > deflatedBytesMax) return plain;
+  if (size >= plain.byteLength || !isSmallBlock(body)) return plain;
   const packed = new Uint8Array(size);
   packed[0] = mark;
   new DataView(packed.buffer).setUint32(1, plain.byteLength, true);
@@ -51,9 +50,9 @@ export function unpack(
 ):
   | { readonly ok: true; readonly plain: Uint8Array }
   | { readonly ok: false; readonly error: 'too large' | 'damaged' } {
-  const size = sizeOf(bytes);
+  const size = plainBytesOf(bytes);
   if (size > bytesMax) return { ok: false, error: 'too large' };
-  if (bytes[0] !== mark) return { ok: true, plain: bytes };
+  if (!isPacked(bytes)) return { ok: true, plain: bytes };
   try {
     return { ok: true, plain: inflate(bytes.subarray(headBytes), size) };
   } catch {
@@ -61,17 +60,24 @@ export function unpack(
   }
 }
 
-/** The plain length of a packed message; 0 if the header is incomplete. */
-function sizeOf(bytes: Uint8Array): number {
-  if (bytes[0] !== mark) return bytes.byteLength;
+export const isPacked = (bytes: Uint8Array): boolean => bytes[0] === mark;
+
+/** The length of the message after unpacking, as it announces it; 0 if the header is incomplete. */
+export function plainBytesOf(bytes: Uint8Array): number {
+  if (!isPacked(bytes)) return bytes.byteLength;
   if (bytes.byteLength < headBytes) return 0;
   return new DataView(bytes.buffer, bytes.byteOffset).getUint32(1, true);
 }
 
+/** The first bit says that the first block is the last. A thousand empty blocks would each cost a Huffman table. */
+function isSmallBlock(body: Uint8Array): boolean {
+  return body.byteLength <= deflatedBytesMax && ((body[0] ?? 0) & 1) === 1;
+}
+
 function inflate(body: Uint8Array, size: number): Uint8Array {
-  const possible = body.byteLength > 0 && body.byteLength <= deflatedBytesMax;
-  if (!possible) throw new RangeError('empty, or too long');
-  const plain = inflateSync(body, { out: new Uint8Array(size) });
-  if (plain.byteLength !== size) throw new RangeError('shorter than announced');
+  if (!isSmallBlock(body)) throw new RangeError('empty, too long, or several blocks');
+  // One byte more shows a message that is longer than announced.
+  const plain = inflateSync(body, { out: new Uint8Array(size + 1) });
+  if (plain.byteLength !== size) throw new RangeError('not as long as announced');
   return plain;
 }

@@ -42,7 +42,54 @@ export function decodeJson<T>(
   return parsed.ok ? held(schema, parsed.value) : parsed;
 }
 
+/** Levels of lists and objects. The deepest honest message, a fork with NEW-VIEWs, has about half as many. */
+const depthMax = 32;
+/** Each list or object costs an allocation. Honest JSON has at most one in this many bytes; `{},` has one in three. */
+const bytesPerContainerMin = 8;
+const containersFree = 1_024;
+const [quote, backslash, openList, closeList] = [0x22, 0x5c, 0x5b, 0x5d];
+/** `{` and `}` differ from `[` and `]` only in this bit. */
+const braceBit = 0x20;
+
+/** Whether `json` costs no more to parse and to check than honest text of its length. */
+function isModest(json: Uint8Array): boolean {
+  let depth = 0;
+  let containers = 0;
+  for (let i = 0; i < json.length; i++) {
+    const byte = json[i] as number;
+    if (byte === quote) {
+      for (i++; i < json.length && json[i] !== quote; i++) if (json[i] === backslash) i++;
+    } else if ((byte & ~braceBit) === closeList) depth--;
+    else if ((byte & ~braceBit) === openList) {
+      containers++;
+      if (++depth > depthMax) return false;
+    }
+  }
+  return containers <= containersFree + json.length / bytesPerContainerMin;
+}
+
+/** Whether no version of an honest sender or of the menu's lies causes this error of decoding, in any epoch. */
+export const isHostile = (error: string): boolean =>
+  ['too large', 'damaged', 'too deep or too dense'].includes(error);
+
+/**
+ * The same for a message of one epoch. One that names another cluster is `null`, and no error: it may be an honest
+ * message of another protocol.
+ */
+export function decodeOfCluster<T>(
+  schema: v.GenericSchema<unknown, T>,
+  bytes: Uint8Array,
+  cluster: string,
+): Decoded<T | null> {
+  const decoded = decodeJson(v.unknown(), bytes, limits.messageBytesMax);
+  if (!decoded.ok) return decoded;
+  const named = (decoded.value as { readonly cluster?: unknown } | null)?.cluster;
+  const isOfAnother = named !== cluster && v.is(clusterSchema, named);
+  return isOfAnother ? { ok: true, value: null } : held(schema, decoded.value);
+}
+
 export function parse(json: Uint8Array): Decoded<unknown> {
+  if (!isModest(json)) return { ok: false, error: 'too deep or too dense' };
   try {
     return { ok: true, value: JSON.parse(decoder.decode(json)) };
   } catch {
@@ -73,14 +120,14 @@ export function requestEnvelopeSchema(
   });
 }
 
-/** Decodes requests from the link of `from`, who may only send requests of its own clients (K9). */
+/** Decodes requests of `from`, who may only send requests of its own clients (K9). `null`: of another cluster. */
 export function decodeRequests(
   schema: v.GenericSchema<unknown, RequestEnvelope>,
   bytes: Uint8Array,
-  from: MemberId,
-): Decoded<RequestEnvelope> {
-  const decoded = decodeJson(schema, bytes, limits.messageBytesMax);
-  if (!decoded.ok) return decoded;
+  { from, cluster }: { readonly from: MemberId; readonly cluster: string },
+): Decoded<RequestEnvelope | null> {
+  const decoded = decodeOfCluster(schema, bytes, cluster);
+  if (!decoded.ok || decoded.value === null) return decoded;
   const foreign = decoded.value.requests.some(({ client }) => ownerOf(client) !== from);
   return foreign ? { ok: false, error: "a request in another member's name" } : decoded;
 }
@@ -90,7 +137,7 @@ export interface ReplyEnvelope {
   readonly cluster: string;
   readonly replies: readonly AddressedReply[];
 }
-const replyEnvelopeSchema: v.GenericSchema<unknown, ReplyEnvelope> = v.strictObject({
+export const replyEnvelopeSchema: v.GenericSchema<unknown, ReplyEnvelope> = v.strictObject({
   cluster: clusterSchema,
   replies: v.pipe(
     v.array(v.strictObject({ client: clientIdSchema, reply: clientReplySchema })),

@@ -5,6 +5,7 @@
  * `cutIn` acts on what arrives; all other faults act on what this tab sends.
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { MemberMap } from '#protocols/kit/member-map.ts';
 import type { Clock, TimerHandle } from '../tab/clock.ts';
 import { Flights } from './flights.ts';
 import { meshLimits } from './limits.ts';
@@ -68,7 +69,7 @@ export class FaultyMesh implements MeshTransport {
   readonly kind: MeshTransport['kind'];
   readonly self: MemberId;
   #lanes = new Map<MemberId, Lane>();
-  #known = new Map<MemberId, LinkStatus>();
+  #known = new MemberMap<LinkStatus>();
   #flightMs = 0;
   #otherSide: readonly MemberId[] = [];
   readonly #clock: Clock;

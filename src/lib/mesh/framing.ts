@@ -126,9 +126,9 @@ export function unpack(frame: Uint8Array): Section[] | null {
 
 interface Unfinished {
   readonly size: number;
-  /** Grows as chunks arrive: the announced size alone must not cost memory. */
-  readonly chunks: Uint8Array[];
-  /** Sum of the lengths of `chunks`; less than `size`. */
+  /** Grows as chunks arrive: the announced size alone must not cost memory. `null`: they are discarded. */
+  chunks: Uint8Array[] | null;
+  /** Bytes so far; less than `size`. */
   received: number;
 }
 
@@ -137,12 +137,58 @@ export type Assembly =
   | { readonly type: 'incomplete' }
   | { readonly type: 'malformed' };
 
+/** The assemblers of all links of a mesh. When they keep too much together, the one with the most loses its sections. */
+export class Assemblers {
+  readonly #open = new Set<Assembler>();
+
+  create(): Assembler {
+    const assembler: Assembler = new Assembler({
+      grown: () => this.#trim(),
+      closed: () => this.#open.delete(assembler),
+    });
+    this.#open.add(assembler);
+    return assembler;
+  }
+
+  get keptBytes(): number {
+    return [...this.#open].reduce((sum, { keptBytes }) => sum + keptBytes, 0);
+  }
+
+  #trim(): void {
+    if (this.keptBytes <= meshLimits.unfinishedBytesMax) return;
+    [...this.#open].reduce((a, b) => (a.keptBytes >= b.keptBytes ? a : b)).discard();
+  }
+}
+
+interface AssemblerEvents {
+  grown(): void;
+  closed(): void;
+}
+
 /**
  * Joins the chunks of sections, for at most one section of each kind at a time: a channel keeps the order within a
  * kind, but kinds may overtake each other.
  */
 export class Assembler {
   #unfinished = new Map<SectionKind, Unfinished>();
+
+  constructor(private readonly events: AssemblerEvents) {}
+
+  get keptBytes(): number {
+    let sum = 0;
+    for (const { chunks, received } of this.#unfinished.values()) if (chunks) sum += received;
+    return sum;
+  }
+
+  /** Loses the unfinished sections. Their further chunks are no error: the sender may be honest. */
+  discard(): void {
+    for (const unfinished of this.#unfinished.values()) unfinished.chunks = null;
+  }
+
+  close(): void {
+    this.#unfinished.clear();
+    this.events.closed();
+  }
 
   add(frame: Uint8Array): Assembly {
     const kind = kinds[frame[1] ?? kinds.length];
@@ -153,9 +199,14 @@ export class Assembler {
       this.#unfinished.delete(kind);
       return { type: 'malformed' };
     }
-    if (unfinished.received < unfinished.size) return { type: 'incomplete' };
+    const { size, received, chunks } = unfinished;
+    if (received < size) {
+      this.events.grown();
+      return { type: 'incomplete' };
+    }
     this.#unfinished.delete(kind);
-    return { type: 'section', section: { kind, bytes: join(unfinished) } };
+    if (chunks === null) return { type: 'incomplete' };
+    return { type: 'section', section: { kind, bytes: join(size, chunks) } };
   }
 
   #begin(kind: SectionKind, frame: Uint8Array): Unfinished | null {
@@ -176,13 +227,13 @@ export class Assembler {
     // Only the last chunk may be short: thousands of tiny ones would cost more than their content.
     const last = unfinished.received + bytes.byteLength === unfinished.size;
     if (!last && (!full || unfinished.received + bytes.byteLength > unfinished.size)) return null;
-    unfinished.chunks.push(bytes);
+    unfinished.chunks?.push(bytes);
     unfinished.received += bytes.byteLength;
     return unfinished;
   }
 }
 
-function join({ size, chunks }: Unfinished): Uint8Array {
+function join(size: number, chunks: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(size);
   let at = 0;
   for (const chunk of chunks) {

@@ -10,6 +10,8 @@ export const meshLimits = {
   frameBytesMax: 16_384,
   /** One section, joined from chunks. Otherwise a peer could announce more than a page can hold. */
   sectionBytesMax: 4_194_304,
+  /** Chunks of unfinished sections, of all links together. Otherwise each peer could make this page keep 32 MiB. */
+  unfinishedBytesMax: 12_582_912,
   /** Sections in one frame: thousands of empty ones would cost the receiver more than the sender. */
   sectionsPerFrameMax: 1_024,
   /** Bytes in the channel's own buffer. Urgent frames cannot overtake what is there. */

@@ -5,13 +5,13 @@
 import type { Clock, TimerHandle } from '../tab/clock.ts';
 import type { Channel } from './channel.ts';
 import { beat, beatId, bye, byeReason } from './control.ts';
-import { Assembler, frameType, pack, unpack } from './framing.ts';
+import { frameType, pack, unpack, type Assembler, type Assemblers } from './framing.ts';
 import type { MeshMember } from './hello.ts';
 import { meshLimits } from './limits.ts';
 import { laneOf, lanes, Outbox, type Lane } from './outbox.ts';
 import { Pulse } from './pulse.ts';
 import { RoundTrip } from './round-trip.ts';
-import type { Section, SendOutcome } from './transport.ts';
+import type { Meter, Section, SendOutcome } from './transport.ts';
 
 export interface LinkEvents {
   /** The sections share memory with the frame they came in. */
@@ -21,6 +21,15 @@ export interface LinkEvents {
   /** Last event of a link. `said-bye`: it left on purpose. */
   ended(how: 'failed' | 'said-bye', why: string): void;
 }
+
+/** What the links of one mesh share. */
+export interface LinkContext {
+  readonly clock: Clock;
+  readonly meter: Meter;
+  readonly assemblers: Assemblers;
+}
+
+export const unmetered: Meter = { count: () => true, refuse: () => undefined };
 
 /** The move to a better channel: frames on the new one wait for the last frame of the old one. */
 interface Move {
@@ -40,7 +49,9 @@ export interface Look {
 export class Link {
   #state: 'up' | 'suspect' | 'ended' = 'up';
   readonly #outbox: Outbox;
-  readonly #assembler = new Assembler();
+  readonly #assembler: Assembler;
+  readonly #meter: Meter;
+  private readonly clock: Clock;
   readonly since: number;
   #heardAt: number;
   #sentAt: number;
@@ -56,9 +67,12 @@ export class Link {
   constructor(
     readonly member: MeshMember,
     private channel: Channel,
-    private readonly clock: Clock,
+    { clock, meter, assemblers }: LinkContext,
     private readonly events: LinkEvents,
   ) {
+    this.clock = clock;
+    this.#meter = meter;
+    this.#assembler = assemblers.create();
     this.#outbox = new Outbox(channel);
     this.#pulse = new Pulse(clock);
     this.since = this.#heardAt = this.#sentAt = clock.now();
@@ -194,8 +208,7 @@ export class Link {
   /** Tells the other side why, and closes; no event follows. */
   leave(reason: string): void {
     if (this.#state === 'ended') return;
-    this.#state = 'ended';
-    this.#endMove();
+    this.#close();
     this.channel.send(bye(reason));
     this.channel.close();
   }
@@ -203,15 +216,15 @@ export class Link {
   /** Closes without a bye, because another link has taken its place. No event follows. */
   abandon(): void {
     if (this.#state === 'ended') return;
-    this.#state = 'ended';
-    this.#endMove();
+    this.#close();
     this.channel.close();
   }
 
   #hold(frame: Uint8Array): void {
     if (this.#move === null) return this.#receive(frame);
     this.#move.held.push(frame);
-    this.#move.heldBytes += frame.byteLength;
+    // Even an empty frame takes memory.
+    this.#move.heldBytes += Math.max(frame.byteLength, 256);
     if (this.#move.heldBytes > meshLimits.queueBytesMax) this.#endMove();
   }
 
@@ -234,7 +247,14 @@ export class Link {
       this.#state = 'up';
       this.events.changed();
     }
-    if (frame.byteLength > meshLimits.frameBytesMax || !this.#understand(frame)) this.badFrames++;
+    const { id } = this.member;
+    if (frame.byteLength <= meshLimits.frameBytesMax) {
+      const hasSections = frame[0] === frameType.sections || frame[0] === frameType.chunk;
+      if (!this.#meter.count(id, hasSections ? 'frame' : 'control', frame.byteLength)) return;
+      if (this.#understand(frame)) return;
+    }
+    this.badFrames++;
+    this.#meter.refuse(id);
   }
 
   /** `false` when malformed. */
@@ -279,10 +299,15 @@ export class Link {
     }
   }
 
-  #end(how: 'failed' | 'said-bye', why: string): void {
-    if (this.#state === 'ended') return;
+  #close(): void {
     this.#state = 'ended';
     this.#endMove();
+    this.#assembler.close();
+  }
+
+  #end(how: 'failed' | 'said-bye', why: string): void {
+    if (this.#state === 'ended') return;
+    this.#close();
     this.events.ended(how, why);
   }
 }

@@ -8,9 +8,11 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import type { Clock } from '../tab/clock.ts';
 import type { ChannelSource } from './channel.ts';
+import { Assemblers } from './framing.ts';
 import { meshLimits } from './limits.ts';
+import { unmetered } from './link.ts';
 import { Peer, type PeerContext } from './peer.ts';
-import type { LinkStatus, MeshTransport, Section, SendOutcome } from './transport.ts';
+import type { LinkStatus, MeshTransport, Meter, Section, SendOutcome } from './transport.ts';
 
 export interface MeshOptions {
   readonly source: ChannelSource;
@@ -23,6 +25,8 @@ export interface MeshOptions {
   readonly name?: string;
   /** Called for every hello, before any proof. Admits everybody if absent. */
   readonly admits?: Admits;
+  /** No limits if absent. */
+  readonly meter?: Meter;
   readonly clock: Clock;
   /** Clock for timeouts of others. */
   readonly patience: Clock;
@@ -37,6 +41,7 @@ export class Mesh implements MeshTransport {
   #receivers: ((from: MemberId, sections: readonly Section[]) => void)[] = [];
   #carried: (from: MemberId, bytes: Uint8Array) => void = () => undefined;
   #watchers: ((status: LinkStatus) => void)[] = [];
+  readonly #assemblers = new Assemblers();
   #left = false;
 
   constructor(private readonly options: MeshOptions) {
@@ -131,8 +136,11 @@ export class Mesh implements MeshTransport {
 
   #context(): PeerContext {
     const { source, room, signer, verify, incarnation, clock, patience } = this.options;
+    const { meter = unmetered } = this.options;
     return {
       source,
+      meter,
+      assemblers: this.#assemblers,
       handshake: {
         room,
         signer,
@@ -146,7 +154,10 @@ export class Mesh implements MeshTransport {
       random: this.options.random ?? Math.random,
       sections: (from, sections) => {
         const own = sections.filter(({ kind }) => kind !== 'carried');
-        for (const { kind, bytes } of sections) if (kind === 'carried') this.#carried(from, bytes);
+        for (const { kind, bytes } of sections) {
+          const isCarried = kind === 'carried' && meter.count(from, kind, bytes.byteLength);
+          if (isCarried) this.#carried(from, bytes);
+        }
         if (own.length === 0) return;
         for (const receive of this.#receivers) receive(from, own);
       },

@@ -5,14 +5,17 @@
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Clock, TimerHandle } from '../tab/clock.ts';
 import { dials, type Channel, type ChannelSource } from './channel.ts';
+import type { Assemblers } from './framing.ts';
 import { Handshake, type HandshakeOptions, type HandshakeResult } from './handshake.ts';
 import type { MeshMember } from './hello.ts';
 import { meshLimits } from './limits.ts';
 import { Link, type Look } from './link.ts';
-import type { LinkState, LinkStatus, Path, Section, SendOutcome } from './transport.ts';
+import type { LinkState, LinkStatus, Meter, Path, Section, SendOutcome } from './transport.ts';
 
 export interface PeerContext {
   readonly source: ChannelSource;
+  readonly meter: Meter;
+  readonly assemblers: Assemblers;
   readonly handshake: HandshakeOptions;
   readonly clock: Clock;
   /** In [0, 1): spreads the redials of a whole room. */
@@ -201,7 +204,7 @@ export class Peer {
     this.#member = member;
     // A working link proves that the peer is present, whatever the server says.
     this.#present = true;
-    this.#link = new Link(member, channel, this.context.clock, {
+    this.#link = new Link(member, channel, this.context, {
       sections: (sections) => this.context.sections(this.id, sections),
       changed: () => this.#tell(),
       ended: (how, why) => this.#ended(how, why),

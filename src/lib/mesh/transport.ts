@@ -87,6 +87,14 @@ export interface LinkStatus {
   readonly connections: number;
 }
 
+/** Limits what arrives over the links, below the sections (room/guard/table.ts). */
+export interface Meter {
+  /** Counts a frame with sections, a control frame, or a carried section. Returns whether to read it. */
+  count(from: MemberId, type: 'frame' | 'control' | 'carried', bytes: number): boolean;
+  /** `from` sent a malformed frame. */
+  refuse(from: MemberId): void;
+}
+
 /** What carries the frames: one kind of channel, or the best of several. */
 export type MeshKind = 'simple-peer' | 'peerjs' | 'loopback' | 'relay' | 'paths' | 'tabs';
 

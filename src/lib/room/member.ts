@@ -6,6 +6,7 @@ import { FaultyMesh } from '../mesh/faults.ts';
 import type { Admits } from '../mesh/hello.ts';
 import { Mesh } from '../mesh/mesh.ts';
 import type { Clock } from '../tab/clock.ts';
+import { mutedWords } from './guard/budgets.ts';
 import { verifySignature } from './seats/identity.ts';
 import type { SessionOptions } from './session-options.ts';
 import { RoomSession } from './session.ts';
@@ -48,7 +49,14 @@ export function openMember(given: MemberOptions): Member {
     verify: verifySignature,
     incarnation: seat.pageIncarnation,
     name: seat.name,
-    admits: (member): true | string => refusal(member.id) ?? admits?.(member) ?? true,
+    admits: (member): true | string => {
+      if (session.guard.budgets.isMuted(member.id)) return mutedWords;
+      return refusal(member.id) ?? admits?.(member) ?? true;
+    },
+    meter: {
+      count: (from, type, bytes) => session.guard.count(from, type, bytes),
+      refuse: (from) => session.guard.budgets.refuse(from, 'invalid'),
+    },
     clock,
     patience,
   });
@@ -57,6 +65,7 @@ export function openMember(given: MemberOptions): Member {
     mesh: new FaultyMesh(mesh, { clock }),
     dialler: {
       dial: (member, tab) => {
+        if (session.guard.budgets.isMuted(member)) return;
         if (mayDial?.(member, tab) ?? true) mesh.announce(member);
       },
       drop: (member, why) => mesh.drop(member, why),

@@ -1,15 +1,14 @@
-/** Messages between the pages of a room over their links, besides consensus. */
+/** Messages between the pages of a room over their links, besides consensus. Each has a row in guard/table.ts. */
 import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/checking/behaviour.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { digestSchema } from '#protocols/kit/digest.ts';
-import { limits } from '#protocols/contract/limits.ts';
 import { serviceSnapshotSchema } from '#protocols/contract/service.ts';
 import { signalingLimits } from '#signaling/messages.ts';
 import { nameSchema } from '#signaling/names.ts';
 import { clusterSchema } from '../host/wire.ts';
 import { lessonMessageSchemas, type LessonMessage } from '../lesson/messages.ts';
-import type { Subject } from './relays/relayed-message.ts';
+import { overspentSchema } from './guard/overspenders.ts';
 import { botsMax, signedCharterSchema } from './charter.ts';
 import { deviceSchema } from './entry/device.ts';
 import { shareKeySchema } from './accountability/share-keys.ts';
@@ -83,6 +82,7 @@ export const roomMessageSchema = v.variant('type', [
     behaviours: behavioursSchema,
   }),
   diskLostSchema,
+  overspentSchema,
   seatsSchema,
   /** The sender's person took a step by hand. Even members that are cut off get this, and stay frozen. */
   v.strictObject({ type: v.literal('stepped') }),
@@ -159,24 +159,6 @@ export type ForensicsMessage = Extract<
       | 'fork';
   }
 >;
-
-/**
- * The messages for which the author matters. All others are valid from any sender, and every receiver forwards them.
- */
-export const subjectOf: Partial<Record<RoomMessage['type'], Subject>> = {
-  member: 'member',
-  device: 'device',
-  faults: 'faults',
-  declared: 'declared',
-  ended: 'ended',
-  seats: 'seats',
-  lookBack: 'other',
-  lesson: 'other',
-  stepped: 'other',
-};
-
-/** A store of one MiB as JSON, with its client table. */
-export const roomMessageBytesMax = 8 * limits.stateBytesMax;
 
 /** How smoothly a tab runs, as it measures itself and as its browser reports. */
 const paceSchema = v.strictObject({

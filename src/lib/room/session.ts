@@ -5,9 +5,9 @@
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { timingOf } from '#protocols/contract/timing.ts';
 import { type Door, openDoor, type Order } from '#signaling/authority.ts';
-import { encodeJson } from '../host/wire.ts';
+import { decodeJson } from '../host/wire.ts';
 import type { FaultyMesh, LinkFaults } from '../mesh/faults.ts';
-import type { LinkStatus, Section } from '../mesh/transport.ts';
+import type { LinkStatus } from '../mesh/transport.ts';
 import type { MachineState } from '../tab/replica/replica-machine.ts';
 import { otherSide, type Charter } from './charter.ts';
 import type { Adopted } from './charter-keeper.ts';
@@ -17,7 +17,13 @@ import { type EpochNews, EpochRun } from './epoch/epoch-run.ts';
 import { Freeze } from './epoch/freeze.ts';
 import { genesisDigest, type Genesis } from './epoch/genesis.ts';
 import { Gossip } from './relays/gossip.ts';
-import { isRelayed, isShown, Relays, roomNow } from './relays/relays.ts';
+import { mutedWords, type Refusal } from './guard/budgets.ts';
+import { Guard } from './guard/guard.ts';
+import { sectionOf, sectionOfBody, type Typed } from './guard/sections.ts';
+import { isOf, roomRows, roomSchemas, traceRows, workerRows } from './guard/table.ts';
+import type { Role, TraceType } from './guard/table.ts';
+import type { RoomMessage } from './messages.ts';
+import { Relays, roomNow } from './relays/relays.ts';
 import { declaredFaults, machineReport, reportPauseMs, storeReport } from './reports.ts';
 import { Inquiry } from './epoch/inquiry.ts';
 import { Moderation } from './moderation/moderation.ts';
@@ -33,8 +39,8 @@ export class RoomSession {
   readonly moderation: Moderation = new Moderation(this);
   /** Who lies, by declaration and by evidence. */
   readonly forensics: RoomForensics;
-  /** Number of frames and messages that this tab refused, by member. */
-  readonly refused = new Map<MemberId, number>();
+  /** Checks everything that arrives against the table, and keeps each peer's budget. */
+  readonly guard: Guard;
   run: EpochRun | null = null;
   machine: MachineState | null = null;
   /** Whether one order explains what the clients of this epoch saw. */
@@ -43,17 +49,29 @@ export class RoomSession {
   readonly freeze: Freeze;
   #left = false;
   #isSecret = false;
+  #isDeclarationDue = false;
   readonly #changed = (): void => this.#tell({ type: 'changed' });
 
   constructor(options: SessionOptions) {
     const { mesh, clock, seat } = options;
-    [this.options, this.id, this.mesh] = [options, seat.id, mesh];
+    this.options = options;
+    this.id = seat.id;
+    this.mesh = mesh;
+    this.guard = new Guard({
+      self: this.id,
+      clock,
+      rolesOf: (member) => this.#rolesOf(member),
+      isReady: (from, type) =>
+        !isOf(workerRows, type) || (this.run?.isReadyFor(from, type) ?? true),
+      muted: (member, ms) => this.#mute(member, ms),
+      changed: this.#changed,
+    });
     this.relays = new Relays({
       ...options,
       now: () => roomNow(this),
       knows: (member) => this.gossip.members.get(member) !== undefined,
-      receive: (from, section) => this.#receive(from, [section]),
-      refuse: (from) => this.#refuse(from),
+      guard: this.guard,
+      receive: (from, message) => this.#receive(from, message),
     });
     this.forensics = new RoomForensics({
       self: this.id,
@@ -83,7 +101,9 @@ export class RoomSession {
       this.run?.setFrozen(frozen);
       this.#changed();
     });
-    mesh.onSections((from, sections) => this.#receive(from, sections));
+    mesh.onSections((from, sections) => {
+      for (const section of sections) this.relays.messenger.take(from, section);
+    });
     mesh.onLink((status) => this.#onLink(status));
   }
 
@@ -173,7 +193,13 @@ export class RoomSession {
 
   setFaults(peer: MemberId, faults: Partial<LinkFaults>): void {
     this.mesh.setFaults(peer, faults);
-    this.#declare();
+    // One press may change thirty links: the others hear of it once.
+    if (this.#isDeclarationDue) return;
+    this.#isDeclarationDue = true;
+    queueMicrotask(() => {
+      this.#isDeclarationDue = false;
+      this.#declare();
+    });
   }
 
   /** Cuts every link of this tab to a member of the cluster, both ways. */
@@ -194,8 +220,7 @@ export class RoomSession {
     const { run, machine, mesh } = this;
     if (!run?.machine || !machine) return;
     const report = machineReport(run, machine, { mesh, pace: this.options.pace() });
-    if (isShown(this) && !this.#isSecret)
-      this.relays.messenger.tellAll({ kind: 'trace', bytes: encodeJson(report) }, 'other');
+    if (run.seated && !this.#isSecret) this.relays.messenger.tellAll(sectionOf(report));
     this.#tell({ type: 'machine', from: this.id, report });
   }
 
@@ -208,28 +233,33 @@ export class RoomSession {
     this.mesh.leave(reason);
   }
 
-  #receive(from: MemberId, sections: readonly Section[]): void {
-    const work: Section[] = [];
-    for (const section of sections) {
-      if (section.kind === 'room') void this.#onRoom(from, section.bytes);
-      else if (section.kind === 'trace') this.#onTrace(from, section.bytes);
-      else if (isRelayed(section)) this.relays.messenger.receive(from, section.bytes);
-      else work.push(section);
-    }
-    if (work.length > 0) this.run?.deliver(from, work);
+  #rolesOf(member: MemberId): readonly Role[] {
+    if (this.door.removed.includes(member)) return [];
+    const role = this.run?.membership.members.includes(member) ? 'seat' : 'watcher';
+    return this.facilitators.includes(member) ? ['facilitator', role] : [role];
   }
 
-  async #onRoom(from: MemberId, bytes: Uint8Array): Promise<void> {
-    if (await this.gossip.receive(from, bytes)) this.#refuse(from);
+  /** Handles a message that the guard let pass. */
+  #receive(from: MemberId, { type, body }: Typed): void {
+    if (this.#left) return;
+    if (isOf(workerRows, type)) this.run?.deliver(from, type, body);
+    else if (isOf(traceRows, type)) this.#onTrace(from, type, body);
+    else if (isOf(roomRows, type)) void this.#onRoom(from, type, body);
   }
 
-  #onTrace(from: MemberId, bytes: Uint8Array): void {
+  async #onRoom(from: MemberId, type: RoomMessage['type'], body: Uint8Array): Promise<void> {
+    const decoded = decodeJson(roomSchemas[type], body, roomRows[type].kB * 1_000);
+    const problem = decoded.ok ? await this.gossip.receive(from, decoded.value) : decoded.error;
+    if (problem !== null) this.#refuse(from, 'invalid');
+  }
+
+  #onTrace(from: MemberId, type: TraceType, body: Uint8Array): void {
     const { run } = this;
     if (!run) return;
-    const decoded = run.intake.decode(bytes);
-    if (!decoded.ok) return this.#refuse(from);
+    const decoded = run.intake.decode(type, body);
+    if (!decoded.ok) return this.#refuse(from, 'invalid');
     const said = decoded.value;
-    if (said.cluster !== run.setting.cluster) return;
+    if (!said) return;
     if (said.type === 'machine') this.relays.reported(from, said);
     if (said.type === 'steps') {
       if (from === this.id) this.gossip.seats.learn(said.summary);
@@ -239,9 +269,19 @@ export class RoomSession {
     else if (!run.seated) this.#tell({ ...said, from });
   }
 
-  #refuse(from: MemberId): void {
-    this.refused.set(from, (this.refused.get(from) ?? 0) + 1);
-    this.#changed();
+  #refuse(from: MemberId, refusal: Refusal): void {
+    if (from !== this.id) this.guard.budgets.refuse(from, refusal);
+  }
+
+  /** A closed link costs this page nothing, while an ignored one still costs an event for each frame. */
+  #mute(member: MemberId, ms: number): void {
+    const { dialler, clock } = this.options;
+    dialler.drop(member, mutedWords);
+    this.gossip.overspenders.muted(member, ms);
+    clock.setTimeout(() => {
+      const tab = this.charter?.bots.find(({ id }) => id === member)?.tab ?? member;
+      if (this.#rolesOf(member).length > 0) dialler.dial(member, tab);
+    }, ms + 1);
   }
 
   #onLink(status: LinkStatus): void {
@@ -303,21 +343,23 @@ export class RoomSession {
       case 'trace':
         // For all screens; this tab's own shows it at once.
         // A replica that is secretly cut off is as silent as a crashed one, also for watchers.
-        if (isShown(this) && !(this.#isSecret && this.mesh.hasOwnFaults))
-          this.relays.messenger.tellScreens(news.bytes);
-        this.#onTrace(this.id, news.bytes);
+        if (run.seated && !(this.#isSecret && this.mesh.hasOwnFaults))
+          this.relays.messenger.tellScreens(sectionOfBody('steps', news.bytes));
+        this.#onTrace(this.id, 'steps', news.bytes);
         return run.machine?.traceTaken();
       case 'store':
         if (this.inquiry) this.inquiry.executed = news.clients;
         if (!run.seated) return;
         this.#tell({ ...news, from: this.id });
-        return this.relays.tellStore(() => encodeJson(storeReport(run, news)));
+        return this.relays.tellStore(() => sectionOf(storeReport(run, news)));
       case 'ended':
         return void this.gossip.end(run.setting.cluster, news);
       case 'settled':
         return this.#tell(news);
       case 'refused':
-        return this.#refuse(news.from);
+        return this.#refuse(news.from, news.as);
+      case 'read':
+        return this.guard.look();
       default:
         return this.forensics.take(news);
     }

@@ -15,6 +15,7 @@ import type { ExecutedSlot } from '#protocols/contract/protocol.ts';
 import type { Operation } from '#protocols/contract/replica.ts';
 import type { ServiceSnapshot } from '#protocols/contract/service.ts';
 import type { Timing } from '#protocols/contract/timing.ts';
+import type { Receipt } from './window.ts';
 import type { Section } from '../mesh/transport.ts';
 import type { HistoryPage } from './client/client-history.ts';
 import type { Deal } from '../host/crypto/threshold-bls.ts';
@@ -58,7 +59,7 @@ export type ToReplica =
       readonly incarnation: number;
       readonly frozen: boolean;
     }
-  | { readonly type: 'sections'; readonly from: MemberId; readonly sections: readonly Section[] }
+  | { readonly type: 'section'; readonly from: MemberId; readonly section: Section }
   /** A direct connection to the client worker of the same tab. */
   | { readonly type: 'client'; readonly port: MessagePort }
   | { readonly type: 'pause' | 'wake' | 'freeze' | 'unfreeze' | 'stopRecording' }
@@ -141,8 +142,15 @@ export type FromReplica =
     }
   /** Slots executed since the last such message, oldest first. */
   | { readonly type: 'executed'; readonly slots: readonly ExecutedSlot[] }
-  /** A malformed or unexpected message of a member was dropped. */
-  | { readonly type: 'refused'; readonly from: MemberId; readonly error: string };
+  | Receipt
+  | Refused;
+
+/** A message of a member was dropped. `lie`: a lie of the menu or a race can cause this; `invalid`: nothing honest. */
+export interface Refused {
+  readonly type: 'refused';
+  readonly from: MemberId;
+  readonly as: 'invalid' | 'lie';
+}
 
 /** Lies shown at a time, because a flood of them would fill the liar's screen. */
 export const liesShownMax = 12;
@@ -196,7 +204,8 @@ export type FromClient =
       readonly latencyMs: number;
     }
   | { readonly type: 'loaded'; readonly report: LoadReport }
-  | { readonly type: 'refused'; readonly from: MemberId; readonly error: string };
+  | Receipt
+  | Refused;
 
 /** The measurements of a load. Latencies in ms, in the client worker from the command to its result. */
 export interface LoadReport {

@@ -231,13 +231,9 @@ export function whyNotStart(session: RoomSession): string | null {
 }
 
 export function vitalsOf(session: RoomSession, folds: SeatFolds, storage: string): Vitals {
-  const counts = new Map(session.refused);
   const links = session.mesh.links();
-  for (const { peer, badFrames } of links) {
-    if (badFrames > 0) counts.set(peer, (counts.get(peer) ?? 0) + badFrames);
-  }
   return {
-    refusedByPeer: [...counts].map(([peer, count]) => ({
+    refusedByPeer: [...session.guard.budgets.refused].map(([peer, count]) => ({
       peer: session.gossip.members.get(peer)?.name || peer.slice(0, 8),
       count,
     })),

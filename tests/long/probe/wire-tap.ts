@@ -44,7 +44,7 @@ export function tapWire(): void {
 
   function take(message: FromReplica): void {
     if (message.type === 'halted') gathered.complaints.push(`halted: ${message.why}`);
-    if (message.type === 'refused') gathered.complaints.push(`refused: ${message.error}`);
+    if (message.type === 'refused') gathered.complaints.push(`refused: ${message.as}`);
     if (message.type !== 'send') return;
     for (const { to, sections } of message.dispatches) {
       for (const { kind, bytes } of sections) {

@@ -202,7 +202,7 @@ export class RoomForensics {
     const { cluster } = run.setting;
     const { behaviours } = this.declarationOf(this.#options.self);
     const own = { type: 'declared', cluster, behaviours } as const;
-    return [own, ...this.#lostDisks, ...(this.cases?.known() ?? [])];
+    return [...(run.seated ? [own] : []), ...this.#lostDisks, ...(this.cases?.known() ?? [])];
   }
 
   /** A transcript of the epoch: lines of JSON for `npm run verify`. `null` in protocols without signed statements. */
@@ -239,7 +239,7 @@ export class RoomForensics {
     const run = this.#run;
     if (!run) return;
     this.#note(self, { behaviours });
-    tellAll({ type: 'declared', cluster: run.setting.cluster, behaviours });
+    if (run.seated) tellAll({ type: 'declared', cluster: run.setting.cluster, behaviours });
   }
 
   /** Everybody who learns of a lost disk forwards the news. Resolves to what is wrong with it, `null` if nothing is. */

@@ -5,7 +5,6 @@
 import type { Command, ReadMode } from '#protocols/contract/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { ServiceSnapshot } from '#protocols/contract/service.ts';
-import type { Section } from '../../mesh/transport.ts';
 import type { HistoryPage } from '../../tab/client/client-history.ts';
 import { ClientMachine, type ClientNews } from '../../tab/client/client-machine.ts';
 import {
@@ -25,6 +24,7 @@ import type { Lives } from '../recording/lives.ts';
 import { textOf } from '../recording/text.ts';
 import type { Gossip } from '../relays/gossip.ts';
 import { TraceIntake } from '../relays/trace-intake.ts';
+import type { WorkerType } from '../guard/table.ts';
 
 /** What the workers of an epoch tell, unchanged. */
 export type EpochNews = MachineNews | ClientNews;
@@ -133,13 +133,15 @@ export class EpochRun {
     else this.machine?.step(step);
   }
 
-  /** Delivers the sections of one frame to the replica and the client of this tab. */
-  deliver(from: ReplicaId, sections: readonly Section[]): void {
-    const work = sections.filter(({ kind }) => kind === 'consensus' || kind === 'request');
-    if (work.length > 0) this.machine?.deliver(from, work);
-    for (const { kind, bytes } of sections) {
-      if (kind === 'reply') this.#client.deliver(from, bytes);
-    }
+  /** Whether the worker that gets messages of this type can take another one of `from`. */
+  isReadyFor(from: ReplicaId, type: WorkerType): boolean {
+    return (type === 'reply' ? this.#client : this.machine)?.isReadyFor(from) ?? true;
+  }
+
+  /** Delivers a message to the replica or the client of this tab. */
+  deliver(from: ReplicaId, type: WorkerType, bytes: Uint8Array): void {
+    if (type === 'reply') this.#client.deliver(from, bytes);
+    else this.machine?.deliver(from, { kind: type, bytes });
   }
 
   /** Adds evidence or a fork to the recording, as this tab tells it to the others. */

@@ -4,10 +4,8 @@
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Eventually } from '../../host/crypto/signer.ts';
-import { decodeJson, encodeJson } from '../../host/wire.ts';
-import type { Section } from '../../mesh/transport.ts';
+import { MemberMap } from '#protocols/kit/member-map.ts';
 import type { Clock, TimerHandle } from '../../tab/clock.ts';
-import { Answers } from '../epoch/answers.ts';
 import { Attendance, type AttendanceOptions } from '../attendance.ts';
 import { BaseStates, withEnd, type EndReport } from '../epoch/base-state.ts';
 import { CharterKeeper, type KeeperOptions } from '../charter-keeper.ts';
@@ -16,7 +14,8 @@ import { keepWish } from '../entry/room-record.ts';
 import { Members } from '../members.ts';
 import { MembershipTalk } from '../membership-talk.ts';
 import type { SessionNews } from '../session-news.ts';
-import { roomMessageBytesMax, roomMessageSchema, subjectOf } from '../messages.ts';
+import { Overspenders } from '../guard/overspenders.ts';
+import { sectionOf } from '../guard/sections.ts';
 import type { ForensicsMessage, DeclaredFaults, HistoryMessage, RoomMessage } from '../messages.ts';
 import type { Messenger } from './messenger.ts';
 import type { FromReplica } from '../../tab/worker-messages.ts';
@@ -68,9 +67,9 @@ export class Gossip {
   readonly shareKeys: ShareKeyRound;
   readonly recordings: Recordings;
   readonly seats: MembershipTalk;
+  readonly overspenders: Overspenders;
   readonly #options: GossipOptions;
-  readonly #answers: Answers;
-  readonly #greeted = new Map<MemberId, number | null>();
+  readonly #greeted = new MemberMap<number | null>();
   #ends: readonly EndReport[] = [];
   #wantsSeat: boolean;
   #declaration: RoomMessage | null = null;
@@ -81,7 +80,6 @@ export class Gossip {
   constructor(options: GossipOptions) {
     const { seat, wantsSeat } = options;
     this.#options = options;
-    this.#answers = new Answers(options.clock);
     this.#wantsSeat = wantsSeat;
     const say = (to: MemberId, message: RoomMessage): void => this.say(to, message);
     this.keeper = new CharterKeeper({
@@ -102,6 +100,11 @@ export class Gossip {
       isFacilitator: (member) => this.keeper.facilitators.includes(member),
       tellAll: (claim) => this.tellAll(claim),
       changed: options.changed,
+    });
+    this.overspenders = new Overspenders({
+      ...options,
+      self: seat.id,
+      tellAll: (report) => this.tellAll(report),
     });
     this.members.note(seat.id, { name: seat.name, present: true, wantsSeat });
   }
@@ -180,6 +183,7 @@ export class Gossip {
       ...(newest ? [{ type: 'charter', signed: newest } as const] : []),
       ...(this.#declaration ? [this.#declaration] : []),
       ...this.seats.known(),
+      ...this.overspenders.known(),
       ...known(),
       ...ends.map(
         ({ cluster, index, state }) => ({ type: 'ended', cluster, index, state }) as const,
@@ -209,14 +213,8 @@ export class Gossip {
     this.tellAll({ type: 'ended', ...end });
   }
 
-  /** Handles a section of kind `room`. Resolves to what is wrong with it, `null` if nothing is. */
-  async receive(from: MemberId, bytes: Uint8Array): Promise<string | null> {
-    const decoded = decodeJson(roomMessageSchema, bytes, roomMessageBytesMax);
-    return decoded.ok ? this.#take(from, decoded.value) : decoded.error;
-  }
-
-  async #take(from: MemberId, message: RoomMessage): Promise<string | null> {
-    if (!this.#answers.mayTake(from, message)) return null;
+  /** Handles a message that the guard let pass. Resolves to what is wrong with it, `null` if nothing is. */
+  async receive(from: MemberId, message: RoomMessage): Promise<string | null> {
     switch (message.type) {
       case 'charter':
         return this.keeper.offer(message.signed);
@@ -242,15 +240,14 @@ export class Gossip {
       case 'seats':
         this.seats.take(from, message);
         return null;
+      case 'overspent':
+        this.overspenders.take(from, message);
+        return null;
       case 'faults':
         this.#options.declared(from, message.cluster, message.faults);
         return null;
       case 'lookBack':
       case 'lesson':
-        if (!this.keeper.facilitators.includes(from))
-          return 'an order that is not the facilitator’s';
-        this.#options.forScreens({ ...message, from });
-        return null;
       case 'lessonReport':
         this.#options.forScreens({ ...message, from });
         return null;
@@ -260,9 +257,7 @@ export class Gossip {
       case 'stateWanted': {
         const { state } = message;
         const snapshot = await this.bases.find(state);
-        // The member that needs it asks everybody again and again until somebody answers.
-        const isDue = snapshot !== null && this.#answers.mayGive(from, 'state', 1);
-        if (isDue) this.say(from, { type: 'state', state, snapshot });
+        if (snapshot !== null) this.say(from, { type: 'state', state, snapshot });
         return null;
       }
       case 'historyWanted':
@@ -290,11 +285,6 @@ export class Gossip {
   }
 
   tellAll(message: RoomMessage): void {
-    const subject = subjectOf[message.type];
-    const { messenger } = this.#options;
-    if (subject) messenger.tellAll(sectionOf(message), subject);
-    else messenger.tellLinked(sectionOf(message));
+    this.#options.messenger.tellAll(sectionOf(message));
   }
 }
-
-const sectionOf = (said: RoomMessage): Section => ({ kind: 'room', bytes: encodeJson(said) });

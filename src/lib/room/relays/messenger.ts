@@ -1,29 +1,35 @@
 /**
  * Sends what a tab says to the others: over its links, and in a room with more people than seats also as relayed
- * messages along a tree (relay-tree.ts). A tab checks the author's signature before it forwards a message for
- * everybody, and remembers which peer delivered it: messages to that author take the same way back.
+ * messages along a tree (relay-tree.ts). A tab remembers which peer delivered an author's message: messages to that
+ * author take the same way back.
+ *
+ * Nobody can get an honest tab punished (T5). A tab forwards only what has a valid signature and has passed its own
+ * guard, and never more than half of what the next tab allows. So a false signature is the forwarder's fault, and bad
+ * content with a valid signature is the author's.
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { isAcceptableKey } from '#protocols/contract/keys.ts';
 import { limits } from '#protocols/contract/limits.ts';
+import { MemberMap } from '#protocols/kit/member-map.ts';
+import { Allowance } from '../../mesh/allowance.ts';
 import type { Signer, Verify } from '../../mesh/hello.ts';
 import type { MeshTransport, Section } from '../../mesh/transport.ts';
 import type { Clock } from '../../tab/clock.ts';
-import { Answers } from '../epoch/answers.ts';
+import { burstMs, isRelayable, type Guard } from '../guard/guard.ts';
+import { typed, type Typed } from '../guard/sections.ts';
+import { costMsOf, table, type MessageType } from '../guard/table.ts';
 import { RelayedLog } from './relayed-log.ts';
 import {
-  type RelayedHeader,
   type RelayedMessage,
   type RelayedKind,
   passedOn,
   readRelayed,
   signedBytes,
-  type Subject,
   writeRelayed,
 } from './relayed-message.ts';
 import { TraceQueue } from './trace-queue.ts';
 
-/** At most this many messages wait for a signature check. More are dropped: a flood must not fill the memory. */
+/** At most this many messages of one forwarder wait for a signature check. More are dropped: a flood must not fill the memory. */
 const checkingMax = 1_024;
 
 /** One byte sent to the parent instead of a message: start or stop forwarding to this tab. */
@@ -41,10 +47,9 @@ export interface MessengerOptions {
   readonly incarnation: number;
   /** Whether `member` is known here. New keys are free, but each message costs every tab a signature check. */
   readonly knows: (member: MemberId) => boolean;
-  /** Handles a relayed section for this tab. */
-  readonly receive: (from: MemberId, section: Section) => void;
-  /** `from` sent something malformed or false. */
-  readonly refuse: (from: MemberId) => void;
+  readonly guard: Guard;
+  /** Handles a message for this tab that the guard let pass. */
+  readonly receive: (from: MemberId, message: Typed) => void;
 }
 
 export class Messenger {
@@ -53,22 +58,23 @@ export class Messenger {
   /** Members whose pages are hidden. */
   readonly unseen = new Set<MemberId>();
   readonly #options: MessengerOptions;
-  readonly #answers: Answers;
   readonly #traces: TraceQueue;
   readonly #log = new RelayedLog();
-  readonly #keys = new Map<MemberId, Uint8Array>();
+  readonly #keys = new MemberMap<Uint8Array>();
   /** By author: the peer that delivered its last message. */
-  readonly #ways = new Map<MemberId, MemberId>();
+  readonly #ways = new MemberMap<MemberId>();
   readonly #children = new Set<MemberId>();
+  /** By forwarder: its messages that wait for a signature check. */
+  readonly #checking = new MemberMap<number>();
+  /** By peer: what this tab may still forward to it. */
+  readonly #paces = new MemberMap<Record<'relayed' | 'relayedTrace', Allowance>>();
   #parent: MemberId | null = null;
   #written: number;
-  #checking = 0;
   /** Messages are handled in the order in which they came, however long their signature checks take. */
   #order: Promise<void> = Promise.resolve();
 
   constructor(options: MessengerOptions) {
     this.#options = options;
-    this.#answers = new Answers(options.clock);
     this.#traces = new TraceQueue(options.mesh, options.clock);
     this.#written = options.incarnation * 2 ** 32;
   }
@@ -114,61 +120,71 @@ export class Messenger {
 
   /** Sends to one member: over a link if there is one, otherwise by relay. */
   say(to: MemberId, sections: readonly Section[]): void {
-    const { mesh } = this.#options;
+    const { mesh, guard } = this.#options;
+    for (const section of sections) guard.sent(to, section);
     if (mesh.send(to, sections) !== 'no-link' || !this.fellows) return;
-    for (const section of sections) void this.#write(section, { to, subject: 'other' });
+    for (const section of sections) void this.#write(section, to);
   }
 
-  /** Sends to all linked members. A receiver forwards it if it is new to that receiver. */
-  tellLinked(section: Section): void {
-    for (const peer of this.linked()) this.#options.mesh.send(peer, [section]);
-  }
-
-  /** Sends to everybody. */
-  tellAll(section: Section, subject: Subject): void {
-    for (const peer of this.#direct()) this.#options.mesh.send(peer, [section]);
-    if (this.fellows) void this.#write(section, { to: null, subject });
+  /** Sends to everybody; or only to all linked members, if the table lets the message travel no further. */
+  tellAll(section: Section): void {
+    const { mesh, guard } = this.#options;
+    const isRelayed = isRelayable(typeOf(section), null);
+    for (const peer of isRelayed ? this.#direct() : this.linked()) {
+      guard.sent(peer, section);
+      mesh.send(peer, [section]);
+    }
+    if (this.fellows) void this.#write(section, null);
   }
 
   /**
    * Sends a batch of trace to every screen, as soon as its link is idle. In a small room hidden pages get it too, so
    * that they can show all of it later.
    */
-  tellScreens(bytes: Uint8Array): void {
-    const section = { kind: 'trace', bytes } as const;
+  tellScreens(section: Section): void {
     const screens = this.#direct();
     const isSmall = screens.length < limits.smallRoomMax;
     const seen = isSmall ? screens : screens.filter((peer) => !this.unseen.has(peer));
     this.#traces.add(seen, section, this.#options.self);
-    if (this.fellows) void this.#write(section, { to: null, subject: 'other' });
+    if (this.fellows) void this.#write(section, null);
   }
 
   /** Sends the content of the store to everybody but `members`, who have a copy. */
-  tellWatchers(members: readonly MemberId[], report: () => Uint8Array): void {
+  tellWatchers(members: readonly MemberId[], report: () => Section): void {
     const watching = this.linked().filter((peer) => !members.includes(peer));
     if (!this.fellows && watching.length === 0) return;
-    const section = { kind: 'trace', bytes: report() } as const;
-    if (this.fellows) return void this.#write(section, { to: null, subject: 'store' });
+    const section = report();
+    if (this.fellows) return void this.#write(section, null);
     for (const peer of watching) this.#options.mesh.send(peer, [section]);
   }
 
-  /** Handles a section of kind `relayed` or `relayedTrace`. */
-  receive(from: MemberId, bytes: Uint8Array): void {
-    if (bytes.byteLength === 1) return this.#asked(from, bytes[0] === asks.pass);
+  /** Takes a section from the link of `from`. */
+  take(from: MemberId, section: Section): void {
+    const { guard, receive } = this.#options;
+    guard.fromLink(from, section, (message) => {
+      const { type, body } = message;
+      if (type === 'relayAsk') this.#asked(from, body[0] === asks.pass);
+      else if (type === 'relayed' || type === 'relayedTrace') this.#check(from, body);
+      else receive(from, message);
+    });
+  }
+
+  #check(from: MemberId, bytes: Uint8Array): void {
+    const { self, room, verify, knows, guard } = this.#options;
     const message = readRelayed(bytes);
-    if (!message) return this.#options.refuse(from);
-    const { self, room, verify, knows } = this.#options;
-    const { author, to, publicKey, signature } = message;
-    if (author === self || !knows(author)) return;
-    if (to !== null && to !== self) return this.#passTo(to, message, from);
-    if (this.#log.isRead(message) || this.#checking >= checkingMax) return;
-    this.#checking++;
+    if (!message) return guard.budgets.refuse(from, 'invalid');
+    const { author, publicKey, signature } = message;
+    if (author === self || !knows(author) || guard.budgets.isMuted(author)) return;
+    const checking = this.#checking.get(from) ?? 0;
+    if (this.#log.isRead(message) || checking >= checkingMax) return;
+    this.#checking.set(from, checking + 1);
     const isGood = verify(publicKey, signedBytes(bytes, room), signature);
     this.#order = this.#order.then(async () => {
       const good = (await isGood) && this.#hasGoodKey(message);
-      this.#checking--;
-      if (good) this.#take(message, from);
-      else this.#options.refuse(from);
+      this.#checking.set(from, (this.#checking.get(from) ?? 1) - 1);
+      // Outside this promise: after an exception of a handler, no later message would be handled.
+      if (good) queueMicrotask(() => this.#admit(message, from));
+      else guard.budgets.refuse(from, 'invalid');
     });
   }
 
@@ -179,29 +195,36 @@ export class Messenger {
     return true;
   }
 
-  #take(message: RelayedMessage, from: MemberId): void {
-    if (this.#log.isRead(message)) return;
-    const { self, clock, receive } = this.#options;
-    const { author, section, to } = message;
-    const news = this.#log.read(message, clock.now());
-    if (news === 'flood') return;
-    this.#ways.set(author, from);
-    if (to === null) this.#spread(message, from);
-    if (news === 'news' && isFor(self, message, this.fellows)) receive(author, section);
+  #admit(relayed: RelayedMessage, forwarder: MemberId): void {
+    if (this.#log.isRead(relayed)) return;
+    this.#log.read(relayed);
+    const { self, guard, receive } = this.#options;
+    const { author, to } = relayed;
+    guard.fromRelay({ ...relayed, forwarder }, (message) => {
+      this.#ways.set(author, forwarder);
+      if (to !== null && to !== self) return this.#passTo(to, relayed, forwarder);
+      if (to === null) this.#spread(relayed, forwarder);
+      const isNews = this.#keep(relayed, message.type);
+      if (isNews && isFor(self, relayed, this.fellows)) receive(author, message);
+    });
   }
 
-  async #write(
-    { kind, bytes: body }: Section,
-    about: Pick<RelayedHeader, 'to' | 'subject'>,
-  ): Promise<void> {
-    // Consensus is never relayed: replicas of one cluster are linked with each other, or cut off on purpose.
-    if (kind === 'consensus') return;
-    const { room, signer, clock } = this.#options;
-    const header = { ...about, kind: kind as RelayedKind, number: ++this.#written };
-    const message = readRelayed(await writeRelayed(header, body, { room, signer }));
+  /** Keeps a message for latecomers if the table says so. `false`: a newer one has replaced it. */
+  #keep(message: RelayedMessage, type: MessageType): boolean {
+    const isKept = message.to === null && table[type].travels === 'newest';
+    return !isKept || this.#log.keep(message, type);
+  }
+
+  async #write(section: Section, to: MemberId | null): Promise<void> {
+    const type = typeOf(section);
+    if (!isRelayable(type, to)) return;
+    const { room, signer } = this.#options;
+    const header = { to, kind: section.kind as RelayedKind, number: ++this.#written };
+    const message = readRelayed(await writeRelayed(header, section.bytes, { room, signer }));
     if (!message) return;
-    if (message.to) return this.#passTo(message.to, message, null);
-    if (this.#log.read(message, clock.now()) !== 'flood') this.#spread(message, null);
+    if (to) return this.#passTo(to, message, null);
+    this.#keep(message, type);
+    this.#spread(message, null);
   }
 
   /** Forwards to the parent and the children, but not back to `from`. */
@@ -223,9 +246,19 @@ export class Messenger {
   #send(to: readonly MemberId[], message: RelayedMessage): void {
     const bytes = passedOn(message);
     if (!bytes) return;
-    if (message.kind === 'trace')
-      return this.#traces.add(to, { kind: 'relayedTrace', bytes }, message.author);
-    for (const peer of to) this.#options.mesh.send(peer, [{ kind: 'relayed', bytes }]);
+    const kind = message.kind === 'trace' ? 'relayedTrace' : 'relayed';
+    const { mesh, clock } = this.#options;
+    const costMs = 2 * costMsOf(kind, bytes.byteLength);
+    const peers = to.filter((peer) => this.#paceOf(peer)[kind].take(costMs, clock.now()));
+    if (kind === 'relayedTrace') this.#traces.add(peers, { kind, bytes }, message.author);
+    else for (const peer of peers) mesh.send(peer, [{ kind, bytes }]);
+  }
+
+  #paceOf(peer: MemberId): Record<'relayed' | 'relayedTrace', Allowance> {
+    return this.#paces.ensure(peer, () => ({
+      relayed: new Allowance(burstMs),
+      relayedTrace: new Allowance(burstMs),
+    }));
   }
 
   #ask(peer: MemberId, what: keyof typeof asks): void {
@@ -235,7 +268,7 @@ export class Messenger {
   #asked(peer: MemberId, pass: boolean): void {
     if (!pass) return void this.#children.delete(peer);
     this.#children.add(peer);
-    if (this.#answers.mayGive(peer, 'last words')) this.#catchUp(peer);
+    this.#catchUp(peer);
   }
 
   #catchUp(peer: MemberId): void {
@@ -255,6 +288,13 @@ export class Messenger {
     if (!fellows) return this.linked();
     return fellows.has(this.#options.self) ? this.linked().filter((peer) => fellows.has(peer)) : [];
   }
+}
+
+/** The type of a section that this tab has written. */
+function typeOf(section: Section): MessageType {
+  const message = typed(section);
+  if (!message) throw new Error('this message has no row in the table');
+  return message.type;
 }
 
 /** Members of the cluster tell each other over links only: a relay must not bypass a cut link. */

@@ -1,21 +1,17 @@
-/** What a tab remembers of relayed messages: which it has read, and the newest of each author on each subject. */
+/** What a tab remembers of relayed messages: which it has read, and the newest of each author and type. */
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { subjects, type RelayedMessage } from './relayed-message.ts';
+import type { MessageType } from '../guard/table.ts';
+import type { RelayedMessage } from './relayed-message.ts';
 
 /** Message numbers remembered per author. Older ones count as read. */
 const numbersMax = 256;
 /** Authors remembered: a full room, and as many that came back with another key. */
 const authorsMax = 256;
-/** Broadcasts allowed per author and second: each costs every tab one signature check. */
-export const perSecondMax = 128;
 
 interface Author {
   readonly numbers: Set<number>;
   /** Every number up to it counts as read. */
   floor: number;
-  second: number;
-  /** Messages in that second. */
-  count: number;
 }
 
 export class RelayedLog {
@@ -27,11 +23,8 @@ export class RelayedLog {
     return known !== undefined && (number <= known.floor || known.numbers.has(number));
   }
 
-  /**
-   * Records a verified message. `news`: it is the newest of its author on its subject; `late`: a newer one came first;
-   * `flood`: its author sends more than the limit.
-   */
-  read(message: RelayedMessage, nowMs: number): 'news' | 'late' | 'flood' {
+  /** Records a verified message, so that its copies are ignored. */
+  read(message: RelayedMessage): void {
     const author = this.#authorOf(message.author);
     author.numbers.add(message.number);
     const [first] = author.numbers;
@@ -39,17 +32,16 @@ export class RelayedLog {
       author.numbers.delete(first);
       author.floor = Math.max(author.floor, first);
     }
-    const second = Math.floor(nowMs / 1_000);
-    author.count = author.second === second ? author.count + 1 : 1;
-    author.second = second;
-    if (author.count > perSecondMax) return 'flood';
-    if (message.subject === 'other') return 'news';
-    const key = `${message.author} ${message.subject}`;
-    if ((this.#last.get(key)?.number ?? -1) > message.number) return 'late';
+  }
+
+  /** Keeps `message` for latecomers, and returns `true`, unless a newer one of its author and `type` came first. */
+  keep(message: RelayedMessage, type: MessageType): boolean {
+    const key = `${message.author} ${type}`;
+    if ((this.#last.get(key)?.number ?? -1) > message.number) return false;
     // The newest stands last, so latecomers get it last.
     this.#last.delete(key);
     this.#last.set(key, message);
-    return 'news';
+    return true;
   }
 
   /** For latecomers, the newest last. */
@@ -62,13 +54,13 @@ export class RelayedLog {
     if (known) return known;
     const [oldest] = this.#authors.keys();
     if (this.#authors.size >= authorsMax && oldest !== undefined) this.#forget(oldest);
-    const author = { numbers: new Set<number>(), floor: -1, second: 0, count: 0 };
+    const author = { numbers: new Set<number>(), floor: -1 };
     this.#authors.set(id, author);
     return author;
   }
 
   #forget(id: MemberId): void {
     this.#authors.delete(id);
-    for (const subject of subjects) this.#last.delete(`${id} ${subject}`);
+    for (const [key, { author }] of this.#last) if (author === id) this.#last.delete(key);
   }
 }

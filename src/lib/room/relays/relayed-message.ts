@@ -6,12 +6,11 @@
  * |---|---|
  * | 0 | how many tabs may still forward it: the only byte that changes on the way |
  * | 1 | kind of the section in it |
- * | 2 | its subject |
- * | 3–34 | the author's public key |
- * | 35–42 | its number: grows with each message of the author, over reloads too |
- * | 43–58 | the receiver; zeros: everybody |
- * | 59–122 | the author's signature of the room, of bytes 1–58 and of the section |
- * | 123– | the section |
+ * | 2–33 | the author's public key |
+ * | 34–41 | its number: grows with each message of the author, over reloads too |
+ * | 42–57 | the receiver; zeros: everybody |
+ * | 58–121 | the author's signature of the room, of bytes 1–57 and of the section |
+ * | 122– | the section |
  */
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
@@ -24,34 +23,20 @@ const kinds = ['room', 'trace', 'request', 'reply'] as const;
 /** Kinds of sections that are relayed. Consensus messages are not: replicas of one cluster have links. */
 export type RelayedKind = (typeof kinds)[number];
 
-/** What a message is about. Of every subject but `other`, only the author's newest message counts, and latecomers get it. */
-export const subjects = [
-  'other',
-  'member',
-  'device',
-  'faults',
-  'declared',
-  'ended',
-  'store',
-  'seats',
-] as const;
-export type Subject = (typeof subjects)[number];
-
 /** Hops from one end of the tree to the other: at most 18 with 256 members. */
 const hopsMax = 20;
 /** A part of somebody's history is the largest. */
 export const relayedBytesMax = limits.messageBytesMax;
 
-const keyAt = 3;
-const numberAt = 35;
-const toAt = 43;
-const signatureAt = 59;
-const bodyAt = 123;
+const keyAt = 2;
+const numberAt = 34;
+const toAt = 42;
+const signatureAt = 58;
+const bodyAt = 122;
 const everybody = '0'.repeat(32);
 
 export interface RelayedHeader {
   readonly kind: RelayedKind;
-  readonly subject: Subject;
   readonly number: number;
   /** `null`: for everybody. */
   readonly to: MemberId | null;
@@ -67,12 +52,12 @@ export interface RelayedMessage extends RelayedHeader {
 }
 
 export async function writeRelayed(
-  { kind, subject, number, to }: RelayedHeader,
+  { kind, number, to }: RelayedHeader,
   body: Uint8Array,
   { room, signer }: { readonly room: string; readonly signer: Signer },
 ): Promise<Uint8Array> {
   const bytes = new Uint8Array(bodyAt + body.byteLength);
-  bytes.set([hopsMax, kinds.indexOf(kind), subjects.indexOf(subject)]);
+  bytes.set([hopsMax, kinds.indexOf(kind)]);
   bytes.set(signer.publicKey, keyAt);
   new DataView(bytes.buffer).setBigUint64(numberAt, BigInt(number), true);
   bytes.set(hexToBytes(to ?? everybody), toAt);
@@ -85,14 +70,12 @@ export async function writeRelayed(
 export function readRelayed(bytes: Uint8Array): RelayedMessage | null {
   if (bytes.byteLength < bodyAt || bytes.byteLength > relayedBytesMax) return null;
   const kind = kinds[bytes[1] as number];
-  const subject = subjects[bytes[2] as number];
   const number = new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(numberAt, true);
-  if (!kind || !subject || number > BigInt(limits.integerMax)) return null;
+  if (!kind || number > BigInt(limits.integerMax)) return null;
   const publicKey = bytes.slice(keyAt, numberAt);
   const to = bytesToHex(bytes.subarray(toAt, signatureAt));
   return {
     kind,
-    subject,
     number: Number(number),
     to: to === everybody ? null : (to as MemberId),
     author: memberIdOf(publicKey),
@@ -105,7 +88,7 @@ export function readRelayed(bytes: Uint8Array): RelayedMessage | null {
 
 /** The bytes that the author signs. */
 export function signedBytes(bytes: Uint8Array, room: string): Uint8Array {
-  const domain = utf8ToBytes(`synod/letter/1 ${room} `);
+  const domain = utf8ToBytes(`synod/letter/2 ${room} `);
   return concatBytes(domain, bytes.subarray(1, signatureAt), bytes.subarray(bodyAt));
 }
 

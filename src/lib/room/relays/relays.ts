@@ -5,6 +5,7 @@
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
+import { MemberMap } from '#protocols/kit/member-map.ts';
 import type { LinkStatus, MeshTransport, Section } from '../../mesh/transport.ts';
 import { verifySignature } from '../seats/identity.ts';
 import type { MachineReport } from '../messages.ts';
@@ -59,7 +60,7 @@ export interface RelayOptions extends Pick<SessionOptions, 'code' | 'clock' | 'k
   readonly now: () => RoomNow;
   readonly knows: MessengerOptions['knows'];
   readonly receive: MessengerOptions['receive'];
-  readonly refuse: MessengerOptions['refuse'];
+  readonly guard: MessengerOptions['guard'];
 }
 
 /** Before its first charter a tab decides by the number of people present. */
@@ -74,22 +75,15 @@ export function roomNow({
   return { relayed, members: run?.membership.members ?? [], present, tabs };
 }
 
-/** Whether other screens show this tab's replica. In a room with a relay tree they show only replicas with a seat. */
-export const isShown = ({ charter, run }: Pick<RoomSession, 'charter' | 'run'>): boolean =>
-  run !== null && (run.seated || !charter?.relayed);
-
-export const isRelayed = ({ kind }: Section): boolean =>
-  kind === 'relayed' || kind === 'relayedTrace';
-
 export class Relays {
   readonly messenger: Messenger;
   readonly #self: MemberId;
   readonly #options: RelayOptions;
-  readonly #dialledAt = new Map<MemberId, number>();
+  readonly #dialledAt = new MemberMap<number>();
   /** By member: until when it is not chosen as a parent. */
-  readonly #avoided = new Map<MemberId, number>();
+  readonly #avoided = new MemberMap<number>();
   /** By member: the page load that was linked last. */
-  readonly #pages = new Map<MemberId, number>();
+  readonly #pages = new MemberMap<number>();
   readonly #needlessSince = new Map<MemberId, number>();
   /** When each replica was last heard running. */
   readonly #ranAt = new Map<MemberId, number>();
@@ -98,7 +92,7 @@ export class Relays {
   #isOver = false;
 
   constructor(options: RelayOptions) {
-    const { seat, code, mesh, clock, knows, receive, refuse } = options;
+    const { seat, code, mesh, clock, knows, receive, guard } = options;
     this.#options = options;
     this.#self = seat.id;
     this.messenger = new Messenger({
@@ -112,7 +106,7 @@ export class Relays {
       // The signaling server does not know the bots: the charter names them.
       knows: (id) => knows(id) || options.now().tabs.has(id),
       receive,
-      refuse,
+      guard,
     });
   }
 
@@ -151,7 +145,7 @@ export class Relays {
   }
 
   /** Shows the store to watchers. With a relay tree, only the first {@link tellersMax} running members do so. */
-  tellStore(report: () => Uint8Array): void {
+  tellStore(report: () => Section): void {
     const { relayed, members } = this.#options.now();
     const freshest = this.#options.clock.now() - unheardMs;
     const running = members.filter((id) => {

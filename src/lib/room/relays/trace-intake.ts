@@ -1,29 +1,27 @@
 /** What arrives in sections of kind `trace`: steps of replicas, and reports of their pages. */
-import * as v from 'valibot';
-import { limits } from '#protocols/contract/limits.ts';
+import type * as v from 'valibot';
 import { protocolNamed } from '#protocols/registry.ts';
-import { traceBatchSchema, type TraceBatch } from '../../host/trace-wire.ts';
-import { decodeJson, type Decoded } from '../../host/wire.ts';
+import type { TraceBatch } from '../../host/trace-wire.ts';
+import { decodeOfCluster, type Decoded } from '../../host/wire.ts';
 import type { EpochSetting } from '../../tab/worker-messages.ts';
-import {
-  type MachineReport,
-  machineReportSchema,
-  type StoreReport,
-  storeReportSchema,
-} from '../messages.ts';
+import { schemasOf, type TraceType } from '../guard/table.ts';
+import type { MachineReport, StoreReport } from '../messages.ts';
 
 export type Told = TraceBatch<unknown> | MachineReport | StoreReport;
 
-/** Decodes the trace of one epoch. Made once per epoch: building a schema is slower than using it. */
+/** Decodes the trace of one epoch. */
 export class TraceIntake {
-  readonly #schema: v.GenericSchema<unknown, Told>;
+  readonly #cluster: string;
+  readonly #schemas: ReturnType<typeof schemasOf>;
 
-  constructor({ protocol }: EpochSetting) {
-    const batch = traceBatchSchema(protocolNamed(protocol));
-    this.#schema = v.union([batch, machineReportSchema, storeReportSchema]);
+  constructor({ protocol, cluster }: EpochSetting) {
+    this.#cluster = cluster;
+    this.#schemas = schemasOf(protocolNamed(protocol));
   }
 
-  decode(bytes: Uint8Array): Decoded<Told> {
-    return decodeJson(this.#schema, bytes, limits.messageBytesMax);
+  /** `null` for a trace of another epoch. */
+  decode(type: TraceType, body: Uint8Array): Decoded<Told | null> {
+    const schema = this.#schemas[type] as v.GenericSchema<unknown, Told>;
+    return decodeOfCluster(schema, body, this.#cluster);
   }
 }

@@ -6,6 +6,7 @@ import type { HistoryPage } from './client-history.ts';
 import { domainOf } from '../epoch-keys.ts';
 import type { ReplicaMachine } from '../replica/replica-machine.ts';
 import type { LoadOptions } from './load.ts';
+import { Windows } from '../window.ts';
 import type { EpochSetting, FromClient, LoadReport, ToClient } from '../worker-messages.ts';
 
 export type Settled = Extract<FromClient, { type: 'settled' }>;
@@ -23,6 +24,7 @@ export interface ClientMachineOptions {
 
 export class ClientMachine {
   readonly #worker: Worker;
+  readonly #windows = new Windows();
   #nextId = 1;
   readonly id: ClientId;
   readonly #pages = new Map<number, (page: HistoryPage) => void>();
@@ -32,6 +34,7 @@ export class ClientMachine {
   constructor({ self, secretKey, epoch }: ClientMachineOptions, tell: (news: ClientNews) => void) {
     this.#worker = new Worker(new URL('./client.worker.ts', import.meta.url), { type: 'module' });
     this.#worker.onmessage = ({ data }: MessageEvent<FromClient>) => {
+      if (data.type === 'read') this.#windows.confirm(data);
       if (data.type === 'loaded') this.#loaded(data.report);
       else if (data.type === 'history') this.#hand(data.id, data.page);
       else tell(data);
@@ -100,8 +103,13 @@ export class ClientMachine {
     this.#post({ type: 'retry' });
   }
 
+  /** Whether the worker has read enough replies of `from` to get more. */
+  isReadyFor(from: ReplicaId): boolean {
+    return this.#windows.isOpen(from);
+  }
+
   deliver(from: ReplicaId, bytes: Uint8Array): void {
-    this.#post({ type: 'reply', from, bytes });
+    this.#post({ type: 'reply', from, bytes: this.#windows.post(from, bytes) });
   }
 
   close(): void {

@@ -4,7 +4,8 @@ import type { ClientEffect, Command, Result, Served } from '#protocols/contract/
 import { ownerOf, type ReplicaId } from '#protocols/contract/ids.ts';
 import { RequestSigning } from '../../host/crypto/request-signing.ts';
 import { createEpochSigner, keyHolder } from '../../host/crypto/signatures.ts';
-import { decodeReplies, encodeJson } from '../../host/wire.ts';
+import { decodeReplies, encodeJson, isHostile } from '../../host/wire.ts';
+import { Receipts } from '../window.ts';
 import { ClientHistory } from './client-history.ts';
 import { Load } from './load.ts';
 import type { FromClient, LineToClient, LineToReplica, ToClient } from '../worker-messages.ts';
@@ -28,6 +29,7 @@ export class ClientProcess {
     () => performance.now(),
     () => Date.now(),
   );
+  readonly #receipts: Receipts;
   #boot: Boot | null = null;
   #client: Client | null = null;
   /** The direct connection to this tab's replica, while it runs. */
@@ -43,6 +45,7 @@ export class ClientProcess {
 
   constructor(post: (message: FromClient) => void) {
     this.#post = post;
+    this.#receipts = new Receipts(post);
   }
 
   take(message: ToClient): void {
@@ -63,7 +66,8 @@ export class ClientProcess {
         );
         return;
       case 'reply':
-        return this.#receive(message.from, message.bytes);
+        this.#receive(message.from, message.bytes);
+        return this.#receipts.read(message.from, message.bytes);
       case 'freeze':
         this.#frozen = true;
         return clearTimeout(this.#timer);
@@ -161,7 +165,10 @@ export class ClientProcess {
 
   #receive(from: ReplicaId, bytes: Uint8Array): void {
     const decoded = decodeReplies(bytes);
-    if (!decoded.ok) return this.#post({ type: 'refused', from, error: decoded.error });
+    if (!decoded.ok) {
+      const as = isHostile(decoded.error) ? 'invalid' : 'lie';
+      return this.#post({ type: 'refused', from, as });
+    }
     if (!this.#boot || !this.#client) return;
     const { self, epoch } = this.#boot;
     if (decoded.value.cluster !== epoch.cluster) return;

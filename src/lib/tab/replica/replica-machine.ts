@@ -5,6 +5,7 @@ import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { Operation } from '#protocols/contract/replica.ts';
 import type { ServiceSnapshot } from '#protocols/contract/service.ts';
 import type { Section } from '../../mesh/transport.ts';
+import { Windows } from '../window.ts';
 import type { EpochSetting, FromReplica, Testimony, ToReplica } from '../worker-messages.ts';
 
 export type MachineState =
@@ -31,6 +32,7 @@ export class ReplicaMachine {
   readonly #tell: (news: MachineNews) => void;
   #worker: Worker | null = null;
   #state: MachineState = { condition: 'crashed' };
+  #windows = new Windows();
   #frozen = false;
   /** The current or last incarnation; 0 before the first start. */
   #incarnation = 0;
@@ -63,6 +65,7 @@ export class ReplicaMachine {
     };
     worker.onerror = (event) => this.#fail(worker, event.message || 'its program failed to load');
     this.#worker = worker;
+    this.#windows = new Windows();
     this.#post({ type: 'boot', ...this.#options, incarnation, frozen: this.#frozen });
     if (this.#behaviours.length > 0) this.behave(this.#behaviours);
     this.#become({ condition: 'starting' });
@@ -125,8 +128,15 @@ export class ReplicaMachine {
     this.#post(step);
   }
 
-  deliver(from: MemberId, sections: readonly Section[]): void {
-    this.#worker?.postMessage({ type: 'sections', from, sections } satisfies ToReplica);
+  /** Whether the worker has read enough of `from` to get more. A crashed replica loses everything at once. */
+  isReadyFor(from: MemberId): boolean {
+    return this.#worker === null || this.#windows.isOpen(from);
+  }
+
+  deliver(from: MemberId, { kind, bytes }: Section): void {
+    if (!this.#worker) return;
+    const section = { kind, bytes: this.#windows.post(from, bytes) };
+    this.#post({ type: 'section', from, section });
   }
 
   /** The last batch of trace was sent; the worker may post the next. */
@@ -151,6 +161,9 @@ export class ReplicaMachine {
           why: message.why,
           forGood: message.damaged,
         });
+      case 'read':
+        this.#windows.confirm(message);
+        return this.#tell(message);
       case 'testimony':
         return this.#asking.shift()?.(message);
       default:

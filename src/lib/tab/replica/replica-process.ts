@@ -15,7 +15,13 @@ import { Intake } from '../../host/intake.ts';
 import type { Signer, Verifier } from '../../host/crypto/signer.ts';
 import type { Storage } from '../../host/storage.ts';
 import type { TraceEvent } from '../../host/trace.ts';
-import { decodeRequests, requestEnvelopeSchema, type RequestEnvelope } from '../../host/wire.ts';
+import {
+  decodeRequests,
+  isHostile,
+  requestEnvelopeSchema,
+  type RequestEnvelope,
+} from '../../host/wire.ts';
+import { Receipts } from '../window.ts';
 import type { Section } from '../../mesh/transport.ts';
 import { coresOf, type CreateCore } from './cores.ts';
 import { readDurable, SeatDisk } from '../storage/disk.ts';
@@ -66,6 +72,7 @@ interface Making {
 
 export class ReplicaProcess {
   readonly #post: (message: FromReplica) => void;
+  readonly #receipts: Receipts;
   #boot: Boot | null = null;
   #running: Running | null = null;
   /** Messages that came while the disk was being read. */
@@ -82,6 +89,7 @@ export class ReplicaProcess {
 
   constructor(post: (message: FromReplica) => void) {
     this.#post = post;
+    this.#receipts = new Receipts(post);
   }
 
   take(message: ToReplica): void {
@@ -151,7 +159,7 @@ export class ReplicaProcess {
     const intake = new Intake<unknown>({
       verifier,
       deliver: (arrival) => host.receive(arrival),
-      refused: (from, error) => this.#post({ type: 'refused', from, error }),
+      refused: (from) => this.#post({ type: 'refused', from, as: 'lie' }),
       relevanceOf: (message) => protocol.relevanceOf?.(core.state, message) ?? 'needed',
       watch: hears?.letIn ?? null,
     });
@@ -186,9 +194,9 @@ export class ReplicaProcess {
     const { host, gate, environment, pool } = running;
     const { self, epoch } = this.#boot as Boot;
     switch (message.type) {
-      case 'sections':
-        for (const section of message.sections) this.#receive(running, message.from, section);
-        return;
+      case 'section':
+        this.#receive(running, message.from, message.section);
+        return this.#receipts.read(message.from, message.section.bytes);
       case 'client':
         environment.client = message.port;
         message.port.onmessage = ({ data }: MessageEvent<LineToReplica>) =>
@@ -208,13 +216,17 @@ export class ReplicaProcess {
       case 'stopRecording':
         return running.recorder.stop();
       case 'pause':
+        this.#receipts.hold('paused');
         return host.pause();
       case 'wake':
+        this.#receipts.release('paused');
         return host.wake();
       case 'freeze':
+        this.#receipts.hold('frozen');
         gate.close();
         return host.freeze();
       case 'unfreeze':
+        this.#receipts.release('frozen');
         host.unfreeze();
         return gate.open();
       case 'deliver':
@@ -230,13 +242,13 @@ export class ReplicaProcess {
     if (section.kind === 'consensus') {
       const decoded = envelopes.decode(section.bytes);
       if (decoded.ok) gate.receive(from, { type: 'envelope', from, envelope: decoded.value });
-      else this.#post({ type: 'refused', from, error: decoded.error });
+      else this.#post({ type: 'refused', from, as: isHostile(decoded.error) ? 'invalid' : 'lie' });
       return;
     }
-    const decoded = decodeRequests(running.requests, section.bytes, from);
-    if (!decoded.ok) return this.#post({ type: 'refused', from, error: decoded.error });
-    const { cluster, requests } = decoded.value;
-    if (cluster === this.#boot?.epoch.cluster) gate.receive(from, { type: 'requests', requests });
+    const { cluster } = (this.#boot as Boot).epoch;
+    const decoded = decodeRequests(running.requests, section.bytes, { from, cluster });
+    if (!decoded.ok) return this.#post({ type: 'refused', from, as: 'invalid' });
+    if (decoded.value) gate.receive(from, { type: 'requests', requests: decoded.value.requests });
   }
 
   #behave({ core, recorder, another }: Running, behaviours: readonly Behaviour[]): Promise<void> {

@@ -2,6 +2,8 @@
  * The environment of one replica in a tab: the worker's timers, the disk, the page's links and the tab's own client.
  */
 import { ownerOf, type ReplicaId } from '#protocols/contract/ids.ts';
+import { limits } from '#protocols/contract/limits.ts';
+import { cutIntoBatches, replyBytes } from '#protocols/kit/batches.ts';
 import type { Ticks, Write } from '#protocols/contract/replica.ts';
 import type { AddressedReply, Environment, Outgoing } from '../../host/environment.ts';
 import type { Envelopes } from '../../host/envelopes.ts';
@@ -62,8 +64,13 @@ export class TabEnvironment<M, N> implements Environment<M, N> {
     const dispatches: Dispatch[] = [];
     const replies = this.#repliesByOwner(outgoing.replies);
     for (const [owner, theirs] of replies) {
-      const reply = { cluster: this.#options.cluster, replies: theirs };
-      sections.set(owner, [{ kind: 'reply', bytes: encodeJson(reply) }]);
+      const bytesOf = ({ reply }: AddressedReply): number => replyBytes(reply);
+      const batches = cutIntoBatches(theirs, bytesOf, limits.requestsPerMessageMax);
+      const { cluster } = this.#options;
+      sections.set(
+        owner,
+        batches.map((some) => ({ kind: 'reply', bytes: encodeJson({ cluster, replies: some }) })),
+      );
     }
     for (const { to, envelope } of outgoing.messages) {
       const consensus = this.#options.envelopes.encode(envelope).map((bytes): Section => ({

@@ -1,0 +1,120 @@
+/**
+ * T5: the budget of each peer. Messages within the table are free. Everything that this tab drops or refuses costs
+ * milliseconds, and a peer earns one per millisecond. A peer that overspends is muted: this tab closes its link, refuses
+ * new ones, and ignores what it sends by relay. Budgets belong to the key, so a new link does not refill them.
+ */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { Allowance } from '../../mesh/allowance.ts';
+import { meshLimits } from '../../mesh/limits.ts';
+import { MemberMap } from '#protocols/kit/member-map.ts';
+import type { Clock } from '../../tab/clock.ts';
+
+export const budgetMs = 30_000;
+
+/** What a refusal costs. A message that is dropped for its rate costs the time that it takes at that rate. */
+export const refusalMs = {
+  /** No honest tab sends this: malformed, too large, or a false signature outside the protocol. */
+  invalid: 2_000,
+  /** An honest tab may send a few: an answer that came too late. */
+  unasked: 250,
+  /** Its sender never got the role. An honest tab may send some while this one has not heard of a new seat. */
+  role: 20,
+  /** A worker refused it, but the lies of the menu do that too, as fast as the cluster runs. */
+  lie: 0.1,
+} as const;
+export type Refusal = keyof typeof refusalMs;
+
+/** The first time; each further time doubles it. */
+export const muteMs = 60_000;
+const muteMsMax = 16 * muteMs;
+
+/** Why the link is closed, for the other side's screen. */
+export const mutedWords = 'you sent too much, so this tab does not listen for a while';
+
+interface Account {
+  readonly budget: Allowance;
+  /** Earned by silence. After a stall of the link or of this page, everything that waited comes at once. */
+  backlogMs: number;
+  heardAt: number;
+  mutedUntil: number;
+  mutes: number;
+  refusals: number;
+}
+
+export interface BudgetsOptions {
+  readonly clock: Clock;
+  /** `member` has overspent, and is muted for `ms`. */
+  readonly muted: (member: MemberId, ms: number) => void;
+  /** The number of refusals has changed. Called at most once a second. */
+  readonly changed: () => void;
+}
+
+export class Budgets {
+  readonly #options: BudgetsOptions;
+  readonly #accounts = new MemberMap<Account>();
+  #isChangeDue = false;
+
+  constructor(options: BudgetsOptions) {
+    this.#options = options;
+  }
+
+  /** The number of refused frames and messages, by member. */
+  get refused(): ReadonlyMap<MemberId, number> {
+    const counts = [...this.#accounts].map(([id, { refusals }]) => [id, refusals] as const);
+    return new Map(counts.filter(([, refusals]) => refusals > 0));
+  }
+
+  isMuted(member: MemberId): boolean {
+    const until = this.#accounts.get(member)?.mutedUntil;
+    return until !== undefined && until > this.#options.clock.now();
+  }
+
+  /** Something came over the link of `member`. */
+  heard(member: MemberId): void {
+    const account = this.#accountOf(member);
+    const now = this.#options.clock.now();
+    const silentMs = now - account.heardAt;
+    account.heardAt = now;
+    if (silentMs < meshLimits.suspectAfterMs || account.mutes > 0) return;
+    account.backlogMs = Math.min(account.backlogMs + silentMs, meshLimits.asleepMsMax);
+  }
+
+  /** Messages of `member` that take `costMs` were above their rate. */
+  exceed(member: MemberId, costMs: number): void {
+    const account = this.#accountOf(member);
+    if (account.backlogMs >= costMs) account.backlogMs -= costMs;
+    else this.#charge(member, account, costMs);
+  }
+
+  refuse(member: MemberId, refusal: Refusal): void {
+    const account = this.#accountOf(member);
+    account.refusals++;
+    this.#charge(member, account, refusalMs[refusal]);
+    if (this.#isChangeDue) return;
+    this.#isChangeDue = true;
+    this.#options.clock.setTimeout(() => {
+      this.#isChangeDue = false;
+      this.#options.changed();
+    }, 1_000);
+  }
+
+  #charge(member: MemberId, account: Account, costMs: number): void {
+    const now = this.#options.clock.now();
+    if (account.mutedUntil > now || account.budget.take(costMs, now)) return;
+    const ms = Math.min(muteMs * 2 ** account.mutes, muteMsMax);
+    account.mutes++;
+    account.mutedUntil = now + ms;
+    this.#options.muted(member, ms);
+  }
+
+  #accountOf(member: MemberId): Account {
+    return this.#accounts.ensure(member, () => ({
+      budget: new Allowance(budgetMs),
+      backlogMs: 0,
+      heardAt: this.#options.clock.now(),
+      mutedUntil: -Infinity,
+      mutes: 0,
+      refusals: 0,
+    }));
+  }
+}

@@ -1,0 +1,210 @@
+/**
+ * T3: one row for every message between tabs. guard.ts checks the row before a message is unpacked or handled.
+ *
+ * To add a message, add its schema to `roomMessageSchema` (messages.ts); the compiler then asks for its row here. Give
+ * it at least twice the rate of the fastest honest sender. A message above the rate waits, so bursts are not lost.
+ */
+import type * as v from 'valibot';
+import type { Protocol } from '#protocols/contract/protocol.ts';
+import { limits } from '#protocols/contract/limits.ts';
+import { envelopeSchema } from '../../host/envelopes.ts';
+import { traceBatchSchema } from '../../host/trace-wire.ts';
+import { replyEnvelopeSchema, requestEnvelopeSchema } from '../../host/wire.ts';
+import { meshLimits } from '../../mesh/limits.ts';
+import {
+  machineReportSchema,
+  roomMessageSchema,
+  storeReportSchema,
+  type RoomMessage,
+} from '../messages.ts';
+
+/**
+ * - `facilitator`: the founder or a deputy
+ * - `seat`: a voter or learner of the running cluster
+ * - `watcher`: a member without a seat
+ *
+ * A facilitator is also a seat or a watcher. A removed member has no role.
+ */
+export type Role = 'facilitator' | 'seat' | 'watcher';
+
+/**
+ * How a message travels in a room with more people than links.
+ *
+ * - `link`: only over a link
+ * - `onward`: only over a link; it proves itself, and each receiver who finds it new sends it to its own links
+ * - `to one`: by relay if there is no link
+ * - `to all`: by relay to everybody, or to one member
+ * - `newest`: the same, but only the author's newest counts, and latecomers get it
+ */
+export type Travel = 'link' | 'onward' | 'to one' | 'to all' | 'newest';
+
+export interface Row {
+  readonly from: readonly Role[];
+  /** The largest message in kB (1,000 bytes), as it arrives and after unpacking. Packed, it has at most 16 KiB. */
+  readonly kB: number;
+  /** Messages and unpacked kB in a second, from one sender. */
+  readonly rate: readonly [messages: number, kB: number];
+  readonly travels: Travel;
+  /** It is allowed only after we sent this question to its sender. */
+  readonly answers?: RoomMessage['type'];
+  /** Answers to one question; 1 if absent. */
+  readonly answersMax?: number;
+}
+
+const all = ['facilitator', 'seat', 'watcher'] as const;
+const seats = ['seat'] as const;
+const facilitators = ['facilitator'] as const;
+
+const messageKB = limits.messageBytesMax / 1_000;
+const sectionKB = meshLimits.sectionBytesMax / 1_000;
+const frameKB = meshLimits.frameBytesMax / 1_000;
+
+/** Sections of kind `room`. */
+export const roomRows: Readonly<Record<RoomMessage['type'], Row>> = {
+  // The room and its people. A tab describes itself at most twice a second, and its device every two seconds.
+  charter: { from: all, kB: 256, rate: [20, 1_000], travels: 'onward' },
+  member: { from: all, kB: 12, rate: [8, 50], travels: 'newest' },
+  device: { from: all, kB: 12, rate: [4, 25], travels: 'newest' },
+  seats: { from: all, kB: 8, rate: [8, 25], travels: 'newest' },
+  overspent: { from: all, kB: 4, rate: [4, 10], travels: 'newest' },
+
+  // What people do. A finger on a slider changes faults with every frame.
+  faults: { from: all, kB: 16, rate: [30, 150], travels: 'newest' },
+  declared: { from: seats, kB: 32, rate: [8, 50], travels: 'newest' },
+  stepped: { from: all, kB: 0.1, rate: [30, 3], travels: 'to all' },
+  lookBack: { from: facilitators, kB: 0.2, rate: [10, 2], travels: 'to all' },
+
+  // Lessons: a tab looks at its part five times a second.
+  lesson: { from: facilitators, kB: 512, rate: [25, 2_000], travels: 'to all' },
+  lessonReport: { from: all, kB: 64, rate: [15, 200], travels: 'to one' },
+
+  // From one epoch to the next. A tab asks for the state once a second.
+  ended: { from: all, kB: 0.3, rate: [16, 5], travels: 'newest' },
+  stateWanted: { from: all, kB: 0.2, rate: [2, 1], travels: 'link' },
+  state: { from: all, kB: sectionKB, rate: [2, 500], travels: 'link', answers: 'stateWanted' },
+  shareKeyWanted: { from: facilitators, kB: 0.1, rate: [2, 1], travels: 'to one' },
+  shareKey: { from: all, kB: 1, rate: [2, 2], travels: 'to one', answers: 'shareKeyWanted' },
+
+  // Forensics. A latecomer gets all evidence at once: a few pieces for each liar.
+  diskLost: { from: all, kB: 0.5, rate: [8, 4], travels: 'onward' },
+  evidence: { from: all, kB: 2 * messageKB, rate: [25, 1_000], travels: 'onward' },
+  fork: { from: all, kB: 2 * messageKB, rate: [4, 1_000], travels: 'onward' },
+  slotsWanted: { from: all, kB: 0.2, rate: [50, 10], travels: 'to one' },
+  slots: { from: seats, kB: 16, rate: [50, 600], travels: 'to one', answers: 'slotsWanted' },
+  certificateWanted: { from: all, kB: 0.2, rate: [8, 2], travels: 'to one' },
+  certificate: {
+    from: seats,
+    kB: 64,
+    rate: [32, 500],
+    travels: 'to one',
+    answers: 'certificateWanted',
+    answersMax: 16,
+  },
+
+  // Collected on request, part by part: the next question follows the last answer.
+  historyWanted: { from: all, kB: 0.2, rate: [20, 4], travels: 'to one' },
+  history: {
+    from: all,
+    kB: messageKB,
+    rate: [20, 1_000],
+    travels: 'to one',
+    answers: 'historyWanted',
+  },
+  recordingWanted: { from: all, kB: 0.2, rate: [20, 4], travels: 'to one' },
+  recording: {
+    from: all,
+    kB: 300,
+    rate: [20, 5_000],
+    travels: 'to one',
+    answers: 'recordingWanted',
+  },
+};
+
+/**
+ * Sections of kind `trace`. A replica publishes at most 70 batches of 14,000 characters a second, and 4 stores. Its page
+ * reports once a second, and at each change of its faults or of the messages that wait.
+ */
+export const traceRows = {
+  steps: { from: seats, kB: 64, rate: [150, 500], travels: 'to all' },
+  machine: { from: seats, kB: 16, rate: [60, 200], travels: 'to all' },
+  store: { from: seats, kB: 160, rate: [10, 400], travels: 'newest' },
+} as const satisfies Record<string, Row>;
+
+/**
+ * Sections that a worker opens. Their senders are as fast as their disks: a full load makes about a thousand turns and
+ * some MB a second, and the lie "Flood" sends eight times the bytes. tab/window.ts protects a slower worker.
+ */
+export const workerRows = {
+  consensus: { from: seats, kB: messageKB, rate: [8_000, 100_000], travels: 'link' },
+  request: { from: all, kB: messageKB, rate: [2_000, 8_000], travels: 'to one' },
+  reply: { from: seats, kB: messageKB, rate: [4_000, 16_000], travels: 'to one' },
+} as const satisfies Record<string, Row>;
+
+/**
+ * The relay, counted by forwarder, who sends at most half these rates. The message inside has its own row, counted by
+ * author. `relayAsk` starts or stops forwarding; a start brings the newest messages of everybody.
+ */
+const relayRows = {
+  relayed: { from: all, kB: messageKB, rate: [1_500, 16_000], travels: 'link' },
+  relayedTrace: { from: all, kB: 161, rate: [600, 4_000], travels: 'link' },
+  relayAsk: { from: all, kB: 0.001, rate: [2, 1], travels: 'link' },
+} as const satisfies Record<string, Row>;
+
+/**
+ * The link itself (mesh/framing.ts). A link that lost a frame is broken, so these never wait: what exceeds the rate
+ * counts against the budget at once. `control`: ping, pong, moved and bye. `carried`: the links of up to 15 bots, in
+ * which each message has its own row.
+ *
+ * Offers, candidates and dial requests come before a link, so there is no member to charge yet: see mesh/signals.ts.
+ */
+const linkRows = {
+  frame: { from: all, kB: frameKB, rate: [12_000, 100_000], travels: 'link' },
+  control: { from: all, kB: frameKB, rate: [20, 20], travels: 'link' },
+  carried: { from: all, kB: frameKB + 0.2, rate: [12_000, 100_000], travels: 'link' },
+} as const satisfies Record<string, Row>;
+
+export type TraceType = keyof typeof traceRows;
+export type WorkerType = keyof typeof workerRows;
+export type RelayType = keyof typeof relayRows;
+export type LinkType = keyof typeof linkRows;
+/** Messages with a schema. The others are bytes with a fixed layout. */
+export type ContentType = RoomMessage['type'] | TraceType | WorkerType;
+export type MessageType = ContentType | RelayType | LinkType;
+
+export const table: Readonly<Record<MessageType, Row>> = {
+  ...roomRows,
+  ...traceRows,
+  ...workerRows,
+  ...relayRows,
+  ...linkRows,
+};
+
+/** Whether `type` has its row in this part of the table. */
+export function isOf<T extends string>(rows: Readonly<Record<T, Row>>, type: string): type is T {
+  return Object.hasOwn(rows, type);
+}
+
+/** The ms that a message of `bytes` takes at the rate of its row. */
+export function costMsOf(type: MessageType, bytes: number): number {
+  const [messages, kB] = table[type].rate;
+  return Math.max(1_000 / messages, bytes / kB);
+}
+
+export const roomSchemas = Object.fromEntries(
+  roomMessageSchema.options.map((schema) => [schema.entries.type.literal, schema]),
+) as unknown as Readonly<Record<RoomMessage['type'], v.GenericSchema<unknown, RoomMessage>>>;
+
+/** The schema of each row in an epoch of `protocol`. Building them is slower than using them. */
+export function schemasOf(
+  protocol: Protocol<unknown, unknown, unknown>,
+): Readonly<Record<ContentType, v.GenericSchema>> {
+  return {
+    ...roomSchemas,
+    steps: traceBatchSchema(protocol),
+    machine: machineReportSchema,
+    store: storeReportSchema,
+    consensus: envelopeSchema(protocol.message),
+    request: requestEnvelopeSchema(protocol.clientMessage),
+    reply: replyEnvelopeSchema,
+  };
+}

@@ -5,12 +5,14 @@ import type { BusStatus } from './cluster/bus.ts';
 export type Tally = Map<string, number>;
 
 export interface Counts {
-  /** Messages received, by type; also `malformed`, and `dropped` for those that came too fast. */
+  /** Messages received, by type; also `malformed`, `dropped` (too fast) and `unread` (too many wait for the receiver). */
   readonly messages: Tally;
   /** Errors sent to tabs, by name. */
   readonly refusals: Tally;
   /** Connections that the server ended, by reason. */
   readonly hangUps: Tally;
+  /** Charges after which a socket had to wait, by the budget that was empty. */
+  readonly waits: Tally;
   /** WebSockets accepted. */
   connections: number;
   relayedBytes: number;
@@ -22,6 +24,7 @@ export function createCounts(): Counts {
     messages: new Map(),
     refusals: new Map(),
     hangUps: new Map(),
+    waits: new Map(),
     connections: 0,
     relayedBytes: 0,
     busMessagesBad: 0,
@@ -82,6 +85,7 @@ function metricsOf(
     counter('synod_messages_total', 'Messages heard', { type: counts.messages }),
     counter('synod_refusals_total', 'Errors told to tabs', { reason: counts.refusals }),
     counter('synod_hang_ups_total', 'Connections ended by the server', { reason: counts.hangUps }),
+    counter('synod_waits_total', 'Times that a budget slowed a socket', { budget: counts.waits }),
     counter(
       'synod_relayed_bytes_total',
       'Bytes relayed for pairs without a direct link',

@@ -1,8 +1,10 @@
 /** The open sockets of a server: what is counted for each, and how messages are sent to it. */
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
+import type { Meter } from './budgets.ts';
 import { count, type Counts } from './counts.ts';
-import { closeReasons, type SignalingError, type ToTab } from './messages.ts';
+import { closeReasons, relayHeaderBytes, type SignalingError, type ToTab } from './messages.ts';
+import { Outbox } from './network/outbox.ts';
 import { createBucket, rates, type Bucket } from './rate.ts';
 import type { ConnectionId, Outgoing } from './room.ts';
 
@@ -11,17 +13,13 @@ export const guestLimits = {
   badMessagesMax: 16,
   /** Messages dropped for coming too fast before a socket is closed. */
   droppedMax: 2_000,
-  /**
-   * A tab that stops reading must not fill the server's memory. All introductions of a full room fit in three times.
-   */
-  sendBufferBytesMax: 4 * 1_048_576,
-  /** The same for all tabs together: thousands may stop reading, each just below its own limit. */
-  sendBuffersBytesMax: 256 * 1_048_576,
   /** A tab enters a room at once. A socket that has not after this long is closed. */
   enterWithinMs: 60_000,
   /** `too-fast` is sent at most this often: a flood is not answered message by message. */
   tooFastEveryMs: 1_000,
 } as const;
+
+export type Joined = Extract<ToTab, { type: 'joined' }>;
 
 export interface Guest {
   readonly id: ConnectionId;
@@ -30,15 +28,19 @@ export interface Guest {
   readonly counts: Counts;
   /** 32 hex digits, fresh for each connection: a proof cannot be used twice. */
   readonly nonce: string;
-  readonly messages: Bucket;
+  readonly meter: Meter;
+  readonly outbox: Outbox;
   readonly entries: Bucket;
-  readonly relayed: Bucket;
+  /** Called before it is told that it is in a room. */
+  readonly onJoined: (joined: Joined) => void;
   /** When it connected, ms. */
   readonly since: number;
   /** The room that let it in last; `null` before the first one. */
   code: string | null;
   /** Whether it is entering a room, which another process may have. */
   entering: boolean;
+  /** When it last got TURN credentials, ms. */
+  turnAt: number;
   /** Time of the last sign of life, ms. */
   heardAt: number;
   badMessages: number;
@@ -46,22 +48,26 @@ export interface Guest {
   toldTooFastAt: number;
 }
 
+type GuestOptions = Pick<Guest, 'id' | 'meter' | 'counts' | 'onJoined'> & { now: number };
+
 export function createGuest(
   socket: WebSocket,
-  { id, address, counts, now }: Pick<Guest, 'id' | 'address' | 'counts'> & { now: number },
+  { id, meter, counts, onJoined, now }: GuestOptions,
 ): Guest {
   return {
     id,
     socket,
-    address,
+    address: meter.address,
     counts,
     nonce: randomBytes(16).toString('hex'),
-    messages: createBucket(rates.messagesPerSocket, now),
+    meter,
+    outbox: new Outbox(socket),
     entries: createBucket(rates.entriesPerSocket, now),
-    relayed: createBucket(rates.relayBytesPerSocket, now),
+    onJoined,
     since: now,
     code: null,
     entering: false,
+    turnAt: now,
     heardAt: now,
     badMessages: 0,
     dropped: 0,
@@ -70,7 +76,7 @@ export function createGuest(
 }
 
 /** Why a connection is cut without a close code: its tab could not read one anyway. */
-export type Cutting = 'not-reading' | 'silent' | 'never-entered' | 'our-mistake';
+export type Cutting = 'not-reading' | 'silent' | 'never-entered' | 'evicted' | 'our-mistake';
 
 export function cut(guest: Guest, why: Cutting): void {
   count(guest.counts.hangUps, why);
@@ -83,24 +89,20 @@ export function hangUp(guest: Guest, why: keyof typeof closeReasons): void {
   guest.socket.close(closeReasons[why]);
 }
 
-/** Sends `data` if the socket is open; cuts a socket that has stopped reading. Never throws. */
-function send(guest: Guest, data: string | Buffer): void {
-  const { socket } = guest;
-  if (socket.readyState !== socket.OPEN) return;
-  if (socket.bufferedAmount > guestLimits.sendBufferBytesMax) return cut(guest, 'not-reading');
-  // If the socket fails during the write, its close event follows.
-  socket.send(data, () => undefined);
-}
-
-/** Sends a frame of another member. Tabs have few frames in flight to each other, so none waits for long. */
+/** Sends a frame of another member, which begins with that member's id. */
 export function sendRelayed(guest: Guest, frame: Buffer): void {
-  guest.counts.relayedBytes += frame.length;
-  send(guest, frame);
+  const sender = frame.toString('hex', 0, relayHeaderBytes);
+  if (guest.outbox.pass(sender, frame)) guest.counts.relayedBytes += frame.length;
+  else count(guest.counts.messages, 'unread');
 }
 
+/** Sends `message` if the socket is open; cuts a socket that has stopped reading. Never throws. */
 export function sendMessage(guest: Guest, message: ToTab, text = JSON.stringify(message)): void {
   if (message.type === 'error') count(guest.counts.refusals, message.error);
-  send(guest, text);
+  if (message.type === 'joined') guest.onJoined(message);
+  if (message.type === 'signal') {
+    if (!guest.outbox.pass(message.from, text)) count(guest.counts.messages, 'unread');
+  } else if (!guest.outbox.send(text)) cut(guest, 'not-reading');
 }
 
 export const sendError = (guest: Guest, error: SignalingError): void =>
@@ -141,24 +143,5 @@ export function deliver(
     const text = texts.get(item.message) ?? JSON.stringify(item.message);
     texts.set(item.message, text);
     sendMessage(guest, item.message, text);
-  }
-}
-
-export function waitingBytes(guests: Iterable<Guest>): number {
-  let bytes = 0;
-  for (const { socket } of guests) bytes += socket.bufferedAmount;
-  return bytes;
-}
-
-/** Cuts the sockets with the fullest send buffers until all buffers together hold at most `bytesMax`. */
-export function shed(guests: Iterable<Guest>, bytesMax: number): void {
-  const all = [...guests];
-  let waiting = waitingBytes(all);
-  if (waiting <= bytesMax) return;
-  all.sort((a, b) => b.socket.bufferedAmount - a.socket.bufferedAmount);
-  for (const guest of all) {
-    if (waiting <= bytesMax) return;
-    waiting -= guest.socket.bufferedAmount;
-    cut(guest, 'not-reading');
   }
 }

@@ -1,5 +1,6 @@
 /** Takes a message from the raw socket to the room: checks rate, form and proof. */
 import type { RawData } from 'ws';
+import { costs } from './budgets.ts';
 import { count, type Counts } from './counts.ts';
 import type { RoomDirectory } from './directory.ts';
 import { rebuke, sendError, slowDown, type Guest } from './guests.ts';
@@ -7,7 +8,7 @@ import { parseToServer } from './inbound.ts';
 import type { ToServer } from './messages.ts';
 import { isProved, isSigned } from './proof.ts';
 import { hasFor, messageCost, rates, take, takeFor } from './rate.ts';
-import type { AddressBuckets, Bucket } from './rate.ts';
+import type { AddressBuckets } from './rate.ts';
 import { relay } from './relay.ts';
 import type { ConnectionId } from './room.ts';
 import type { Rooms } from './rooms.ts';
@@ -18,12 +19,7 @@ export interface Context {
   readonly rooms: Rooms;
   readonly guests: Map<ConnectionId, Guest>;
   readonly counts: Counts;
-  readonly socketsOf: Map<string, number>;
-  readonly connectionRate: AddressBuckets;
-  readonly entryRate: AddressBuckets;
   readonly guessRate: AddressBuckets;
-  readonly messageRate: AddressBuckets;
-  readonly relayRate: Bucket;
   readonly now: () => number;
 }
 
@@ -34,13 +30,7 @@ export function hear(context: Context, guest: Guest, data: RawData, isBinary: bo
   // The socket is closing: ignore what was still in flight.
   if (guest.socket.readyState !== guest.socket.OPEN || !Buffer.isBuffer(data)) return;
   if (isBinary) return relay(context, guest, data);
-  const cost = messageCost(data.length);
-  if (
-    !take(guest.messages, rates.messagesPerSocket, now, cost) ||
-    !takeFor(context.messageRate, guest.address, now, cost)
-  ) {
-    return slowDown(guest, now);
-  }
+  if (!guest.meter.takeMessages(messageCost(data.length))) return slowDown(guest, now);
   const message = parseToServer(data.toString('utf8'));
   if (!message) return rebuke(guest);
   count(guest.counts.messages, message.type);
@@ -68,9 +58,8 @@ function takeOver(
   guest: Guest,
   message: Extract<ToServer, { type: 'takeOver' }>,
 ): void {
-  const now = context.now();
   const cost = message.succession.reduce((sum, { supporters }) => sum + 1 + supporters.length, 0);
-  if (!takeFor(context.entryRate, guest.address, now, cost)) return slowDown(guest, now);
+  guest.meter.charge(cost * costs.signature);
   if (isSigned(message.succession, guest.code ?? '')) context.rooms.order(guest, message);
   else sendError(guest, 'bad-proof');
 }
@@ -82,11 +71,11 @@ function admit(context: Context, guest: Guest, message: Entry): void {
   if (
     guest.entering ||
     !take(guest.entries, rates.entriesPerSocket, now) ||
-    !takeFor(context.entryRate, guest.address, now) ||
     !mayTry(context, guest, message)
   ) {
     return slowDown(guest, now);
   }
+  guest.meter.charge(costs.signature);
   const { proof, ...entry } = { code: '', ...message };
   if (!isProved(guest.nonce, { ...entry, proof })) return sendError(guest, 'bad-proof');
   context.rooms.enter(guest, entry);

@@ -189,9 +189,13 @@ export const toTabSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('welcome'),
     nonce: nonceSchema,
-    /** Empty where host candidates have to suffice. */
+    /** No TURN server of ours is among them. Empty where host candidates have to suffice. */
     iceServers: iceServersSchema,
+    /** Whether the members of a room get a TURN server. */
+    hasTurn: v.exactOptional(v.boolean()),
   }),
+  /** For members only, before `joined`, and again before the credentials expire. Replaces the previous one. */
+  v.strictObject({ type: v.literal('turn'), iceServers: iceServersSchema }),
   v.strictObject({
     type: v.literal('joined'),
     code: codeSchema,

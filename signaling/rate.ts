@@ -17,10 +17,6 @@ export interface Bucket {
 }
 
 export const rates = {
-  /** 64 tabs that enter, reload and reconnect at once, three times over. Stops sockets opened in a loop. */
-  connectionsPerAddress: { burst: 256, perSecond: 16 },
-  /** Checking a signature costs a millisecond: 64 entries with retries. Stops proofs sent to burn the CPU. */
-  entriesPerAddress: { burst: 256, perSecond: 16 },
   /**
    * Codes without a room: 64 people mistype, or rooms come back to a restarted server. Stops guessing: with 1,000 rooms
    * open, it takes 84 days to find one of 30^6 codes.
@@ -29,15 +25,23 @@ export const rates = {
   /** A person who mistypes the code a few times. */
   entriesPerSocket: { burst: 12, perSecond: 0.5 },
   /** 63 links with about ten messages each, twice. Stops a tab that floods its room. */
-  messagesPerSocket: { burst: 2_000, perSecond: 100 },
-  /** A full mesh of 64 is about 11,000 messages; all of it may come from one address, and again after a restart. */
-  messagesPerAddress: { burst: 40_000, perSecond: 2_000 },
+  messagesPerMember: { burst: 2_000, perSecond: 100 },
+  /** What one member sends (budgets.ts). A relayed snapshot of 4 MiB at once; a replica needs a few KiB/s. */
+  bytesPerMember: { burst: 10 * 1_048_576, perSecond: 1_048_576 },
+  /** Eight members at their limit, or 64 that relay 12,000 small frames a second. Stops a room of flooders. */
+  bytesPerRoom: { burst: 64 * 1_048_576, perSecond: 8 * 1_048_576 },
+  /** The same, since a room may be behind one address: a quarter of the server. Stops a flooder with many rooms. */
+  bytesPerAddress: { burst: 64 * 1_048_576, perSecond: 8 * 1_048_576 },
+  /** About what one processor handles in small frames. */
+  bytesOfServer: { burst: 256 * 1_048_576, perSecond: 32 * 1_048_576 },
+  /** Sockets that give up their place to a newcomer (places.ts): a whole hall at once. More are a flood. */
+  evictionsPerAddress: { burst: 64, perSecond: 16 },
+  /** 64 browsers load a hundred files each, twice. Stops requests in a loop. */
+  requestsPerAddress: { burst: 12_800, perSecond: 200 },
   /** STUN: a full mesh of 64 in one conference asks some 8,000 times within seconds. Stops reflected floods. */
   bindingsPerAddress: { burst: 20_000, perSecond: 200 },
-  /** Relayed bytes of one tab. A snapshot of 4 MiB at once; a replica needs a few KiB/s. */
-  relayBytesPerSocket: { burst: 8 * 1_048_576, perSecond: 1_048_576 },
-  /** Relayed bytes of all tabs. Signaling must not starve when many rooms relay through the server. */
-  relayBytesOfServer: { burst: 256 * 1_048_576, perSecond: 32 * 1_048_576 },
+  /** Ten such halls. Senders can be forged: without this, a flood could be reflected at a whole network. */
+  bindingsOfServer: { burst: 200_000, perSecond: 2_000 },
 } as const satisfies Record<string, BucketShape>;
 
 /** A message costs one token, and one more for each of these: large messages use up the budget sooner. */
@@ -62,6 +66,18 @@ export function spend(bucket: Bucket, shape: BucketShape, now: number, cost: num
   refill(bucket, shape, now);
   bucket.tokens -= cost;
   return bucket.tokens >= 0 ? 0 : (-bucket.tokens / shape.perSecond) * 1_000;
+}
+
+/** Takes `cost` tokens, or all that are left. Returns whether there were enough. */
+export function drain(bucket: Bucket, shape: BucketShape, now: number, cost: number): boolean {
+  if (take(bucket, shape, now, cost)) return true;
+  bucket.tokens = 0;
+  return false;
+}
+
+export function isFull(bucket: Bucket, shape: BucketShape, now: number): boolean {
+  refill(bucket, shape, now);
+  return bucket.tokens >= shape.burst;
 }
 
 function refill(bucket: Bucket, shape: BucketShape, now: number): void {
@@ -107,8 +123,7 @@ function bucketFor(all: AddressBuckets, address: string, now: number): Bucket {
 /** Forgets addresses whose buckets are full again. */
 export function forgetQuiet(all: AddressBuckets, now: number): void {
   for (const [address, bucket] of all.buckets) {
-    refill(bucket, all.shape, now);
-    if (bucket.tokens >= all.shape.burst) all.buckets.delete(address);
+    if (isFull(bucket, all.shape, now)) all.buckets.delete(address);
   }
 }
 

@@ -5,13 +5,12 @@
  */
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { WebSocketServer, type WebSocket } from 'ws';
+import type { WebSocket } from 'ws';
+import { Budgets } from './budgets.ts';
 import { MemoryHub, type BusStatus, type RoomBus } from './cluster/bus.ts';
-import { addressOf } from './connections.ts';
-import { createCounts, metricsText, type Levels } from './counts.ts';
+import { count, createCounts, metricsText, type Levels } from './counts.ts';
 import { createDirectory } from './directory.ts';
-import { createGuest, cut, guestLimits, hangUp, sendError } from './guests.ts';
-import { sendMessage, shed, waitingBytes, type Guest } from './guests.ts';
+import { createGuest, cut, guestLimits, sendMessage, type Guest, type Joined } from './guests.ts';
 import { hear, type Context } from './hear.ts';
 import { wordsLog, type Log } from './log.ts';
 import {
@@ -20,9 +19,15 @@ import {
   signalingLimits,
   signalPath,
   type IceServers,
+  type ToTab,
 } from './messages.ts';
+import { addressOf, noProxy, type IsProxy } from './network/address.ts';
+import { turnLimits } from './network/ice.ts';
 import type { OriginRule } from './network/origin.ts';
-import { createAddressBuckets, createBucket, forgetQuiet, rates, takeFor } from './rate.ts';
+import { fullest, waitingBytes, waitingBytesMax } from './network/outbox.ts';
+import { Places } from './network/places.ts';
+import { farewellMs, Sockets, type Upgrade } from './network/sockets.ts';
+import { createAddressBuckets, forgetQuiet, rates } from './rate.ts';
 import type { ConnectionId } from './room.ts';
 import { Rooms } from './rooms.ts';
 
@@ -31,15 +36,17 @@ export interface SignalingOptions {
   readonly server: Server;
   /** What to do with other upgrades: end them, or leave them to others on the same server (Vite's hot reload). */
   readonly otherUpgrades?: 'end' | 'leave';
-  /** The STUN and TURN servers for a tab that reached us under the header `host`; none, if absent. */
+  /** The STUN servers for a tab that reached us under the header `host`; none, if absent. */
   readonly iceServersFor?: (host: string | undefined) => IceServers;
+  /** The TURN servers for a member of a room, with fresh credentials; none, if absent. */
+  readonly turnFor?: (member: string) => IceServers;
   /** Which pages may connect; all, if absent. */
   readonly origins?: OriginRule;
   /** Joins this process with others; one of its own, if absent. Closed with the signaling server. */
   readonly bus?: RoomBus;
   readonly log?: Log;
-  /** Whether all clients come through a proxy, which names them. */
-  readonly behindProxy?: boolean;
+  /** The proxies that may name their clients; none, if absent. */
+  readonly isProxy?: IsProxy;
   /** What the codes of rooms opened here begin with; any letter, if absent. */
   readonly firstLetters?: string;
   readonly roomsMax?: number;
@@ -62,39 +69,26 @@ export interface Signaling {
 }
 
 const defaults = { pingEveryMs: 20_000, silenceMs: 150_000 } as const;
-/** No honest room has more sockets from one address. More than this in all are refused, before memory runs out. */
-const socketsPerAddressMax = 512;
-const socketsMax = 20_000;
-const farewellMs = 1_000;
 const shedEveryMs = 1_000;
-/** Characters of a foreign origin in the log: the header may be of any length. */
-const originCharactersMax = 120;
 
 export function createSignaling(options: SignalingOptions): Signaling {
   const context = createContext(options);
   const { directory, guests, counts } = context;
-  const sockets = new WebSocketServer({
-    noServer: true,
-    clientTracking: false,
-    maxPayload: signalingLimits.messageBytesMax,
-    perMessageDeflate: false,
-  });
-  const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer) => {
-    if (!request.url?.split('?')[0]?.endsWith(signalPath)) {
-      if (options.otherUpgrades !== 'leave') socket.destroy();
-      return;
-    }
-    sockets.handleUpgrade(request, socket, head, (webSocket) =>
-      receive(context, webSocket, arrivalOf(request, options)),
-    );
+  const onUpgrade = (request: IncomingMessage, stream: Duplex, head: Buffer) => {
+    if (request.url?.split('?')[0]?.endsWith(signalPath)) {
+      receive(context, { request, stream, head });
+    } else if (options.otherUpgrades !== 'leave') stream.destroy();
   };
   options.server.on('upgrade', onUpgrade);
   const silenceMs = options.silenceMs ?? defaults.silenceMs;
   const round = () => makeRound(context, silenceMs);
-  const waitingBytesMax = options.waitingBytesMax ?? guestLimits.sendBuffersBytesMax;
+  const shed = () => {
+    const bytesMax = options.waitingBytesMax ?? waitingBytesMax;
+    for (const guest of fullest(guests.values(), bytesMax)) cut(guest, 'not-reading');
+  };
   const timers = [
     setInterval(round, options.pingEveryMs ?? defaults.pingEveryMs).unref(),
-    setInterval(() => shed(guests.values(), waitingBytesMax), shedEveryMs).unref(),
+    setInterval(shed, shedEveryMs).unref(),
   ];
   return {
     stats: () => ({
@@ -128,12 +122,15 @@ function createContext(options: SignalingOptions): ServerContext {
     bus,
     rooms: new Rooms({ directory, guests, bus, counts, firstLetters, now }),
     log: options.log ?? wordsLog,
-    socketsOf: new Map(),
-    connectionRate: createAddressBuckets(rates.connectionsPerAddress),
-    entryRate: createAddressBuckets(rates.entriesPerAddress),
+    options,
+    sockets: new Sockets(signalingLimits.messageBytesMax),
+    places: new Places<Guest>({
+      isInRoom: ({ code }) => code !== null,
+      evict: (guest) => cut(guest, 'evicted'),
+      now,
+    }),
+    budgets: new Budgets(now, counts.waits),
     guessRate: createAddressBuckets(rates.guessesPerAddress),
-    messageRate: createAddressBuckets(rates.messagesPerAddress),
-    relayRate: createBucket(rates.relayBytesOfServer, now()),
     now,
   };
 }
@@ -141,6 +138,10 @@ function createContext(options: SignalingOptions): ServerContext {
 interface ServerContext extends Context {
   readonly bus: RoomBus;
   readonly log: Log;
+  readonly options: SignalingOptions;
+  readonly sockets: Sockets;
+  readonly places: Places<Guest>;
+  readonly budgets: Budgets;
 }
 
 function levelsOf({ directory, guests, bus }: ServerContext): Levels {
@@ -155,45 +156,59 @@ function levelsOf({ directory, guests, bus }: ServerContext): Levels {
   };
 }
 
-interface Arrival {
-  readonly address: string;
-  readonly iceServers: IceServers;
-  /** The origin of its page if that is not allowed; `null` if it is. */
-  readonly strangeOrigin: string | null;
+function receive(context: ServerContext, upgrade: Upgrade): void {
+  const { options, sockets, places, log } = context;
+  const { host, origin } = upgrade.request.headers;
+  const address = addressOf(upgrade.request, options.isProxy ?? noProxy);
+  if (options.origins?.admits(origin, host) === false) {
+    log.warn('Refused a page that ORIGINS does not name.', { origin: String(origin) });
+    return turnAway(context, upgrade, { error: 'wrong-origin', close: 'strangeOrigin' });
+  }
+  if (!places.makeSpace(address)) {
+    return turnAway(context, upgrade, { error: 'too-fast', close: 'crowded' });
+  }
+  sockets.accept(upgrade, (socket) => {
+    const guest = addGuest(context, socket, address);
+    const iceServers = options.iceServersFor?.(host) ?? [];
+    const hasTurn = options.turnFor !== undefined;
+    sendMessage(guest, { type: 'welcome', nonce: guest.nonce, iceServers, hasTurn });
+    return guest.meter;
+  });
 }
 
-function arrivalOf(request: IncomingMessage, options: SignalingOptions): Arrival {
-  const { host, origin } = request.headers;
-  return {
-    address: addressOf(request, options.behindProxy ?? false),
-    iceServers: options.iceServersFor?.(host) ?? [],
-    strangeOrigin: options.origins?.admits(origin, host) === false ? String(origin) : null,
-  };
-}
-
-function receive(context: ServerContext, socket: WebSocket, arrival: Arrival): void {
-  const { guests, socketsOf, counts, bus } = context;
-  const { address, iceServers } = arrival;
-  const id = `${bus.process}.${++counts.connections}`;
-  const guest = createGuest(socket, { id, address, counts, now: context.now() });
-  // Without a listener, an unreadable frame would end the process. The close event follows.
-  socket.on('error', () => undefined);
-  const why = whyNot(context, arrival);
-  if (why) return turnAway(context, guest, why);
+function addGuest(context: ServerContext, socket: WebSocket, address: string): Guest {
+  const { guests, places, budgets, counts, bus } = context;
+  const guest: Guest = createGuest(socket, {
+    id: `${bus.process}.${++counts.connections}`,
+    meter: budgets.open(address),
+    counts,
+    onJoined: (joined) => onJoined(context, guest, joined),
+    now: context.now(),
+  });
   guests.set(guest.id, guest);
-  socketsOf.set(address, (socketsOf.get(address) ?? 0) + 1);
+  places.add(guest);
   socket.on('pong', () => (guest.heardAt = context.now()));
   socket.on('message', (data, isBinary) =>
     guarded(context, guest, () => hear(context, guest, data, isBinary)),
   );
   socket.on('close', () => {
     guests.delete(guest.id);
-    const left = (socketsOf.get(address) ?? 1) - 1;
-    if (left > 0) socketsOf.set(address, left);
-    else socketsOf.delete(address);
+    places.remove(guest);
     guarded(context, guest, () => context.rooms.order(guest, { type: 'disconnect' }));
   });
-  sendMessage(guest, { type: 'welcome', nonce: guest.nonce, iceServers });
+  return guest;
+}
+
+function onJoined(context: ServerContext, guest: Guest, { code }: Joined): void {
+  const member = context.directory.rooms.get(code)?.seats.get(guest.id);
+  if (member === undefined) return;
+  guest.meter.enter(code, member);
+  giveTurn(context, guest, member);
+}
+
+function giveTurn({ options, now }: ServerContext, guest: Guest, member: string): void {
+  guest.turnAt = now();
+  if (options.turnFor) sendMessage(guest, { type: 'turn', iceServers: options.turnFor(member) });
 }
 
 interface Refusal {
@@ -201,24 +216,14 @@ interface Refusal {
   readonly close: 'crowded' | 'strangeOrigin';
 }
 
-function whyNot(context: ServerContext, { address, strangeOrigin }: Arrival): Refusal | null {
-  const { guests, socketsOf, connectionRate, log } = context;
-  const isCrowded =
-    (socketsOf.get(address) ?? 0) >= socketsPerAddressMax || guests.size >= socketsMax;
-  if (isCrowded || !takeFor(connectionRate, address, context.now())) {
-    return { error: 'too-fast', close: 'crowded' };
-  }
-  if (strangeOrigin === null) return null;
-  const origin = strangeOrigin.slice(0, originCharactersMax);
-  log.warn(`Refused a page of ${origin}: ORIGINS does not name it.`, { origin });
-  return { error: 'wrong-origin', close: 'strangeOrigin' };
-}
-
 /** Refuses a connection before it becomes a guest. */
-function turnAway(context: ServerContext, guest: Guest, { error, close }: Refusal): void {
-  sendError(guest, error);
-  hangUp(guest, close);
-  setTimeout(() => guest.socket.terminate(), farewellMs).unref();
+function turnAway({ sockets, counts }: ServerContext, upgrade: Upgrade, why: Refusal): void {
+  count(counts.refusals, why.error);
+  count(counts.hangUps, why.close);
+  sockets.refuse(upgrade, (socket) => {
+    socket.send(JSON.stringify({ type: 'error', error: why.error } satisfies ToTab));
+    socket.close(closeReasons[why.close]);
+  });
 }
 
 /** If a message triggers an internal error, only its connection is closed. */
@@ -231,18 +236,22 @@ function guarded({ log }: ServerContext, guest: Guest, act: () => void): void {
   }
 }
 
-/** Runs at each heartbeat: pings all, cuts silent connections, forgets unused rooms and addresses. */
-function makeRound(context: Context, silenceMs: number): void {
+/** Runs at each heartbeat: pings all, cuts silent connections, renews credentials, forgets unused rooms and addresses. */
+function makeRound(context: ServerContext, silenceMs: number): void {
   const now = context.now();
   for (const guest of context.guests.values()) {
     if (now - guest.heardAt > silenceMs) cut(guest, 'silent');
     else if (guest.code === null && now - guest.since > guestLimits.enterWithinMs) {
       cut(guest, 'never-entered');
     } else if (guest.socket.readyState === guest.socket.OPEN) guest.socket.ping(() => undefined);
+    const member = context.rooms.memberOf(guest);
+    if (member !== null && now - guest.turnAt >= turnLimits.renewEveryMs) {
+      giveTurn(context, guest, member);
+    }
   }
   context.rooms.expire();
-  const { connectionRate, entryRate, guessRate, messageRate } = context;
-  for (const rate of [connectionRate, entryRate, guessRate, messageRate]) forgetQuiet(rate, now);
+  context.budgets.forgetUnused();
+  forgetQuiet(context.guessRate, now);
 }
 
 async function sayGoodbye(guests: ReadonlyMap<ConnectionId, Guest>): Promise<void> {

@@ -81,9 +81,14 @@ export class RedisBus implements RoomBus {
 
   start(events: BusEvents): void {
     this.#events = events;
-    this.#listener.on('messageBuffer', (channel: Buffer, message: Buffer) =>
-      this.#receive(channel.toString('utf8'), message),
-    );
+    this.#listener.on('messageBuffer', (channel: Buffer, message: Buffer) => {
+      try {
+        this.#receive(channel.toString('utf8'), message);
+      } catch (error) {
+        // Otherwise the messages behind it in the same read would be lost.
+        this.#log.error('Skipped a message of the bus after an internal error:', error);
+      }
+    });
     for (const client of [this.#speaker, this.#listener]) {
       client.on('ready', () => void this.#rise());
       client.on('close', () => this.#fall('its connection ended'));

@@ -1,20 +1,81 @@
 /** The STUN and TURN servers that tabs are told to use for their RTCPeerConnections. */
+import { createHmac } from 'node:crypto';
 import * as v from 'valibot';
 import { iceServersSchema, type IceServers } from '../messages.ts';
 
-/** Named by the environment: `ICE_SERVERS='[{"urls":"turn:turn.example:3478","username":"u","credential":"c"}]'`. */
-export function iceServersOf(text: string | undefined): IceServers | string {
-  if (text === undefined || text === '') return [];
+/** The operator's servers. */
+export interface Ice {
+  /** STUN servers, which anybody may know. */
+  readonly stun: IceServers;
+  /** TURN servers, for members of rooms only. */
+  readonly turn: IceServers;
+  /** coturn's `static-auth-secret`. If it is empty, each TURN server has a fixed password. */
+  readonly secret: string;
+}
+
+export const turnLimits = {
+  /** A credential opens new relays for this long, in s. A removed guest, or one who copied it, has no more. */
+  lifetimeSeconds: 3_600,
+  /** Members get a new one after this long, in ms: well before a phone that slept would miss it. */
+  renewEveryMs: 20 * 60_000,
+  /** Anybody in a room can test guesses at the secret against their credential. */
+  secretCharactersMin: 32,
+} as const;
+
+/** With our own STUN server they must fit into one message. */
+const serversMax = 7;
+
+/**
+ * @param text ICE_SERVERS: `[{"urls":"stun:stun.example:3478"},{"urls":"turn:turn.example:3478"}]`
+ * @param secret TURN_SECRET
+ * @returns the servers, or a sentence about what is wrong
+ */
+export function iceOf(text: string | undefined, secret = ''): Ice | string {
   let given: unknown;
   try {
-    given = JSON.parse(text);
+    given = text ? JSON.parse(text) : [];
   } catch {
     return 'ICE_SERVERS is not JSON.';
   }
   const result = v.safeParse(iceServersSchema, given);
-  return result.success
-    ? result.output
-    : 'ICE_SERVERS is no list of { urls, username?, credential? }.';
+  if (!result.success || result.output.length > serversMax) {
+    return `ICE_SERVERS is no list of at most ${serversMax} { urls, username?, credential? }.`;
+  }
+  const stun = result.output.filter(({ urls }) => /^stuns?:./.test(urls));
+  const turn = result.output.filter(({ urls }) => /^turns?:./.test(urls));
+  if (stun.length + turn.length < result.output.length) {
+    return 'Each of ICE_SERVERS begins with stun:, stuns:, turn: or turns:.';
+  }
+  return turnProblem(turn, secret) ?? { stun: stun.map(({ urls }) => ({ urls })), turn, secret };
+}
+
+function turnProblem(turn: IceServers, secret: string): string | null {
+  if (secret === '') {
+    const havePasswords = turn.every(({ username, credential }) => username && credential);
+    return havePasswords ? null : 'The TURN server of ICE_SERVERS needs TURN_SECRET.';
+  }
+  if (turn.length === 0) return 'TURN_SECRET needs a TURN server in ICE_SERVERS.';
+  if (turn.some(({ username, credential }) => username || credential)) {
+    return 'With TURN_SECRET, ICE_SERVERS must have no username and no credential.';
+  }
+  if (secret.length < turnLimits.secretCharactersMin) {
+    return `TURN_SECRET needs ${turnLimits.secretCharactersMin} characters or more: try openssl rand -hex 32.`;
+  }
+  return null;
+}
+
+/**
+ * The TURN servers for one member, with a credential that coturn checks by the shared secret alone (its `use-auth-secret`).
+ * The user name is the time of expiry and a digest of `member`, by which coturn counts its quota.
+ *
+ * @param nowMs since 1970
+ */
+export function turnFor({ turn, secret }: Ice, member: string, nowMs: number): IceServers {
+  if (secret === '') return turn;
+  const user = createHmac('sha256', secret).update(member).digest('hex').slice(0, 16);
+  const username = `${Math.floor(nowMs / 1_000) + turnLimits.lifetimeSeconds}:${user}`;
+  const credential = createHmac('sha1', secret).update(username).digest('base64');
+  return turn.map(({ urls }) => ({ urls, username, credential }));
 }
 
 const ownNames = ['localhost', '127.0.0.1', '[::1]'];

@@ -46,8 +46,12 @@ const anyHost = ['0.0.0.0', '::'];
 const ownHost = ['localhost', '127.0.0.1', '::1'];
 
 /** URLs for this machine and for others on the network. `lan` is empty when only this machine can connect. */
-export function urlsOf(port: number, host?: string): { local: string; lan: string[] } {
-  const url = (name: string) => `http://${name.includes(':') ? `[${name}]` : name}:${port}/`;
+export function urlsOf(
+  port: number,
+  host?: string,
+  scheme = 'http',
+): { local: string; lan: string[] } {
+  const url = (name: string) => `${scheme}://${name.includes(':') ? `[${name}]` : name}:${port}/`;
   if (host !== undefined && ownHost.includes(host)) return { local: url(host), lan: [] };
   if (host !== undefined && !anyHost.includes(host)) return { local: url(host), lan: [url(host)] };
   const lan = Object.values(networkInterfaces())

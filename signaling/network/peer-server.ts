@@ -1,37 +1,47 @@
 /**
- * A PeerServer at `/peerjs` of our own server, if it is wanted: rooms by PeerJS find their members through it. Only its
- * own upgrades are passed to it, since it would also take or end those of the signaling server. It has similar limits,
- * and admits only ids of our own rooms, so that nobody else's traffic passes here.
+ * A PeerServer at `/peerjs` of our own server, if it is wanted: rooms by PeerJS find their members through it. Its
+ * library never sees a request or a real socket. We accept the sockets, with the budgets of the signaling server, and
+ * hand it only messages that we have checked and written again. It has no routes over HTTP.
+ *
+ * A socket can write only to the room of its own id. So each guess at a code needs a connection, where it is counted.
  */
-import { createServer, type IncomingMessage, type RequestListener, type Server } from 'node:http';
+import { EventEmitter } from 'node:events';
+import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { WebSocketServer, type RawData, type WebSocket } from 'ws';
-import { addressOf } from '../connections.ts';
-import { peerIdPattern, signalPath } from '../messages.ts';
+import type { WebSocket, WebSocketServer } from 'ws';
+import { Budgets, type Meter } from '../budgets.ts';
+import { guestLimits } from '../guests.ts';
+import { signalPath } from '../messages.ts';
+import { createAddressBuckets, createBucket, forgetQuiet, hasFor, messageCost } from '../rate.ts';
+import { rates, take, takeFor } from '../rate.ts';
+import { addressOf, noProxy, type IsProxy } from './address.ts';
 import type { OriginRule } from './origin.ts';
-import { createAddressBuckets, createBucket, messageCost } from '../rate.ts';
-import { forgetQuiet, rates, spend, takeFor } from '../rate.ts';
+import { fullest, Outbox, waitingBytesMax } from './outbox.ts';
+import { codeOfPeer, parsePeerClaim, parsePeerMessage, type PeerClaim } from './peer-messages.ts';
+import { placeLimits, Places } from './places.ts';
+import { Sockets, type Upgrade } from './sockets.ts';
 
-/** Where it is on our server; PeerJS adds its own `/peerjs` for the WebSocket. */
-const peerServerPath = '/peerjs';
-const upgradePath = `${peerServerPath}/peerjs`;
+/** PeerJS adds its own `/peerjs` to the address that a room names. */
+const upgradePath = '/peerjs/peerjs';
 
-const peerLimits = {
+export const peerLimits = {
   /** A description of a session with data channels alone is 1 KiB. */
   messageBytesMax: 16_384,
-  /** Path, id, token, key and version. */
-  urlCharactersMax: 512,
-  socketsMax: 20_000,
-  /** A tab that stops reading must not fill the server's memory. */
-  sendBufferBytesMax: 1_048_576,
+  /**
+   * What one socket sends to ids that nobody holds: the library keeps that for five seconds. Calls to 63 tabs that
+   * have not come back yet fit in. Stops a queue that fills the memory.
+   */
+  queuedBytes: { burst: 256 * 1_024, perSecond: 8 * 1_024 },
+  /** Tabs send a heartbeat every five seconds. The library gives up their id after 90. */
+  silenceMs: 120_000,
   lookEveryMs: 2_000,
 } as const;
 
-/**
- * 64 tabs that each try all taken places, lowest first, make some two thousand connections, and again after a restart.
- * Stops sockets opened in a loop.
- */
-const connectionsPerAddress = { burst: 5_000, perSecond: 100 } as const;
+/** PeerJS shows this after `The PeerServer refuses:`. */
+const refusals = {
+  guessing: 'too many wrong codes came from this network. Wait ten seconds and try again',
+  crowded: 'too many connections come from this network. Try again',
+} as const;
 
 export interface PeerServerOptions {
   /**
@@ -41,95 +51,181 @@ export interface PeerServerOptions {
   readonly server: Server;
   /** Which pages may use it; all, if absent. */
   readonly origins?: OriginRule;
-  /** Whether all clients come through a proxy, which names them. */
-  readonly behindProxy?: boolean;
+  /** The proxies that may name their clients; none, if absent. */
+  readonly isProxy?: IsProxy;
   /** Monotonic, in milliseconds. */
   readonly now?: () => number;
 }
 
 export interface MountedPeerServer {
-  takes(request: IncomingMessage): boolean;
-  readonly request: RequestListener;
   close(): void;
 }
 
 /** Loads the PeerServer library, which other servers do not need. */
 export async function mountPeerServer(options: PeerServerOptions): Promise<MountedPeerServer> {
   const { ExpressPeerServer } = await import('peer');
-  const now = options.now ?? (() => performance.now());
-  const inner = createServer();
-  let sockets: WebSocketServer | null = null;
-  const peerServer = ExpressPeerServer(inner, {
-    path: '/',
-    concurrent_limit: peerLimits.socketsMax,
-    createWebSocketServer: ({ path }) => {
-      sockets = bounded(inner, path ?? upgradePath, now);
-      return sockets;
-    },
+  const library = new EventEmitter();
+  const unused = createServer();
+  const application = ExpressPeerServer(unused, {
+    concurrent_limit: placeLimits.allMax,
+    createWebSocketServer: () => library as WebSocketServer,
   });
-  // It emits an error for each unreadable message. Without a listener that would end the process.
-  peerServer.on('error', () => undefined);
   // It starts when it is mounted on an Express application, which the same function creates.
-  const site = ExpressPeerServer(inner);
-  for (const app of [site, peerServer]) app.disable('x-powered-by');
-  site.use(peerServerPath, peerServer);
+  ExpressPeerServer(unused).use(application);
+  return new PeerGate(library, options);
+}
 
-  const connectionRate = createAddressBuckets(connectionsPerAddress);
-  const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
-    const path = request.url?.split('?')[0];
+/** A tab's socket, and what the library takes for it. */
+class Peer extends EventEmitter {
+  readonly outbox: Outbox;
+  heardAt = 0;
+
+  constructor(
+    readonly socket: WebSocket,
+    readonly claim: PeerClaim,
+    readonly address: string,
+  ) {
+    super();
+    this.outbox = new Outbox(socket);
+  }
+
+  /** Never throws: the library would then close this socket, and free its id for anybody. */
+  send(text: string): void {
+    const { src = '' } = JSON.parse(text) as { src?: string };
+    this.outbox.pass(src, text);
+  }
+
+  close(): void {
+    this.socket.close();
+  }
+}
+
+class PeerGate implements MountedPeerServer {
+  readonly #now: () => number;
+  readonly #sockets = new Sockets(peerLimits.messageBytesMax);
+  readonly #budgets: Budgets;
+  readonly #places: Places<Peer>;
+  readonly #guesses = createAddressBuckets(rates.guessesPerAddress);
+  readonly #peers = new Set<Peer>();
+  /** By code, then by id: who holds it. A room without holders has no entry. */
+  readonly #rooms = new Map<string, Map<string, Peer>>();
+  readonly #looking: NodeJS.Timeout;
+
+  constructor(
+    private readonly library: EventEmitter,
+    private readonly options: PeerServerOptions,
+  ) {
+    this.#now = options.now ?? (() => performance.now());
+    this.#budgets = new Budgets(this.#now, new Map());
+    this.#places = new Places<Peer>({
+      isInRoom: (peer) => this.#holderOf(peer.claim.id) === peer,
+      evict: ({ socket }) => socket.terminate(),
+      now: this.#now,
+    });
+    this.#looking = setInterval(() => this.#look(), peerLimits.lookEveryMs).unref();
+    options.server.on('upgrade', this.#onUpgrade);
+  }
+
+  close(): void {
+    clearInterval(this.#looking);
+    this.options.server.off('upgrade', this.#onUpgrade);
+    for (const { socket } of this.#peers) socket.terminate();
+  }
+
+  readonly #onUpgrade = (request: IncomingMessage, stream: Duplex, head: Buffer): void => {
+    const { url = '', headers } = request;
+    const path = url.split('?')[0];
     if (path?.endsWith(signalPath)) return;
-    const { host, origin } = request.headers;
-    const address = addressOf(request, options.behindProxy ?? false);
-    const isKnown = options.origins?.admits(origin, host) ?? true;
-    const takes = path === upgradePath && isKnown && isOurs(request.url ?? '');
-    if (takes && takeFor(connectionRate, address, now()))
-      inner.emit('upgrade', request, socket, head);
-    else socket.destroy();
+    const isKnown = this.options.origins?.admits(headers.origin, headers.host) ?? true;
+    const claim = path === upgradePath && isKnown ? parsePeerClaim(url) : null;
+    if (!claim) return void stream.destroy();
+    const upgrade = { request, stream, head };
+    const address = addressOf(request, this.options.isProxy ?? noProxy);
+    if (!this.#mayTry(claim, address)) return this.#refuse(upgrade, 'guessing');
+    if (!this.#places.makeSpace(address)) return this.#refuse(upgrade, 'crowded');
+    this.#sockets.accept(upgrade, (socket) => this.#open(new Peer(socket, claim, address)));
   };
-  options.server.on('upgrade', onUpgrade);
-  const look = (): void => {
-    forgetQuiet(connectionRate, now());
-    for (const socket of sockets?.clients ?? []) {
-      if (socket.bufferedAmount > peerLimits.sendBufferBytesMax) socket.terminate();
+
+  /**
+   * A code that nobody uses costs a guess. Without guesses an address is refused at all rooms alike, or the refusal
+   * would tell which exist. But it may enter those in which it already has a tab: a guesser cannot lock out its hall.
+   */
+  #mayTry({ id, token }: PeerClaim, address: string): boolean {
+    const holders = this.#rooms.get(codeOfPeer(id));
+    if (!holders) return takeFor(this.#guesses, address, this.#now());
+    for (const holder of holders.values()) {
+      if (holder.address === address || holder.claim.token === token) return true;
     }
-  };
-  const looking = setInterval(look, peerLimits.lookEveryMs).unref();
-  return {
-    takes: ({ url = '' }) => url.split(/[/?]/)[1] === peerServerPath.slice(1),
-    request: (request, response) => void site(request as never, response as never),
-    close() {
-      clearInterval(looking);
-      options.server.off('upgrade', onUpgrade);
-      for (const socket of sockets?.clients ?? []) socket.terminate();
-    },
-  };
-}
+    return hasFor(this.#guesses, address, this.#now());
+  }
 
-/** Whether an upgrade asks for the id of a place in a room of ours. */
-function isOurs(url: string): boolean {
-  if (url.length > peerLimits.urlCharactersMax) return false;
-  const id = new URL(url, 'http://peer').searchParams.get('id');
-  return id !== null && peerIdPattern.test(id);
-}
+  #refuse(upgrade: Upgrade, why: keyof typeof refusals): void {
+    this.#sockets.refuse(upgrade, (socket) => {
+      socket.send(JSON.stringify({ type: 'ERROR', payload: { msg: refusals[why] } }));
+      socket.close();
+    });
+  }
 
-/** A WebSocket server that reads each socket no faster than its budget allows. */
-function bounded(inner: Server, path: string, now: () => number): WebSocketServer {
-  const sockets = new WebSocketServer({
-    server: inner,
-    path,
-    maxPayload: peerLimits.messageBytesMax,
-    perMessageDeflate: false,
-  });
-  sockets.on('connection', (socket: WebSocket) => {
-    const budget = createBucket(rates.messagesPerSocket, now());
-    socket.on('message', (data: RawData) => {
-      const bytes = Buffer.isBuffer(data) ? data.length : peerLimits.messageBytesMax;
-      const waitMs = spend(budget, rates.messagesPerSocket, now(), messageCost(bytes));
-      if (waitMs > 0 && !socket.isPaused) {
-        socket.pause();
-        setTimeout(() => socket.resume(), waitMs).unref();
+  #open(peer: Peer): Meter {
+    const { id, token } = peer.claim;
+    const meter = this.#budgets.open(peer.address);
+    peer.heardAt = this.#now();
+    this.#peers.add(peer);
+    this.#places.add(peer);
+    peer.socket.once('close', () => this.#onClose(peer));
+    const query = new URLSearchParams({ key: 'peerjs', id, token });
+    this.library.emit('connection', peer, { url: `/?${query.toString()}` });
+    // The library closes a socket whose id is held with another token.
+    if (peer.socket.readyState !== peer.socket.OPEN) return meter;
+    const code = codeOfPeer(id);
+    this.#rooms.set(code, (this.#rooms.get(code) ?? new Map<string, Peer>()).set(id, peer));
+    meter.enter(code, token);
+    this.#listen(peer, meter);
+    return meter;
+  }
+
+  #listen(peer: Peer, meter: Meter): void {
+    const { socket, claim } = peer;
+    const queued = createBucket(peerLimits.queuedBytes, this.#now());
+    let badMessages = 0;
+    socket.on('message', (data: Buffer) => {
+      peer.heardAt = this.#now();
+      // A newer socket with the same token has taken over.
+      if (socket.readyState !== socket.OPEN || this.#holderOf(claim.id) !== peer) return;
+      if (!meter.takeMessages(messageCost(data.length))) return;
+      const message = parsePeerMessage(data.toString('utf8'));
+      const to = message && 'dst' in message ? message.dst : claim.id;
+      if (!message || codeOfPeer(to) !== codeOfPeer(claim.id)) {
+        if (++badMessages >= guestLimits.badMessagesMax) socket.close();
+        return;
+      }
+      if (this.#holderOf(to) || take(queued, peerLimits.queuedBytes, this.#now(), data.length)) {
+        peer.emit('message', JSON.stringify(message));
       }
     });
-  });
-  return sockets;
+  }
+
+  #onClose(peer: Peer): void {
+    const { id } = peer.claim;
+    const holders = this.#rooms.get(codeOfPeer(id));
+    if (holders?.get(id) === peer) holders.delete(id);
+    if (holders?.size === 0) this.#rooms.delete(codeOfPeer(id));
+    this.#peers.delete(peer);
+    this.#places.remove(peer);
+    peer.emit('close');
+  }
+
+  #holderOf(id: string): Peer | undefined {
+    return this.#rooms.get(codeOfPeer(id))?.get(id);
+  }
+
+  #look(): void {
+    const now = this.#now();
+    forgetQuiet(this.#guesses, now);
+    this.#budgets.forgetUnused();
+    for (const { socket } of fullest(this.#peers, waitingBytesMax)) socket.terminate();
+    for (const { socket, heardAt } of this.#peers) {
+      if (now - heardAt > peerLimits.silenceMs) socket.terminate();
+    }
+  }
 }

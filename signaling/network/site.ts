@@ -1,9 +1,12 @@
-/** The built page, `/health`, `/metrics` and `/addresses` over plain HTTP. */
+/** The built page, `/health`, `/metrics` and `/addresses`. */
 import { existsSync } from 'node:fs';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { TLSSocket } from 'node:tls';
 import sirv from 'sirv';
 import { metricsType } from '../counts.ts';
+import { isLocal, isPrivate } from './address.ts';
 
 export interface SiteOptions {
   /** The folder that `npm run build` writes. */
@@ -22,7 +25,20 @@ export interface SiteOptions {
  */
 export const addressesPath = '/addresses';
 
-const loopback = /^(::1|(::ffff:)?127\..*)$/;
+/** Our longest path has some 60 characters, and a proxy may add its own. Patterns take long over thousands. */
+const pathCharactersMax = 512;
+/** The paths of our files: no escapes, and no part that begins with a dot. sirv sees no others. */
+const filePath = /^(\/[\w-][\w.-]*)+$/;
+
+const securityHeaders = {
+  'X-Content-Type-Options': 'nosniff',
+  'Referrer-Policy': 'no-referrer',
+  'Cross-Origin-Opener-Policy': 'same-origin',
+  'Cross-Origin-Resource-Policy': 'same-origin',
+  'Permissions-Policy': 'camera=(), microphone=(), geolocation=()',
+};
+/** Over https: browsers refuse plain HTTP to this host for half a year. */
+const httpsOnly = 'max-age=15552000';
 
 /** The path that a proxy may put before our own paths. */
 const proxyPath = /^.*?(?=\/_app\/|\/[^/]*$)/;
@@ -40,33 +56,51 @@ export function createSite({ folder, stats, metrics, lanUrls }: SiteOptions): Re
     setHeaders,
   });
   return (request, response) => {
-    response.setHeader('X-Content-Type-Options', 'nosniff');
-    response.setHeader('Referrer-Policy', 'no-referrer');
+    for (const [name, value] of Object.entries(securityHeaders)) response.setHeader(name, value);
+    if (request.socket instanceof TLSSocket) {
+      response.setHeader('Strict-Transport-Security', httpsOnly);
+    }
     if (request.method !== 'GET' && request.method !== 'HEAD') {
       response.setHeader('Allow', 'GET, HEAD');
       return answer(response, 405, 'This server answers GET and HEAD only.');
     }
     const path = pathOf(request);
-    if (path === '/health') return answerJson(response, { ok: true, ...stats() });
+    if (path.length > pathCharactersMax) return answer(response, 414, 'This address is too long.');
+    if (path === '/health') {
+      return answerJson(response, isPrivate(request) ? { ok: true, ...stats() } : { ok: true });
+    }
     if (path === '/metrics') {
+      if (!isPrivate(request)) return answer(response, 403, 'Metrics are for the private network.');
       response.setHeader('Content-Type', metricsType);
       response.setHeader('Cache-Control', 'no-store');
       return void response.end(metrics());
     }
     const own = path.replace(proxyPath, '');
     if (own === addressesPath) {
-      const { remoteAddress = '', localPort = 0 } = request.socket;
-      return answerJson(response, loopback.test(remoteAddress) ? lanUrls(localPort) : []);
+      return answerJson(response, isLocal(request) ? lanUrls(request.socket.localPort ?? 0) : []);
     }
     if (!existsSync(join(folder, 'index.html'))) {
       return answer(response, 503, 'The page is not built yet. Run "npm run build", then reload.');
     }
     // Ranges are not needed here, and sirv would throw at a range that ends before it starts.
     delete request.headers.range;
+    const missing = (): void => answer(response, 404, 'There is no such file.');
     // A path without a file extension is the page, which finds its files by relative addresses.
-    request.url = /\.[^/]*$/.test(own) ? own : '/';
-    serveFile(request, response, () => answer(response, 404, 'There is no such file.'));
+    const isPage = !own.includes('.', own.lastIndexOf('/'));
+    if (!isPage && !filePath.test(own)) return missing();
+    request.url = isPage ? '/' : own;
+    response.once('pipe', (file: Readable) => closeTogether(file, request));
+    serveFile(request, response, missing);
   };
+}
+
+/** sirv leaves a file open if its reader goes, and does not listen for its errors: each would end the process. */
+function closeTogether(file: Readable, { socket }: IncomingMessage): void {
+  const close = (): void => void file.destroy();
+  if (socket.destroyed) close();
+  socket.once('close', close);
+  file.once('close', () => socket.off('close', close));
+  file.on('error', () => socket.destroy());
 }
 
 const pathOf = (request: IncomingMessage): string => request.url?.split('?')[0] ?? '';

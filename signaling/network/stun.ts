@@ -2,11 +2,14 @@
  * STUN binding over UDP (RFC 8489, section 3): tells a tab the address from which its request came. Browsers hide their
  * addresses behind mDNS names, which need multicast. Some Wi-Fi networks filter multicast; the address from this server
  * works there.
+ *
+ * Anybody can forge the sender of a request. So an answer is only 12 bytes longer than the shortest request, goes to no
+ * port of a well-known service, and counts against a budget.
  */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { isIPv4 } from 'node:net';
-import { addressKey, createAddressBuckets, forgetQuiet, rates, takeFor } from '../rate.ts';
+import { createAddressBuckets, createBucket, forgetQuiet, rates, take, takeFor } from '../rate.ts';
 
 export const defaultStunPort = 3478;
 
@@ -15,6 +18,8 @@ const magicCookie = 0x2112a442;
 const bindingRequest = 0x0001;
 const bindingSuccess = 0x0101;
 const xorMappedAddress = 0x0020;
+/** No browser sends from a lower port. Nothing can be sent to port 0. */
+const senderPortMin = 1_024;
 const forgetEveryMs = 20_000;
 
 export interface Stun {
@@ -25,20 +30,28 @@ export interface Stun {
 /**
  * Answers on `port`, or on another one if that is busy. 0: any.
  *
- * @throws Error if there is no UDP here.
+ * @param host the only address at which it listens; all of IPv4, if it is absent or `::`
+ * @throws Error if there is no UDP here, or `host` has no IPv4 address.
  */
-export async function openStun(port: number): Promise<Stun> {
-  let socket: Socket;
-  try {
-    socket = await bound(port);
-  } catch {
-    socket = await bound(0);
-  }
+export async function openStun(port: number, host?: string): Promise<Stun> {
+  const address = host === '::' ? undefined : host;
+  return answerOn(await bound(port, address).catch(() => bound(0, address)));
+}
+
+/** Answers the requests that `socket`, which is bound, receives. */
+export function answerOn(socket: Socket): Stun {
   const rate = createAddressBuckets(rates.bindingsPerAddress);
+  const rateOfAll = createBucket(rates.bindingsOfServer, performance.now());
   socket.on('message', (request, from) => {
-    if (!takeFor(rate, addressKey(from.address), performance.now())) return;
     const answer = answerTo(request, from);
-    if (answer) socket.send(answer, from.port, from.address, () => undefined);
+    const now = performance.now();
+    if (!answer || !takeFor(rate, from.address, now)) return;
+    if (!take(rateOfAll, rates.bindingsOfServer, now)) return;
+    try {
+      socket.send(answer, from.port, from.address, () => undefined);
+    } catch {
+      // The tab asks again.
+    }
   });
   socket.on('error', () => undefined);
   const quiet = setInterval(() => forgetQuiet(rate, performance.now()), forgetEveryMs).unref();
@@ -51,11 +64,11 @@ export async function openStun(port: number): Promise<Stun> {
   };
 }
 
-async function bound(port: number): Promise<Socket> {
+async function bound(port: number, address: string | undefined): Promise<Socket> {
   const socket = createSocket('udp4');
   // `once` rejects on an error.
   const listening = once(socket, 'listening');
-  socket.bind(port);
+  socket.bind(port, address);
   try {
     await listening;
   } catch (error) {
@@ -65,13 +78,13 @@ async function bound(port: number): Promise<Socket> {
   return socket;
 }
 
-/** The answer to a binding request from an IPv4 address; `null` for anything else. */
+/** The answer to a binding request from an IPv4 address and a browser's port; `null` for anything else. */
 export function answerTo(
   request: Buffer,
   { address, port }: Pick<RemoteInfo, 'address' | 'port'>,
 ): Buffer | null {
   if (request.length < headerBytes || request.readUInt16BE(0) !== bindingRequest) return null;
-  if (request.readUInt32BE(4) !== magicCookie) return null;
+  if (request.readUInt32BE(4) !== magicCookie || port < senderPortMin) return null;
   const length = request.readUInt16BE(2);
   if (length % 4 !== 0 || headerBytes + length !== request.length || !isIPv4(address)) return null;
   const answer = Buffer.alloc(headerBytes + 12);

@@ -3,14 +3,15 @@ import { createServer } from 'node:http';
 import { once } from 'node:events';
 import { connect, type AddressInfo, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { guestLimits } from '#signaling/guests.ts';
+import { closeReasons, signalingLimits } from '#signaling/messages.ts';
 import {
-  addressOf,
   boundConnections,
   connectionLimits,
   serverOptions,
-} from '#signaling/connections.ts';
-import { guestLimits } from '#signaling/guests.ts';
-import { closeReasons, signalingLimits } from '#signaling/messages.ts';
+} from '#signaling/network/connections.ts';
+import { noProxy } from '#signaling/network/address.ts';
+import { outboxLimits } from '#signaling/network/outbox.ts';
 import { originRuleOf, type OriginRule } from '#signaling/network/origin.ts';
 import { rates } from '#signaling/rate.ts';
 import { identity } from './identity.ts';
@@ -136,9 +137,9 @@ describe('slow clients', () => {
     expect(serverOptions.headersTimeout).toBeLessThanOrEqual(10_000);
   });
 
-  test('one address cannot open more TCP connections than a full hall needs', async () => {
+  test('[T8] one address has no more TCP connections than a hall needs, and idle ones keep nobody out', async () => {
     const server = createServer((_request, response) => response.end('ok'));
-    boundConnections(server, { behindProxy: false, perAddressMax: 5 });
+    boundConnections(server, noProxy, 5);
     server.listen(0);
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
@@ -151,8 +152,6 @@ describe('slow clients', () => {
     let closed = 0;
     for (const socket of opened) socket.on('close', () => (closed += 1));
     while (closed < 3) await new Promise((resolve) => setTimeout(resolve, 10));
-    opened.filter(({ destroyed }) => !destroyed)[0]?.destroy();
-    await new Promise((resolve) => setTimeout(resolve, 50));
     expect((await fetch(`http://127.0.0.1:${port}/`)).status).toBe(200);
     server.close();
     expect(connectionLimits.perAddressMax).toBeGreaterThanOrEqual(64 * 7);
@@ -192,32 +191,13 @@ describe('slow clients', () => {
       while (heard() < sent) await new Promise((resolve) => setImmediate(resolve));
     }
     // Far below what one alone may have waiting.
-    expect(waiting()).toBeLessThan(guestLimits.sendBufferBytesMax);
+    expect(waiting()).toBeLessThan(outboxLimits.passedBytesMax);
     const cutOff = () =>
       server.signaling.metrics().includes('hang_ups_total{reason="not-reading"}');
     while (!cutOff()) await new Promise((resolve) => setTimeout(resolve, 50));
     // What waited for somebody counts until their socket has gone.
     await expect.poll(waiting).toBeLessThanOrEqual(bytesMax);
     expect(senders.map(({ closeCode }) => closeCode)).toEqual(senders.map(() => null));
-  });
-});
-
-describe('behind a proxy', () => {
-  test('only the address that the proxy added counts, and only behind a proxy', async () => {
-    const seen: string[] = [];
-    const server = createServer((request, response) => {
-      seen.push(addressOf(request, true), addressOf(request, false));
-      response.end();
-    });
-    server.listen(0, '127.0.0.1');
-    await once(server, 'listening');
-    const { port } = server.address() as AddressInfo;
-    await fetch(`http://127.0.0.1:${port}/`, {
-      headers: { 'X-Forwarded-For': '6.6.6.6, 192.0.2.7' },
-    });
-    await fetch(`http://127.0.0.1:${port}/`);
-    expect(seen).toEqual(['192.0.2.7', '127.0.0.1', '127.0.0.1', '127.0.0.1']);
-    server.close();
   });
 });
 

@@ -6,7 +6,6 @@ import {
   createBucket,
   forgetQuiet,
   messageCost,
-  rates,
   spend,
   take,
   takeFor,
@@ -63,22 +62,6 @@ test('beyond a limit, new addresses share one bucket', () => {
   expect(takeFor(all, 'one more', 0)).toBe(true);
   expect(takeFor(all, 'yet another', 0)).toBe(false);
   expect(all.buckets.size).toBe(addressesMax + 1);
-});
-
-test('a conference of 64 enters within ten seconds, with every introduction, from one address', () => {
-  const [connections, entries, messages] = [
-    createAddressBuckets(rates.connectionsPerAddress),
-    createAddressBuckets(rates.entriesPerAddress),
-    createAddressBuckets(rates.messagesPerAddress),
-  ];
-  const passed: boolean[] = [];
-  for (let tab = 0; tab < 64; tab += 1) {
-    const now = (tab * 10_000) / 64;
-    passed.push(takeFor(connections, 'hall', now), takeFor(entries, 'hall', now));
-    // Ten messages of up to 8 KiB with each of those who came before.
-    for (let i = 0; i < tab * 10; i += 1) passed.push(takeFor(messages, 'hall', now, 2));
-  }
-  expect(passed).not.toContain(false);
 });
 
 test('an address is an IPv4 address, however written, or a /64 network of IPv6', () => {

@@ -270,16 +270,6 @@ describe('rates', () => {
     expect(answers.filter(({ type }) => type !== 'joined')).toEqual([error('room-full')]);
   });
 
-  test('sockets opened in a loop are refused', async () => {
-    const burst = rates.connectionsPerAddress.burst;
-    for (let i = 0; i < burst; i += 1) (await connect()).socket.terminate();
-    // Some tokens came back meanwhile; a loop outruns them.
-    let last: Tab;
-    do last = await connect();
-    while (last.nonce !== '');
-    expect(await last.ended()).toBe(closeReasons.crowded);
-  });
-
   test('a tab that guesses codes is slowed down, and can go on later', async () => {
     const tab = await connect();
     const guesses = rates.entriesPerSocket.burst;
@@ -289,7 +279,7 @@ describe('rates', () => {
 
   test('a flood is dropped with a warning now and then, and finally disconnected', async () => {
     const { tab } = await openRoom();
-    const flood = rates.messagesPerSocket.burst + guestLimits.droppedMax;
+    const flood = rates.messagesPerMember.burst + guestLimits.droppedMax;
     for (let i = 0; i < flood + 1_000; i += 1) tab.send({ type: 'lock', locked: true });
     expect(await tab.ended()).toBe(closeReasons.misbehaved);
     const { tab: other } = await openRoom();

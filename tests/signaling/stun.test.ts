@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { iceServersOf, stunAt } from '#signaling/network/ice.ts';
+import { stunAt } from '#signaling/network/ice.ts';
 import { answerTo, openStun, type Stun } from '#signaling/network/stun.ts';
 
 const transaction = Buffer.from('b7e7a701bc34d686fa87dfae', 'hex');
@@ -23,7 +23,7 @@ describe('the answer to a binding request', () => {
   });
 
   test('is sent for requests with attributes too, and for nothing else', () => {
-    const from = { address: '192.0.2.1', port: 1 };
+    const from = { address: '192.0.2.1', port: 50_000 };
     expect(answerTo(request(Buffer.alloc(8)), from)).not.toBeNull();
     const wrong = [
       Buffer.alloc(0),
@@ -33,7 +33,7 @@ describe('the answer to a binding request', () => {
       Buffer.from(request()).fill(0x11, 0, 1),
     ];
     expect(wrong.map((bytes) => answerTo(bytes, from))).toEqual(wrong.map(() => null));
-    expect(answerTo(request(), { address: 'fe80::1', port: 1 })).toBeNull();
+    expect(answerTo(request(), { address: 'fe80::1', port: 50_000 })).toBeNull();
   });
 });
 
@@ -70,13 +70,5 @@ describe('what tabs are told', () => {
     expect(stunAt(3478, 'localhost:3000', '10.1.2.3')).toEqual([{ urls: 'stun:10.1.2.3:3478' }]);
     expect(stunAt(3478, 'localhost:3000', undefined)).toEqual([]);
     expect(stunAt(3478, '[::1]:3000', undefined)).toEqual([]);
-  });
-
-  test('the operator’s servers are read, or the mistake in them is reported', () => {
-    const turn = { urls: 'turn:turn.example:3478', username: 'u', credential: 'c' };
-    expect(iceServersOf(JSON.stringify([turn]))).toEqual([turn]);
-    expect(iceServersOf(undefined)).toEqual([]);
-    expect(iceServersOf('turn:turn.example')).toMatch(/not JSON/);
-    expect(iceServersOf('[{"url":"turn:x"}]')).toMatch(/no list of/);
   });
 });

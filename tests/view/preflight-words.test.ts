@@ -69,7 +69,6 @@ describe('a device', () => {
       'unknown',
       /UDP port 3478.*hotspot/,
     ],
-    ['TURN', { server: { answerMs: 5, stun: true, turn: true } }, 'unknown', /ICE_SERVERS/],
     ['Storage', { disk: { writeMs: null, persisted: false, quota: null } }, 'fail', /private/],
     ['Storage', { disk: { writeMs: 12, persisted: false, quota: null } }, 'unknown', /asked/],
     ['Screen', { screen: false, secure: false }, 'unknown', /by hand.*HTTPS/],

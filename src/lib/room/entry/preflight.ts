@@ -24,6 +24,7 @@ export interface ServerFinding {
   /** From opening the connection to the server's first message, in ms; `null`: it did not answer. */
   readonly answerMs: number | null;
   readonly stun: boolean;
+  /** Whether the members of a room get a TURN server. It cannot be tested from outside. */
   readonly turn: boolean;
 }
 
@@ -78,17 +79,20 @@ function tryServer(url: string): Promise<ServerTrial> {
   const startedAt = performance.now();
   const socket = new WebSocket(url);
   return new Promise((resolve) => {
-    const end = (answerMs: number | null, iceServers: readonly RTCIceServer[]): void => {
+    const end = (answerMs: number | null, iceServers: RTCIceServer[], turn: boolean): void => {
       socket.close();
-      const has = (scheme: RegExp) => iceServers.some(({ urls }) => scheme.test(String(urls)));
-      resolve({ finding: { answerMs, stun: has(/^stun/), turn: has(/^turn/) }, iceServers });
+      resolve({ finding: { answerMs, stun: iceServers.length > 0, turn }, iceServers });
     };
-    setTimeout(() => end(null, []), serverMs);
-    socket.onclose = () => end(null, []);
+    setTimeout(() => end(null, [], false), serverMs);
+    socket.onclose = () => end(null, [], false);
     socket.onmessage = ({ data }: MessageEvent<unknown>) => {
       const message = parseToTab(data);
       if (message?.type !== 'welcome') return;
-      end(performance.now() - startedAt, message.iceServers.map(plainServer));
+      end(
+        performance.now() - startedAt,
+        message.iceServers.map(plainServer),
+        message.hasTurn ?? false,
+      );
     };
   });
 }

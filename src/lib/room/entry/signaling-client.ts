@@ -57,6 +57,8 @@ export class SignalingClient implements Signaling, Relay {
   #failures = 0;
   #timer: TimerHandle | null = null;
   #iceServers: readonly RTCIceServer[] = [];
+  /** Given only inside a room. The server renews their credentials. */
+  #turnServers: readonly RTCIceServer[] = [];
   #listeners = new Set<(event: SignalingEvent) => void>();
   #signals = new Set<(from: MemberId, data: string) => void>();
   /** Signals that came before anybody listened: a peer may dial before this tab has opened its disk. */
@@ -78,7 +80,7 @@ export class SignalingClient implements Signaling, Relay {
   }
 
   get iceServers(): readonly RTCIceServer[] {
-    return this.#iceServers;
+    return [...this.#iceServers, ...this.#turnServers];
   }
 
   /** Opens, joins or resumes a room. The answer is a `joined` event, or a state that says why not. */
@@ -174,7 +176,8 @@ export class SignalingClient implements Signaling, Relay {
     if (message.type === 'welcome') {
       this.#iceServers = message.iceServers.map(plainServer);
       void this.#prove(line, message.nonce);
-    } else if (message.type === 'joined') this.#onJoined(message);
+    } else if (message.type === 'turn') this.#turnServers = message.iceServers.map(plainServer);
+    else if (message.type === 'joined') this.#onJoined(message);
     else if (message.type === 'error') this.#onError(message.error, message.about);
     // The signaling server sends news of a room only to its members.
     else if (!this.#inside) this.badMessages++;
@@ -205,7 +208,7 @@ export class SignalingClient implements Signaling, Relay {
     this.#emit(message);
   }
 
-  #onNews(message: Exclude<ToTab, { type: 'welcome' | 'joined' | 'error' }>): void {
+  #onNews(message: Exclude<ToTab, { type: 'welcome' | 'turn' | 'joined' | 'error' }>): void {
     if (message.type === 'signal') return this.#onSignal(message.from as MemberId, message.data);
     if (message.type === 'locked' && this.#entry?.type === 'resume') {
       this.#entry = { ...this.#entry, locked: message.locked };

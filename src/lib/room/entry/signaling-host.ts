@@ -135,7 +135,7 @@ export class SignalingHost {
     const id = `tab.${++this.#opened}`;
     const now = this.#options.clock.now();
     const nonce = bytesToHex(randomBytes(16));
-    const messages = createBucket(rates.messagesPerSocket, now);
+    const messages = createBucket(rates.messagesPerMember, now);
     const entries = createBucket(rates.entriesPerSocket, now);
     this.#guests.set(id, { slot, nonce, messages, entries, ...ends });
     this.#tell(id, { type: 'welcome', nonce, iceServers: this.#options.iceServers });
@@ -146,7 +146,7 @@ export class SignalingHost {
     const guest = this.#guests.get(id);
     if (!guest) return;
     const now = this.#options.clock.now();
-    if (!take(guest.messages, rates.messagesPerSocket, now, messageCost(text.length))) return;
+    if (!take(guest.messages, rates.messagesPerMember, now, messageCost(text.length))) return;
     const message = text.length > signalingLimits.messageBytesMax ? null : parseToServer(text);
     if (message === null) return this.#refuse(id, 'bad-message');
     if (message.type === 'create' || message.type === 'join' || message.type === 'resume') {

@@ -37,7 +37,7 @@ export function checksOf(found: Findings): readonly CheckView[] {
     { title: 'WebRTC', ...(ice ? webRtcWords(ice) : waiting) },
     { title: 'Own addresses', ...(ice ? hostWords(ice) : waiting) },
     { title: 'STUN', ...(ice && server ? stunWords(ice, server) : waiting) },
-    { title: 'TURN', ...(ice && server ? turnWords(ice, server) : waiting) },
+    { title: 'TURN', ...(server ? turnWords(server) : waiting) },
     { title: 'Clock', ...(clocks ? clockWords(clocks.workerMs, clocks.pageMs) : waiting) },
     { title: 'Storage', ...(disk ? diskWords(disk, found.browser) : waiting) },
     { title: 'Screen', ...screenWords(found.screen, found.secure) },
@@ -99,21 +99,21 @@ function hostWords({ webRtc, kinds, named }: IceSurvey): Said {
 function stunWords({ webRtc, kinds }: IceSurvey, { answerMs, stun }: ServerFinding): Said {
   if (!webRtc || answerMs === null) return fair('Needs WebRTC and the server.', '');
   if (kinds.includes('srflx')) return good('A STUN server told this device its address.');
-  if (!stun) return fair('The server offers none.', 'Start it where it may open a UDP port.');
+  if (!stun)
+    return fair(
+      'The server offers none.',
+      'Start it without --no-stun, where it may open a UDP port.',
+    );
   return fair(
     'It found no other address. That is normal on the server’s own machine; elsewhere UDP is blocked.',
     'Open UDP port 3478 to the server, or use a phone’s hotspot. Until then the server relays.',
   );
 }
 
-function turnWords({ kinds }: IceSurvey, { answerMs, turn }: ServerFinding): Said {
-  if (kinds.includes('relay')) return good('A TURN server gave this device an address.');
+function turnWords({ answerMs, turn }: ServerFinding): Said {
   if (answerMs === null) return fair('Needs the server.', '');
   if (!turn) return good('None is set up or needed: the server relays.');
-  return fair(
-    'The server offers one, but it gave no address.',
-    'Check its address and its password (ICE_SERVERS). Until then the server relays.',
-  );
+  return good('The server has one. Only people in a room may use it, so this page cannot test it.');
 }
 
 function clockWords(workerMs: number, pageMs: number): Said {

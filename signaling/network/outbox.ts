@@ -1,0 +1,88 @@
+/**
+ * What waits for one socket to read it. Anybody in a room can send faster than a phone reads. So what others send is
+ * dropped when too much of it waits, the flooder's first, and it can never get the reader cut off.
+ */
+import type { WebSocket } from 'ws';
+
+export const outboxLimits = {
+  /** Of one sender. An honest tab has at most 48 KiB of frames in flight to another, and a few signals. */
+  senderBytesMax: 256 * 1_024,
+  /** Of all senders. All introductions of a full room fit in three times. Stops a flooder with many keys. */
+  passedBytesMax: 4 * 1_048_576,
+  /** With the server's own messages. Beyond this the tab has stopped reading, and must not fill the memory. */
+  bytesMax: 6 * 1_048_576,
+} as const;
+
+/** The memory of a waiting message besides its bytes. */
+const overheadBytes = 256;
+
+export class Outbox {
+  #waitingBytes = 0;
+  readonly #bySender = new Map<string, number>();
+
+  constructor(private readonly socket: WebSocket) {}
+
+  get waitingBytes(): number {
+    return this.#waitingBytes;
+  }
+
+  /** Sends a message of the server itself. `false`: the tab has stopped reading. Never throws. */
+  send(data: string | Buffer): boolean {
+    if (this.#waitingBytes > outboxLimits.bytesMax) return false;
+    this.#write(data, () => undefined);
+    return true;
+  }
+
+  /** Passes on a message of `sender`. `false`: it was dropped. Never throws. */
+  pass(sender: string, data: string | Buffer): boolean {
+    const isOver =
+      (this.#bySender.get(sender) ?? 0) > outboxLimits.senderBytesMax ||
+      this.#waitingBytes > outboxLimits.passedBytesMax;
+    // Writes are confirmed a moment later, also those that the system took at once.
+    if (isOver && this.socket.bufferedAmount > 0) return false;
+    this.#write(data, (change) => {
+      const bytes = (this.#bySender.get(sender) ?? 0) + change;
+      if (bytes > 0) this.#bySender.set(sender, bytes);
+      else this.#bySender.delete(sender);
+    });
+    return true;
+  }
+
+  #write(data: string | Buffer, changed: (bytes: number) => void): void {
+    if (this.socket.readyState !== this.socket.OPEN) return;
+    const bytes = Buffer.byteLength(data) + overheadBytes;
+    this.#waitingBytes += bytes;
+    changed(bytes);
+    // If the socket fails during the write, its close event follows.
+    this.socket.send(data, () => {
+      this.#waitingBytes -= bytes;
+      changed(-bytes);
+    });
+  }
+}
+
+interface Reader {
+  readonly outbox: Outbox;
+}
+
+/** Bytes that may wait for all sockets together: thousands may stop reading, each just below its own limit. */
+export const waitingBytesMax = 256 * 1_048_576;
+
+export function waitingBytes(readers: Iterable<Reader>): number {
+  let bytes = 0;
+  for (const { outbox } of readers) bytes += outbox.waitingBytes;
+  return bytes;
+}
+
+/** The readers with the fullest outboxes, without which all others together hold at most `bytesMax`. */
+export function fullest<T extends Reader>(readers: Iterable<T>, bytesMax: number): T[] {
+  const all = [...readers];
+  let waiting = waitingBytes(all);
+  if (waiting <= bytesMax) return [];
+  all.sort((a, b) => b.outbox.waitingBytes - a.outbox.waitingBytes);
+  return all.filter(({ outbox }) => {
+    const isTooMuch = waiting > bytesMax;
+    waiting -= outbox.waitingBytes;
+    return isTooMuch;
+  });
+}

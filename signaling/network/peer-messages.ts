@@ -1,0 +1,58 @@
+/**
+ * What tabs may send to our PeerServer. Its library trusts every field: it prints the receiver's id, and turns the
+ * payload into JSON again, however deep.
+ */
+import * as v from 'valibot';
+import { peerIdPattern } from '../messages.ts';
+
+/** PeerJS has seven fields in an offer. */
+const fieldsMax = 16;
+
+const fieldsOf = <T extends v.GenericSchema>(value: T) =>
+  v.pipe(v.record(v.string(), value), v.maxEntries(fieldsMax));
+const plainSchema = v.union([v.string(), v.number(), v.boolean(), v.null()]);
+/** Two levels, as in `payload.sdp.type`. The receiving tab checks what the fields mean. */
+const payloadSchema = fieldsOf(v.union([plainSchema, fieldsOf(plainSchema)]));
+const idSchema = v.pipe(v.string(), v.regex(peerIdPattern));
+
+const peerMessageSchema = v.variant('type', [
+  v.object({ type: v.literal('HEARTBEAT') }),
+  v.object({ type: v.literal('LEAVE'), dst: idSchema }),
+  v.object({
+    type: v.picklist(['OFFER', 'ANSWER', 'CANDIDATE']),
+    dst: idSchema,
+    payload: payloadSchema,
+  }),
+]);
+export type PeerMessage = v.InferOutput<typeof peerMessageSchema>;
+
+/** The message without unknown fields; `null` if it is none. Never throws; `text` is bounded by the socket. */
+export function parsePeerMessage(text: string): PeerMessage | null {
+  try {
+    const result = v.safeParse(peerMessageSchema, JSON.parse(text), { abortEarly: true });
+    return result.success ? result.output : null;
+  } catch {
+    return null;
+  }
+}
+
+/** The room of an id that matches {@link peerIdPattern}. */
+export const codeOfPeer = (id: string): string => id.split('-')[1] ?? '';
+
+/** What the address of a WebSocket asks for. */
+export interface PeerClaim {
+  readonly id: string;
+  /** A held id is given only to a socket with the holder's token. */
+  readonly token: string;
+}
+
+/** Path, id, token, key and version. */
+const urlCharactersMax = 512;
+
+/** `null` unless `url` asks for a place in a room of ours. */
+export function parsePeerClaim(url: string): PeerClaim | null {
+  if (url.length > urlCharactersMax) return null;
+  const query = new URLSearchParams(url.slice(url.indexOf('?') + 1));
+  const [id, token] = [query.get('id'), query.get('token')];
+  return id && token && peerIdPattern.test(id) ? { id, token } : null;
+}

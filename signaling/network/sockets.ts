@@ -1,0 +1,127 @@
+/**
+ * WebSockets that take turns. One TCP read may hold ten thousand frames, and `ws` would handle them all at once. So it
+ * gets the bytes in slices, and only while the socket's budgets allow (budgets.ts). In each turn of the event loop,
+ * one socket of each address is read: an address with 500 sockets delays the others no more than an address with one.
+ */
+import type { IncomingMessage } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { WebSocketServer, type WebSocket } from 'ws';
+import { costs, type Meter } from '../budgets.ts';
+
+/** The budgets are checked after each slice. It holds at most 85 frames. */
+const sliceBytes = 512;
+/** A turn ends after this cost: one relayed frame of the largest size, or 32 small ones. */
+const turnCost = 16_384;
+/** Browsers send a message of ours in one or two fragments. Stops messages of thousands of empty ones. */
+const fragmentsMax = 32;
+/** A socket that was refused may read why for this long. */
+export const farewellMs = 1_000;
+
+/** The arguments of an HTTP server's `upgrade` event. */
+export interface Upgrade {
+  readonly request: IncomingMessage;
+  readonly stream: Duplex;
+  readonly head: Buffer;
+}
+
+export class Sockets {
+  readonly #server: WebSocketServer;
+  /** By address: the sockets that have bytes and may read them, longest waiting first. */
+  readonly #lines = new Map<string, (() => void)[]>();
+  #isScheduled = false;
+
+  /** @param messageBytesMax a larger message closes its socket before it is read */
+  constructor(messageBytesMax: number) {
+    this.#server = new WebSocketServer({
+      noServer: true,
+      clientTracking: false,
+      maxPayload: messageBytesMax,
+      maxFragments: fragmentsMax,
+      perMessageDeflate: false,
+    });
+  }
+
+  /** Completes the handshake, unless it is invalid. `opened` returns the meter that pays for the socket. */
+  accept(upgrade: Upgrade, opened: (socket: WebSocket) => Meter): void {
+    this.#shakeHands(upgrade, (socket) => {
+      const meter = opened(socket);
+      const chargeFrame = (): void => meter.charge(costs.frame);
+      socket.on('ping', chargeFrame).on('pong', chargeFrame);
+      socket.on('message', (_data, isBinary) => meter.charge(isBinary ? costs.frame : costs.text));
+      socket.once('close', () => meter.close());
+      this.#read(upgrade.stream, meter);
+    });
+  }
+
+  /** Completes the handshake, so that a page can be told why: `tell` does that, and closes. Nothing is read. */
+  refuse(upgrade: Upgrade, tell: (socket: WebSocket) => void): void {
+    const { stream } = upgrade;
+    this.#shakeHands(upgrade, (socket) => {
+      socket.pause();
+      tell(socket);
+      stream.end();
+      setTimeout(() => stream.destroy(), farewellMs).unref();
+    });
+  }
+
+  #shakeHands({ request, stream, head }: Upgrade, opened: (socket: WebSocket) => void): void {
+    this.#server.handleUpgrade(request, stream, head, (socket) => {
+      // Without a listener, an unreadable frame would end the process. The close event follows.
+      socket.on('error', () => undefined);
+      // `ws` would parse all that is unread when the connection breaks.
+      stream.prependOnceListener('close', () => void stream.removeAllListeners('data').read());
+      opened(socket);
+    });
+  }
+
+  /** A stream with a listener for `readable` passes its bytes to `ws` only when `read` is called. */
+  #read(stream: Duplex, meter: Meter): void {
+    let isDue = false;
+    const queue = (): void => this.#queue(meter.address, turn);
+    const rest = (waitMs: number): void => void setTimeout(queue, waitMs).unref();
+    const turn = (): void => {
+      for (const end = meter.charged + turnCost; meter.charged < end;) {
+        const waitMs = meter.takeWaitMs();
+        if (waitMs > 0) return rest(waitMs);
+        const bytes = Math.min(sliceBytes, stream.readableLength);
+        // Reading an empty stream asks for more, or finds its end.
+        if (stream.destroyed || stream.read(bytes) === null) return void (isDue = false);
+        meter.charge(bytes);
+      }
+      queue();
+    };
+    stream.on('readable', () => {
+      if (isDue) return;
+      isDue = true;
+      queue();
+    });
+  }
+
+  #queue(address: string, turn: () => void): void {
+    const line = this.#lines.get(address) ?? [];
+    line.push(turn);
+    this.#lines.set(address, line);
+    this.#schedule();
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled || this.#lines.size === 0) return;
+    this.#isScheduled = true;
+    setImmediate(() => {
+      try {
+        this.#giveTurns();
+      } finally {
+        this.#isScheduled = false;
+        this.#schedule();
+      }
+    });
+  }
+
+  #giveTurns(): void {
+    for (const [address, line] of [...this.#lines]) {
+      const turn = line.shift();
+      if (line.length === 0) this.#lines.delete(address);
+      turn?.();
+    }
+  }
+}

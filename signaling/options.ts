@@ -1,0 +1,90 @@
+/** What the operator asks for, by arguments and environment variables. signaling/README.md explains each. */
+import { parseArgs } from 'node:util';
+import { firstLettersOf } from './draw-code.ts';
+import { codeAlphabet } from './messages.ts';
+import { noProxy, proxiesOf, type IsProxy } from './network/address.ts';
+import { iceOf, type Ice } from './network/ice.ts';
+import { originRuleOf, type OriginRule } from './network/origin.ts';
+import { defaultStunPort } from './network/stun.ts';
+import type { TlsFiles } from './network/tls.ts';
+
+export interface Options {
+  /** `undefined`: the first free one from 3000. */
+  readonly port: number | undefined;
+  /** `undefined`: all addresses. */
+  readonly host: string | undefined;
+  /** `null`: no STUN server. */
+  readonly stunPort: number | null;
+  /** `null`: plain HTTP. */
+  readonly tls: TlsFiles | null;
+  readonly json: boolean;
+  readonly peerjs: boolean;
+  readonly isProxy: IsProxy;
+  readonly origins: OriginRule;
+  readonly ice: Ice;
+  readonly firstLetters: string;
+  /** The address of a Redis; empty for a lone process. */
+  readonly bus: string;
+}
+
+const usage = `Usage: npm start -- [--port <number>] [--host <address>] [--stun-port <number> | --no-stun]
+                    [--cert <file> --key <file>] [--behind-proxy] [--log words|json] [--peerjs]`;
+
+function argumentsOf(args: string[]) {
+  const text = { type: 'string' } as const;
+  const isSet = { type: 'boolean' } as const;
+  const options = {
+    port: text,
+    host: text,
+    'stun-port': text,
+    'no-stun': isSet,
+    cert: text,
+    key: text,
+    log: text,
+    'behind-proxy': isSet,
+    peerjs: isSet,
+  };
+  try {
+    return parseArgs({ args, options }).values;
+  } catch {
+    return null;
+  }
+}
+
+const isPort = (text: string): boolean => /^\d*$/.test(text) && Number(text) <= 65_535;
+
+/** @returns the options, or a sentence about what is wrong */
+export function optionsOf(args: string[], env: NodeJS.ProcessEnv): Options | string {
+  const given = argumentsOf(args);
+  if (!given) return usage;
+  const { port = env['PORT'] ?? '', 'stun-port': stunPort = '', cert, key, log = 'words' } = given;
+  if (log !== 'words' && log !== 'json') return usage;
+  if (!isPort(port) || !isPort(stunPort)) return 'A port is a number from 0 to 65535.';
+  if ((cert === undefined) !== (key === undefined)) return 'https needs both --cert and --key.';
+  if (env['PROXIES'] && !given['behind-proxy']) return 'PROXIES needs --behind-proxy.';
+  const isProxy = given['behind-proxy'] ? proxiesOf(env['PROXIES']) : noProxy;
+  if (typeof isProxy === 'string') return isProxy;
+  const origins = originRuleOf(env['ORIGINS']);
+  if (typeof origins === 'string') return origins;
+  const ice = iceOf(env['ICE_SERVERS'], env['TURN_SECRET']);
+  if (typeof ice === 'string') return ice;
+  const firstLetters = firstLettersOf(env['ROOM_LETTERS']);
+  if (firstLetters === null) return `ROOM_LETTERS are some of ${codeAlphabet}.`;
+  const bus = env['SIGNALING_BUS'] ?? '';
+  if (bus !== '' && !/^rediss?:\/\/./.test(bus)) {
+    return 'SIGNALING_BUS is an address such as redis://127.0.0.1:6379.';
+  }
+  return {
+    port: port === '' ? undefined : Number(port),
+    host: given.host,
+    stunPort: given['no-stun'] ? null : Number(stunPort || defaultStunPort),
+    tls: cert === undefined || key === undefined ? null : { cert, key },
+    json: log === 'json',
+    peerjs: given.peerjs ?? env['PEERJS'] === '1',
+    isProxy,
+    origins,
+    ice,
+    firstLetters,
+    bus,
+  };
+}

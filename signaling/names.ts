@@ -1,34 +1,46 @@
 /**
- * Which names are valid, and which two names look the same to people. Tabs and the signaling server share these rules,
- * so that the server never refuses a name that a tab accepted.
+ * Which names are valid, and which two names look the same to people. The form, the signaling server and the
+ * charter share these rules, so that none refuses a name that another accepted. Links carry no names.
  */
 import * as v from 'valibot';
 
 export const nameLimits = {
   /** Marks, joiners and skin tones count as part of the letter before them. */
   lettersMax: 24,
-  /** In UTF-8, as links carry them (mesh/limits.ts). */
+  /** In UTF-8. A charter holds many names. */
   bytesMax: 96,
 } as const;
 
 /** More marks on one letter than any script uses: they would run into the lines above and below. */
-const marksTooMany = /(\p{M}{6})\p{M}+/gu;
+const marksTooMany = /((?:\p{M}\p{Cf}*){6})[\p{M}\p{Cf}]+/gu;
+/** Accents fit every letter, and each stands on the one before. No language needs three after a composed letter. */
+const accentsTooMany =
+  /((?:(?=\p{M})\p{Script=Inherited}\p{Cf}*){2})(?:(?=\p{M})\p{Script=Inherited})+/gu;
+const markRepeated = /(\p{M})(?:\p{Cf}*\1)+/gu;
+/** Single characters that are as wide as a word or a line. */
+const tooWide = /[\u0bf5\u0bf8\u2e3a\u2e3b\ua9c1-\ua9c5\ufdfa-\ufdfd\p{Script=Cuneiform}]/gu;
 /**
  * Joiners shape Persian and Indic words and join emoji; selectors and tags choose a glyph. All other invisible
  * characters are removed.
  */
 const unseen =
-  /(?![\p{Join_Control}\p{Variation_Selector}\u{e0020}-\u{e007f}])[\p{Cc}\p{Cs}\p{Default_Ignorable_Code_Point}]/gu;
+  /(?![\p{Join_Control}\p{Variation_Selector}\u{e0020}-\u{e007f}])[\p{Cc}\p{Cs}\p{Noncharacter_Code_Point}\p{Default_Ignorable_Code_Point}]/gu;
 const spaces = /[\s\u2800]+/gu;
 const outside = /^[\s\p{Join_Control}]+|[\s\p{Join_Control}]+$/gu;
 
-const clean = (text: string): string =>
-  text
-    .normalize('NFC')
-    .replace(spaces, ' ')
-    .replace(unseen, '')
-    .replace(marksTooMany, '$1')
-    .replace(outside, '');
+/** `text` without towers of marks, which would cover the lines around it. */
+export const flattened = (text: string): string =>
+  text.replace(markRepeated, '$1').replace(accentsTooMany, '$1').replace(marksTooMany, '$1');
+
+/**
+ * Repeats until nothing changes. A name is parsed at every hop, and a signed charter must not change by that: one
+ * guest's name would make every tab refuse the next epoch.
+ */
+function clean(text: string): string {
+  const visible = text.normalize('NFC').replace(spaces, ' ').replace(unseen, '');
+  const cleaned = flattened(visible.replace(tooWide, '')).replace(outside, '');
+  return cleaned === text ? text : clean(cleaned);
+}
 
 const lettersIn = (text: string): number =>
   text.match(/[^\p{M}\p{Cf}\p{Emoji_Modifier}]/gu)?.length ?? 0;
@@ -88,9 +100,9 @@ const look = (name: string): string =>
 const strokes = (shape: string): string => shape.replace(/[I1|]/g, 'l').replace(/0/g, 'O');
 
 /** Two names that people would confuse have one of these texts in common. Case makes no difference; accents do. */
-export function looksOf(name: string): readonly [lower: string, stroked: string] {
+export function looksOf(name: string): readonly string[] {
   const shape = look(name);
-  return [shape.toLowerCase(), strokes(shape)];
+  return [`lower ${shape.toLowerCase()}`, `strokes ${strokes(shape)}`];
 }
 
 /** Whether people would confuse the two names. */

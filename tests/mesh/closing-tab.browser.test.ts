@@ -49,8 +49,8 @@ test.each([
   expect(performance.now() - start).toBeLessThan(100);
   expect(host.link(id)).toMatchObject({
     state: 'down',
-    why: 'it said goodbye: the tab was closed',
+    why: 'it said goodbye: its tab was closed or reloaded',
   });
-  host.mesh.leave('done');
+  host.mesh.leave('it left the room');
   frame.remove();
 });

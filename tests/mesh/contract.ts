@@ -63,16 +63,14 @@ export function meshContract(name: string, newWorld: () => World | Promise<World
       members = [];
     });
     afterEach(() => {
-      for (const { mesh } of members) mesh.leave('the test is over');
+      for (const { mesh } of members) mesh.leave('it left the room');
     });
 
     test('every member is linked to every other, and each knows who the others are', async () => {
-      const three = newKeysInOrder(3).map((keys, i) =>
-        join(keys, { name: `member ${i}`, incarnation: 10 + i }),
-      );
+      const three = newKeysInOrder(3).map((keys, i) => join(keys, { incarnation: 10 + i }));
       await untilLinked(...three);
       const [a, , c] = three as [TestMember, TestMember, TestMember];
-      expect(a.mesh.member(c.id)).toMatchObject({ id: c.id, name: 'member 2', incarnation: 12 });
+      expect(a.mesh.member(c.id)).toMatchObject({ id: c.id, incarnation: 12 });
       expect(a.mesh.member(c.id)?.publicKey).toEqual(c.keys.publicKey);
       await until('the round trip is measured', () => a.link(c)?.roundTripMs !== null);
     });
@@ -172,10 +170,10 @@ export function meshContract(name: string, newWorld: () => World | Promise<World
     test('when a member leaves, the others know within 100 ms, with its reason', async () => {
       const [a, b] = await pair();
       const start = performance.now();
-      b.mesh.leave('the tab was closed');
+      b.mesh.leave('its tab was closed or reloaded');
       await until('the other knows', () => a.link(b)?.state === 'down');
       expect(performance.now() - start).toBeLessThan(100);
-      expect(a.link(b)?.why).toContain('the tab was closed');
+      expect(a.link(b)?.why).toContain('its tab was closed or reloaded');
       expect(a.mesh.send(b.id, [section('consensus', pattern(1, 0))])).toBe('no-link');
     });
 
@@ -210,7 +208,7 @@ export function meshContract(name: string, newWorld: () => World | Promise<World
         await until('the new page is heard', () => a.received.length > before);
         await new Promise((resolve) => setTimeout(resolve, 50));
         expect(a.received.slice(before).map(({ section: s }) => s.bytes[0])).toEqual([2]);
-        for (const { mesh } of [old, next, a]) mesh.leave('done');
+        for (const { mesh } of [old, next, a]) mesh.leave('it left the room');
         members = [];
       }
     });
@@ -218,12 +216,12 @@ export function meshContract(name: string, newWorld: () => World | Promise<World
     test('a member that is not admitted is told why', async () => {
       const [first, second] = newKeysInOrder(2) as [Keys, Keys];
       const a = join(first, {
-        admits: ({ id }) => (id === first.id ? true : 'the room is locked'),
+        admits: ({ id }) => (id === first.id ? true : 'the facilitator removed it'),
       });
       const b = join(second);
       await until('both know', () => [a.link(b), b.link(a)].every((l) => l?.state === 'down'));
-      expect(a.link(b)?.why).toBe('the room is locked');
-      expect(b.link(a)?.why).toContain('the room is locked');
+      expect(a.link(b)?.why).toBe('the facilitator removed it');
+      expect(b.link(a)?.why).toContain('the facilitator removed it');
       expect([...a.statuses, ...b.statuses].some(({ state }) => state === 'up')).toBe(false);
     });
   });

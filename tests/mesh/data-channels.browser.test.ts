@@ -78,8 +78,8 @@ test('each peer gets one connection, and another announcement makes no second on
   await new Promise((resolve) => setTimeout(resolve, 1_300));
   expect(connections.length).toBe(made);
   expect([a.link(b)?.connections, b.link(a)?.connections]).toEqual([1, 1]);
-  a.mesh.leave('done');
-  b.mesh.leave('done');
+  a.mesh.leave('it left the room');
+  b.mesh.leave('it left the room');
 });
 
 test('a connection that the browser closes at once is made again', async () => {
@@ -88,8 +88,8 @@ test('a connection that the browser closes at once is made again', async () => {
   for (const connection of connections) connection.close();
   await until('both have noticed', () => [a, b].every((m) => m.statuses.at(-1)?.state !== 'up'));
   await untilLinked(a, b);
-  a.mesh.leave('done');
-  b.mesh.leave('done');
+  a.mesh.leave('it left the room');
+  b.mesh.leave('it left the room');
 });
 
 test('the two ends of a data channel have one binding, and no two channels have the same', async () => {
@@ -192,5 +192,5 @@ test('a round trip over a link costs little more than over a bare data channel',
   console.log(`round trip: bare ${best.bareMs.toFixed(3)} ms, link ${best.linkMs.toFixed(3)} ms`);
   expect(best.linkMs).toBeLessThan(1.5 * best.bareMs + 0.3);
   for (const wire of [near, far]) wire.close();
-  for (const { mesh } of [a, b]) mesh.leave('done');
+  for (const { mesh } of [a, b]) mesh.leave('it left the room');
 });

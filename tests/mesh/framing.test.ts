@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bye, byeReason } from '../../src/lib/mesh/control.ts';
 import { Assemblers, frameType, pack, unpack, type Bytes } from '../../src/lib/mesh/framing.ts';
+import { farewells } from '../../src/lib/mesh/farewells.ts';
 import { decodeHello } from '../../src/lib/mesh/hello.ts';
 import { meshLimits } from '../../src/lib/mesh/limits.ts';
 import { parseIntroduction } from '../../src/lib/mesh/signaling.ts';
@@ -142,15 +143,14 @@ describe('frames', () => {
 });
 
 describe('the reason of a goodbye', () => {
-  test('is cut at a whole character, and comes back as it was', () => {
-    expect(byeReason(bye('closed ✓'))).toBe('closed ✓');
-    const long = byeReason(bye('✓'.repeat(500)));
-    expect(long).toBe('✓'.repeat(meshLimits.reasonBytesMax / 3));
+  test('comes back as it was', () => {
+    expect(farewells.map((reason) => byeReason(bye(reason)))).toEqual(farewells);
   });
 
-  test('is refused if it is no text, or would change the direction of text around it', () => {
-    expect(byeReason(new Uint8Array([5, 0xff, 0xfe]))).toBe(null);
-    expect(byeReason(bye('abc\u202edef'))).toBe(null);
+  test('[T6] is never a text of the peer', () => {
+    const [type = 0] = bye('it left the room');
+    expect(byeReason(Uint8Array.of(type, ...new TextEncoder().encode('RUDE')))).toBe(null);
+    expect(byeReason(Uint8Array.of(type, farewells.length))).toBe(null);
   });
 });
 

@@ -13,5 +13,5 @@ const host = window.parent as unknown as GuestWindow;
 const keys = newKeys();
 const source = new SimplePeerSource(keys.id, host.signaling.guest(keys.id), new PlainClock());
 const guest = new TestMember(keys, source);
-window.addEventListener('pagehide', () => guest.mesh.leave('the tab was closed'));
+window.addEventListener('pagehide', () => guest.mesh.leave('its tab was closed or reloaded'));
 host.arrived(guest);

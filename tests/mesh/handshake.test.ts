@@ -47,7 +47,6 @@ function options(keys: Keys, overrides: Partial<HandshakeOptions> = {}): Handsha
     room: 'ABCDEF',
     signer: keys,
     verify,
-    name: '',
     incarnation: 1,
     admits: () => true,
     clock: new PlainClock(),
@@ -80,16 +79,16 @@ describe('the hello', () => {
   test('two members who hold their keys prove it to each other', async () => {
     const [mine, other] = await channelPair(a.id, b.id);
     const [atA, atB] = await Promise.all([
-      shake(mine, options(a, { name: 'Ana', incarnation: 3 })),
-      shake(other, options(b, { name: 'Ben', incarnation: 2 ** 40 })),
+      shake(mine, options(a, { incarnation: 3 })),
+      shake(other, options(b, { incarnation: 2 ** 40 })),
     ]);
     expect(atA).toMatchObject({
       type: 'proved',
-      member: { id: b.id, name: 'Ben', incarnation: 2 ** 40 },
+      member: { id: b.id, incarnation: 2 ** 40 },
     });
     expect(atB).toMatchObject({
       type: 'proved',
-      member: { id: a.id, name: 'Ana', incarnation: 3 },
+      member: { id: a.id, incarnation: 3 },
     });
   });
 
@@ -132,7 +131,7 @@ describe('the hello', () => {
   });
 
   test("one's own signature sent back under another's hello proves nothing", async () => {
-    const hello = newHello(b.publicKey, { name: '', incarnation: 1 });
+    const hello = newHello(b.publicKey, { incarnation: 1 });
     const result = await meetByHand((frame, channel) => {
       if (frame[0] === frameType.hello) channel.send(encodeHello(hello));
       if (frame[0] === frameType.proof) channel.send(frame.slice());
@@ -141,7 +140,7 @@ describe('the hello', () => {
   });
 
   test('a proof of an earlier handshake is refused', async () => {
-    const hello = newHello(b.publicKey, { name: '', incarnation: 1 });
+    const hello = newHello(b.publicKey, { incarnation: 1 });
     const sign = async (peer: Hello): Promise<Uint8Array> =>
       b.sign(proofMessage({ room: 'ABCDEF', binding: '', self: hello, peer }, b.id));
     let recorded: Uint8Array | undefined;
@@ -160,7 +159,7 @@ describe('the hello', () => {
   });
 
   test('a valid proof is not enough before the other side has accepted ours', async () => {
-    const hello = newHello(b.publicKey, { name: '', incarnation: 1 });
+    const hello = newHello(b.publicKey, { incarnation: 1 });
     const clock = new ManualClock();
     const [mine, other] = await channelPair(a.id, b.id);
     let taken = false;
@@ -185,7 +184,7 @@ describe('the hello', () => {
     other.onMessage((frame) => (taken ||= frame[0] === frameType.proof));
     const result = shake(mine, options(a, { clock })).finally(() => (over = true));
     clock.advance(meshLimits.stepTimeoutMs - 1);
-    other.send(encodeHello(newHello(b.publicKey, { name: '', incarnation: 1 })));
+    other.send(encodeHello(newHello(b.publicKey, { incarnation: 1 })));
     await until('its hello was taken', () => taken);
     clock.advance(meshLimits.stepTimeoutMs - 1);
     await new Promise((resolve) => setTimeout(resolve, 20));
@@ -213,7 +212,7 @@ describe('the hello', () => {
     ['a proof before the hello', () => encodeProof(new Uint8Array(64))],
     ['an empty frame', () => new Uint8Array(0)],
   ])('%s ends the handshake', async (_what, make) => {
-    const hello = encodeHello(newHello(b.publicKey, { name: '', incarnation: 1 }));
+    const hello = encodeHello(newHello(b.publicKey, { incarnation: 1 }));
     const result = await meetByHand((frame, channel) => {
       if (frame[0] === frameType.hello) channel.send(make(hello) as Uint8Array<ArrayBuffer>);
     });
@@ -237,7 +236,7 @@ describe('keys', () => {
     const key = Uint8Array.from(hex.match(/../g) ?? [], (byte) => parseInt(byte, 16));
     expect(bytesToHex(key)).toBe(hex);
     expect(isAcceptableKey(key)).toBe(false);
-    const hello = newHello(key, { name: '', incarnation: 1 });
+    const hello = newHello(key, { incarnation: 1 });
     expect(decodeHello(encodeHello(hello))).toBe(null);
   });
 

@@ -20,7 +20,7 @@ beforeEach(() => {
   events = [];
   const { publicKey, id } = newKeys();
   const context = { clock, meter: unmetered, assemblers: new Assemblers() };
-  link = new Link({ id, publicKey, name: '', incarnation: 1 }, channel, context, {
+  link = new Link({ id, publicKey, incarnation: 1 }, channel, context, {
     sections: (sections) => events.push(`sections ${sections.length}`),
     changed: () => events.push(link.state),
     ended: (how, why) => events.push(`${how}: ${why}`),
@@ -151,9 +151,9 @@ describe('heartbeats', () => {
 
 describe('what comes in', () => {
   test('after a goodbye nothing more is received', () => {
-    channel.inlet.take(bye('closed'));
+    channel.inlet.take(bye('it left the room'));
     channel.inlet.take(pack([section('consensus', pattern(1, 0))])[0] as Uint8Array);
-    expect(events).toEqual(['said-bye: closed']);
+    expect(events).toEqual(['said-bye: it left the room']);
   });
 
   test('frames of any content are accepted or counted, and never throw', () => {

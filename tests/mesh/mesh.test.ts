@@ -15,6 +15,7 @@ import {
   type Keys,
 } from './members.ts';
 import { WatchedSource } from './watched-source.ts';
+import type { Farewell } from '../../src/lib/mesh/farewells.ts';
 
 let hub: LoopbackHub;
 let clock: ManualClock;
@@ -34,7 +35,7 @@ beforeEach(() => {
   others = [];
 });
 afterEach(() => {
-  for (const { mesh } of [a, ...others]) mesh.leave('the test is over');
+  for (const { mesh } of [a, ...others]) mesh.leave('it left the room');
 });
 
 function comeIn(keys: Keys = higher, incarnation = 1): TestMember {
@@ -71,7 +72,7 @@ describe('dialling', () => {
     const b = comeIn();
     a.mesh.announce(higher.id);
     await untilLinked(a, b);
-    b.mesh.leave('closed');
+    b.mesh.leave('it left the room');
     await until('it knows', () => a.link(higher.id)?.state === 'down');
     clock.advance(60_000);
     await settled();
@@ -82,26 +83,29 @@ describe('dialling', () => {
   });
 
   test('a peer whose early hello was refused is linked once it is admitted', async () => {
-    let admits: true | string = 'elsewhere';
-    a.mesh.leave('replaced');
+    let admits: true | Farewell = 'it went to the room of its group';
+    a.mesh.leave('its tab was closed or reloaded');
     source = new WatchedSource(hub.source(lower.id), clock);
     source.openMs = 20;
     a = new TestMember(lower, source, { clock, admits: () => admits });
     const b = comeIn();
     a.mesh.announce(higher.id);
-    await until('it is refused', () => a.link(higher.id)?.why === 'elsewhere');
+    await until(
+      'it is refused',
+      () => a.link(higher.id)?.why === 'it went to the room of its group',
+    );
     admits = true;
     a.mesh.announce(higher.id);
     await untilLinked(a, b);
   });
 
   test('a peer that is not admitted is not dialled until it is announced again', async () => {
-    a.mesh.leave('replaced');
+    a.mesh.leave('its tab was closed or reloaded');
     source = new WatchedSource(hub.source(lower.id), clock);
-    a = new TestMember(lower, source, { clock, admits: () => 'removed' });
+    a = new TestMember(lower, source, { clock, admits: () => 'the facilitator removed it' });
     comeIn();
     a.mesh.announce(higher.id);
-    await until('it was refused', () => a.link(higher.id)?.why === 'removed');
+    await until('it was refused', () => a.link(higher.id)?.why === 'the facilitator removed it');
     clock.advance(60_000);
     await settled();
     expect(source.dialled).toHaveLength(1);
@@ -250,8 +254,8 @@ describe('a mesh', () => {
     const b = comeIn();
     a.mesh.announce(higher.id);
     await untilLinked(a, b);
-    a.mesh.leave('closed');
-    expect(a.link(b)).toMatchObject({ state: 'down', why: 'closed' });
+    a.mesh.leave('it left the room');
+    expect(a.link(b)).toMatchObject({ state: 'down', why: 'it left the room' });
     clock.advance(60_000);
     a.mesh.announce(higher.id);
     await settled();

@@ -98,7 +98,7 @@ describe('two tabs, one of them with two lodgers', () => {
 
   test('when the tab leaves, its lodgers are gone with it', async () => {
     const [leo, zoe, one] = (await gather()) as [TestMember, TestMember, TestMember];
-    leo.mesh.leave('the tab was closed');
+    leo.mesh.leave('its tab was closed or reloaded');
     await until('all are gone', () => zoe.link(one)?.state === 'down');
     expect(zoe.link(one)?.why).toBe('the link to its tab does not reach it');
   });

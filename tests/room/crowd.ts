@@ -81,7 +81,7 @@ export class Guest extends TestMember {
   go(): void {
     this.relays.end();
     this.room.present.delete(this.id);
-    this.mesh.leave('its tab was closed');
+    this.mesh.leave('its tab was closed or reloaded');
   }
 
   /** Its device sleeps: it neither hears nor sends, and nobody is told. */

@@ -1,4 +1,5 @@
 /** Names in all scripts are valid, and no two names in a room look the same. */
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lettersOf, looksLike, nameLimits, parseName } from '#signaling/names.ts';
 
@@ -26,11 +27,27 @@ describe('what is a name', () => {
     'a joiner that joins nothing': ['\u200dAna\u200c', 'Ana'],
     'what came along when it was copied': ['\ufeffA\u00adna\u200b\u0007', 'Ana'],
     'a letter and its accent apart': ['Zoe\u0308', 'Zoë'],
-    'a tower of accents': [`Z${'\u0301'.repeat(40)}`, `Ź${'\u0301'.repeat(6)}`],
+    'a tower of accents': [`Z${'\u0301'.repeat(40)}`, 'Ź\u0301'],
+    'a tower of different accents': ['x\u0300\u0301\u200d\u0302\u0303\u0304', 'x\u0300\u0301'],
+    'a tower of Thai marks': [`ก${'\u0e49\u200d'.repeat(12)}`, 'ก\u0e49'],
+    'a character as wide as a line': ['Ana \ufdfd\u2e3b\u{1242b}', 'Ana'],
+    'what kept a letter from its accent': ['Zoe\u200b\u0308 \u200b B', 'Zoë B'],
   };
   test.each(Object.entries(cleaned))('without %s', (_, [typed = '', name = '']) => {
     expect(parseName(typed)).toBe(name);
     expect(parseName(name)).toBe(name);
+  });
+
+  test('[T6] a name stays the same however often it is parsed', () => {
+    const unit = fc.constantFrom(
+      ...'ae \u200b\u200d\u0301\u0308\u0323\u0e49\ufdfd\ufe0f\u1100\u1161',
+    );
+    fc.assert(
+      fc.property(fc.string({ unit, maxLength: 24 }), (typed) => {
+        const name = parseName(typed);
+        if (name !== null) expect(parseName(name)).toBe(name);
+      }),
+    );
   });
 
   const none = ['', ' \u2800\u3000', '\u200d', '\u3164', '\u0301', '\ud800', 'a'.repeat(25)];

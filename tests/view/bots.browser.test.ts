@@ -23,8 +23,8 @@ interface Tab extends Member {
 let tabs: Tab[] = [];
 afterEach(async () => {
   for (const { bots, session, seat } of tabs) {
-    bots.leave('the test is over', 'kept');
-    session.leave('the test is over');
+    bots.leave('it left the room', 'kept');
+    session.leave('it left the room');
     seat.close();
   }
   tabs = [];
@@ -144,8 +144,8 @@ test('bots leave and return with their tab, and their seats are offered to nobod
   await leo.orders.addBots(2);
   const ids = leo.bots.sessions.map(({ id }) => id);
   expect(seatOfTab(code)).toBe(leo.seat.id);
-  leo.bots.leave('reloaded', 'kept');
-  leo.session.leave('reloaded');
+  leo.bots.leave('its tab was closed or reloaded', 'kept');
+  leo.session.leave('its tab was closed or reloaded');
   expect(await offers(code)).toEqual([]);
   tabs = [];
   const again = await open(leo.seat, hub);

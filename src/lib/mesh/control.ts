@@ -1,6 +1,6 @@
 /** The small control frames of a link: ping, pong, bye. */
+import { type Farewell, farewells } from './farewells.ts';
 import { frameType, type Bytes } from './framing.ts';
-import { meshLimits } from './limits.ts';
 
 const beatBytes = 5;
 
@@ -18,26 +18,11 @@ export function beatId(frame: Uint8Array): number | null {
   return new DataView(frame.buffer, frame.byteOffset).getUint32(1, true);
 }
 
-export function bye(reason: string): Bytes {
-  const frame = new Uint8Array(1 + meshLimits.reasonBytesMax);
-  frame[0] = frameType.bye;
-  // encodeInto never splits a character.
-  const { written } = new TextEncoder().encodeInto(reason, frame.subarray(1));
-  return frame.slice(0, 1 + written);
+export function bye(reason: Farewell): Bytes {
+  return Uint8Array.of(frameType.bye, farewells.indexOf(reason));
 }
 
-/** The reason as plain text, to be shown to a person. `null` when malformed. */
-export function byeReason(frame: Uint8Array): string | null {
-  if (frame.byteLength > 1 + meshLimits.reasonBytesMax) return null;
-  return decodeText(frame.subarray(1));
-}
-
-/** Well-formed UTF-8 without control or direction-changing characters, else `null`. */
-export function decodeText(bytes: Uint8Array): string | null {
-  try {
-    const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return /[\p{Cc}\u200b-\u200f\u202a-\u202e\u2066-\u2069]/u.test(text) ? null : text;
-  } catch {
-    return null;
-  }
+/** `null` when malformed. */
+export function byeReason(frame: Uint8Array): Farewell | null {
+  return frame.byteLength === 2 ? (farewells[frame[1] ?? -1] ?? null) : null;
 }

@@ -10,6 +10,7 @@ import type { Clock, TimerHandle } from '../tab/clock.ts';
 import { Flights } from './flights.ts';
 import { meshLimits } from './limits.ts';
 import type { LinkStatus, MeshTransport, Section, SectionKind, SendOutcome } from './transport.ts';
+import type { Farewell } from './farewells.ts';
 
 export interface LinkFaults {
   /** Only room control and relayed messages leave. */
@@ -171,7 +172,7 @@ export class FaultyMesh implements MeshTransport {
     this.inner.onLink(changed);
   }
 
-  leave(reason: string): void {
+  leave(reason: Farewell): void {
     for (const lane of this.#lanes.values()) this.#ground(lane);
     this.inner.leave(reason);
   }

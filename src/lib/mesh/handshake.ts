@@ -6,6 +6,7 @@ import type { Signer, Verify } from './hello.ts';
 import type { Clock, TimerHandle } from '../tab/clock.ts';
 import type { Channel } from './channel.ts';
 import { bye, byeReason } from './control.ts';
+import type { Farewell } from './farewells.ts';
 import { frameType } from './framing.ts';
 import {
   decodeHello,
@@ -26,7 +27,6 @@ export interface HandshakeOptions {
   readonly room: string;
   readonly signer: Signer;
   readonly verify: Verify;
-  readonly name: string;
   readonly incarnation: number;
   readonly admits: Admits;
   /** Clock for the time limit. */
@@ -97,10 +97,19 @@ export class Handshake {
         return this.#settle();
       case frameType.bye:
         // The sender has not proved its key, so it may be anybody: show the reason, but try again later.
-        return this.#refuse(`it refused: ${byeReason(frame) ?? 'no reason given'}`);
+        return this.#onBye(byeReason(frame));
       default:
         return this.#refuse('it spoke before it introduced itself');
     }
+  }
+
+  #onBye(reason: Farewell | null): void {
+    this.channel.close();
+    this.#end({
+      type: 'refused',
+      why: `it refused: ${reason ?? 'no reason given'}`,
+      retry: 'later',
+    });
   }
 
   #onHello(frame: Uint8Array): void {
@@ -146,11 +155,11 @@ export class Handshake {
 
   #settle(): void {
     if (!this.#ready || !this.#proofGood || this.#introduction === null) return;
-    const { id, publicKey, name, incarnation } = this.#introduction.peer;
-    this.#end({ type: 'proved', member: { id, publicKey, name, incarnation } });
+    const { id, publicKey, incarnation } = this.#introduction.peer;
+    this.#end({ type: 'proved', member: { id, publicKey, incarnation } });
   }
 
-  #refuse(why: string, retry: 'later' | 'never' = 'later'): void {
+  #refuse(why: Farewell, retry: 'later' | 'never' = 'later'): void {
     if (this.#ended) return;
     this.channel.send(bye(why));
     this.channel.close();

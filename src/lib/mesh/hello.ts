@@ -5,7 +5,7 @@
  *
  * | frame | after the type byte |
  * |---|---|
- * | hello | version (1), public key (32), nonce (32), incarnation (8), name in UTF-8 |
+ * | hello | version (1), public key (32), nonce (32), incarnation (8) |
  * | proof | signature (64) |
  * | ready | nothing: the other side's proof was valid |
  */
@@ -13,7 +13,7 @@ import { isAcceptableKey, memberIdOf } from '#protocols/contract/keys.ts';
 import { concatBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
-import { decodeText } from './control.ts';
+import type { Farewell } from './farewells.ts';
 import { frameType, type Bytes } from './framing.ts';
 import { meshLimits } from './limits.ts';
 
@@ -32,65 +32,58 @@ export type Verify = (
   signature: Uint8Array,
 ) => Promise<boolean>;
 
-/** A member, as described in its hello. The key is proved, the name is not. */
+/** A member, as described in its hello. It has no name there: names come from the signaling server. */
 export interface MeshMember {
   readonly id: MemberId;
   readonly publicKey: Uint8Array;
-  /** Empty when it gave none. */
-  readonly name: string;
   /** Grows with each page load of this member, so that a new page replaces the old one's link. */
   readonly incarnation: number;
 }
 
-/** `true`, or why this member is refused, in words for a person. */
-export type Admits = (member: MeshMember) => true | string;
+/** `true`, or why this member is refused. */
+export type Admits = (member: MeshMember) => true | Farewell;
 
 export interface Hello extends MeshMember {
   readonly nonce: Uint8Array;
 }
 
-const version = 1;
+const version = 2;
 const keyAt = 2;
 const nonceAt = 34;
 const incarnationAt = nonceAt + meshLimits.nonceBytes;
-const nameAt = incarnationAt + 8;
+const helloBytes = incarnationAt + 8;
 const proofBytes = 65;
 
 export function newHello(
   publicKey: Uint8Array,
-  { name, incarnation }: Pick<MeshMember, 'name' | 'incarnation'>,
+  { incarnation }: Pick<MeshMember, 'incarnation'>,
 ): Hello {
   return {
     id: memberIdOf(publicKey),
     publicKey,
-    name,
     incarnation,
     nonce: randomBytes(meshLimits.nonceBytes),
   };
 }
 
-export function encodeHello({ publicKey, nonce, incarnation, name }: Hello): Bytes {
-  const nameBytes = utf8ToBytes(name);
-  if (nameBytes.byteLength > meshLimits.nameBytesMax) throw new Error(`name too long: ${name}`);
-  const frame = new Uint8Array(nameAt + nameBytes.byteLength);
+export function encodeHello({ publicKey, nonce, incarnation }: Hello): Bytes {
+  const frame = new Uint8Array(helloBytes);
   frame[0] = frameType.hello;
   frame[1] = version;
   frame.set(publicKey, keyAt);
   frame.set(nonce, nonceAt);
   new DataView(frame.buffer).setBigUint64(incarnationAt, BigInt(incarnation), true);
-  frame.set(nameBytes, nameAt);
   return frame;
 }
 
 /** `null` when malformed, or when anybody could sign for the key. */
 export function decodeHello(frame: Uint8Array): Hello | null {
-  if (frame.byteLength < nameAt || frame.byteLength > nameAt + meshLimits.nameBytesMax) return null;
+  if (frame.byteLength !== helloBytes) return null;
   if (frame[0] !== frameType.hello || frame[1] !== version) return null;
   const view = new DataView(frame.buffer, frame.byteOffset);
   const incarnation = view.getBigUint64(incarnationAt, true);
-  const name = decodeText(frame.subarray(nameAt));
   const publicKey = frame.slice(keyAt, nonceAt);
-  if (incarnation > BigInt(limits.integerMax) || name === null || !isAcceptableKey(publicKey)) {
+  if (incarnation > BigInt(limits.integerMax) || !isAcceptableKey(publicKey)) {
     return null;
   }
   return {
@@ -98,7 +91,6 @@ export function decodeHello(frame: Uint8Array): Hello | null {
     publicKey,
     nonce: frame.slice(nonceAt, incarnationAt),
     incarnation: Number(incarnation),
-    name,
   };
 }
 

@@ -27,11 +27,7 @@ export const meshLimits = {
 
   /** Messages kept until there is a receiver: an honest side sends one hello and waits for ours. */
   earlyMessagesMax: 8,
-  /** The same limit as for names at the signaling server. */
-  nameBytesMax: 96,
   nonceBytes: 32,
-  /** The reason in a `bye`, shown to a person. */
-  reasonBytesMax: 240,
   /**
    * Between two steps of a handshake. Stops strangers that hold a channel open without proving a key. Signing takes a
    * slow phone 10 ms, but if 31 tabs share two cores, a message may wait for seconds.

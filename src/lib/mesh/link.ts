@@ -12,6 +12,7 @@ import { laneOf, lanes, Outbox, type Lane } from './outbox.ts';
 import { Pulse } from './pulse.ts';
 import { RoundTrip } from './round-trip.ts';
 import type { Meter, Section, SendOutcome } from './transport.ts';
+import type { Farewell } from './farewells.ts';
 
 export interface LinkEvents {
   /** The sections share memory with the frame they came in. */
@@ -206,7 +207,7 @@ export class Link {
   }
 
   /** Tells the other side why, and closes; no event follows. */
-  leave(reason: string): void {
+  leave(reason: Farewell): void {
     if (this.#state === 'ended') return;
     this.#close();
     this.channel.send(bye(reason));

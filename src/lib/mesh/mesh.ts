@@ -13,6 +13,7 @@ import { meshLimits } from './limits.ts';
 import { unmetered } from './link.ts';
 import { Peer, type PeerContext } from './peer.ts';
 import type { LinkStatus, MeshTransport, Meter, Section, SendOutcome } from './transport.ts';
+import type { Farewell } from './farewells.ts';
 
 export interface MeshOptions {
   readonly source: ChannelSource;
@@ -22,7 +23,6 @@ export interface MeshOptions {
   readonly verify: Verify;
   /** Number of this page load. Grows with each load of the same member. */
   readonly incarnation: number;
-  readonly name?: string;
   /** Called for every hello, before any proof. Admits everybody if absent. */
   readonly admits?: Admits;
   /** No limits if absent. */
@@ -77,7 +77,7 @@ export class Mesh implements MeshTransport {
   }
 
   /** Closes the link to `peer` with a reason. It is dialled again only when announced again. */
-  drop(peer: MemberId, reason: string): void {
+  drop(peer: MemberId, reason: Farewell): void {
     this.#peers.get(peer)?.leave(reason);
   }
 
@@ -111,7 +111,7 @@ export class Mesh implements MeshTransport {
     this.#watchers.push(changed);
   }
 
-  leave(reason: string): void {
+  leave(reason: Farewell): void {
     if (this.#left) return;
     this.#left = true;
     for (const peer of this.#peers.values()) peer.leave(reason);
@@ -147,7 +147,6 @@ export class Mesh implements MeshTransport {
         verify,
         incarnation,
         clock: patience,
-        name: this.options.name ?? '',
         admits: this.options.admits ?? (() => true),
       },
       clock,

@@ -11,6 +11,7 @@ import type { MeshMember } from './hello.ts';
 import { meshLimits } from './limits.ts';
 import { Link, type Look } from './link.ts';
 import type { LinkState, LinkStatus, Meter, Path, Section, SendOutcome } from './transport.ts';
+import type { Farewell } from './farewells.ts';
 
 export interface PeerContext {
   readonly source: ChannelSource;
@@ -143,7 +144,7 @@ export class Peer {
   }
 
   /** Says bye. The peer is not dialled until it is announced again. */
-  leave(reason: string): void {
+  leave(reason: Farewell): void {
     this.#present = false;
     this.#cancelRedial();
     this.#handshake?.abandon();
@@ -182,7 +183,7 @@ export class Peer {
     return this.#present && this.#failures === 0 && !this.#dials() ? 'connecting' : 'down';
   }
 
-  #admits(member: MeshMember): true | string {
+  #admits(member: MeshMember): true | Farewell {
     if (member.incarnation < this.#incarnation) return 'a newer page of this member is linked';
     return this.context.handshake.admits(member);
   }

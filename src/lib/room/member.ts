@@ -10,11 +10,12 @@ import { mutedWords } from './guard/budgets.ts';
 import { verifySignature } from './seats/identity.ts';
 import type { SessionOptions } from './session-options.ts';
 import { RoomSession } from './session.ts';
+import type { Farewell } from '../mesh/farewells.ts';
 
 /** A link that the door forbids stays for this long, in ms, so that the order itself can pass over it first. */
 export const lastWordMs = 1_000;
 
-const refusals: Readonly<Record<Exclude<Admission, 'admitted'>, string>> = {
+const refusals: Readonly<Record<Exclude<Admission, 'admitted'>, Farewell>> = {
   removed: 'a facilitator removed this member',
   locked: 'the room is locked',
   waiting: 'no facilitator has approved this member yet',
@@ -41,15 +42,15 @@ export interface Member {
 export function openMember(given: MemberOptions): Member {
   const { source, isInTab, admits, mayDial, patience, ...options } = given;
   const { seat, code, clock } = options;
-  const refusal = (id: MemberId): string | null => (isInTab?.(id) ? null : refusalOf(session, id));
+  const refusal = (id: MemberId): Farewell | null =>
+    isInTab?.(id) ? null : refusalOf(session, id);
   const mesh: Mesh = new Mesh({
     source,
     room: code,
     signer: seat.signer,
     verify: verifySignature,
     incarnation: seat.pageIncarnation,
-    name: seat.name,
-    admits: (member): true | string => {
+    admits: (member): true | Farewell => {
       if (session.guard.budgets.isMuted(member.id)) return mutedWords;
       return refusal(member.id) ?? admits?.(member) ?? true;
     },
@@ -91,7 +92,7 @@ export function openMember(given: MemberOptions): Member {
 }
 
 /** Why the door keeps `member` out, in words; `null` if it lets it in. A bot enters with the person of its tab. */
-function refusalOf({ order, charter }: RoomSession, member: MemberId): string | null {
+function refusalOf({ order, charter }: RoomSession, member: MemberId): Farewell | null {
   const own = admissionOf(order, member);
   const tab = charter?.bots.find(({ id }) => id === member)?.tab;
   const admission = own === 'removed' || !tab ? own : admissionOf(order, tab);

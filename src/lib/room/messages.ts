@@ -5,7 +5,6 @@ import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { digestSchema } from '#protocols/kit/digest.ts';
 import { serviceSnapshotSchema } from '#protocols/contract/service.ts';
 import { signalingLimits } from '#signaling/messages.ts';
-import { nameSchema } from '#signaling/names.ts';
 import { clusterSchema } from '../host/wire.ts';
 import { lessonMessageSchemas, type LessonMessage } from '../lesson/messages.ts';
 import { overspentSchema } from './guard/overspenders.ts';
@@ -60,7 +59,6 @@ export const roomMessageSchema = v.variant('type', [
   /** The sender's description of itself, sent at every new link and at every change. */
   v.strictObject({
     type: v.literal('member'),
-    name: nameSchema,
     wantsSeat: v.boolean(),
     linkedWith: v.pipe(v.array(replicaIdSchema), v.maxLength(membersMax)),
   }),

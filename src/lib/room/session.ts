@@ -29,6 +29,7 @@ import { Inquiry } from './epoch/inquiry.ts';
 import { Moderation } from './moderation/moderation.ts';
 import type { SessionNews } from './session-news.ts';
 import type { SessionOptions } from './session-options.ts';
+import type { Farewell } from '../mesh/farewells.ts';
 
 export class RoomSession {
   readonly id: MemberId;
@@ -225,7 +226,7 @@ export class RoomSession {
   }
 
   /** Says goodbye and stops everything. */
-  leave(reason: string): void {
+  leave(reason: Farewell): void {
     if (this.#left) return;
     this.#left = true;
     this.relays.end();

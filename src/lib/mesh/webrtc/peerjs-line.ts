@@ -30,6 +30,7 @@ export type ClaimOutcome =
 /** Why a call failed if nobody holds the id at the server. */
 export const absent = 'it is not at the PeerServer';
 const noAnswer = 'The PeerServer does not answer.';
+const refused = 'The PeerServer refuses this page. Check its address and its key.';
 const notLoaded = 'A part of this page did not load: reload it.';
 const taken: ClaimOutcome = {
   ok: false,
@@ -105,7 +106,7 @@ export class PeerLine {
       const { member } = connection.metadata as Caller;
       this.#called(new PeerCall(member, connection), connection.peer);
     });
-    peer.on('error', ({ type, message }) => this.#onError(type, message));
+    peer.on('error', ({ type }) => this.#onError(type));
     peer.on('disconnected', () => this.#end(noAnswer));
     this.#timers.push(clock.setTimeout(() => this.#end(noAnswer), meshLimits.claimTimeoutMs));
     this.#askOneself();
@@ -224,11 +225,11 @@ export class PeerLine {
     this.#claimed({ ok: true, line: this });
   }
 
-  #onError(type: string, message: string): void {
+  #onError(type: string): void {
     if (this.#state !== 'claiming') return;
     if (type === 'unavailable-id') this.#claimed(taken);
     else if (type === 'server-error' || type === 'invalid-key') {
-      this.#claimed({ ok: false, taken: false, why: `The PeerServer refuses: ${message}.` });
+      this.#claimed({ ok: false, taken: false, why: refused });
     } else return;
     // The claim has been answered. Only the end of the line follows.
     this.#claimed = () => undefined;

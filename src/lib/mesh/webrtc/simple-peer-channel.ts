@@ -210,5 +210,6 @@ function describe(error: unknown): string {
   if (code === 'ERR_ICE_CONNECTION_FAILURE' || code === 'ERR_CONNECTION_FAILURE') {
     return 'no way through the network between the two devices';
   }
-  return error instanceof Error ? error.message : 'the connection failed';
+  // The browser's own message may quote what the other side sent.
+  return 'the connection failed';
 }

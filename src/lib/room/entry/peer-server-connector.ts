@@ -17,7 +17,6 @@ import {
 } from '#signaling/messages.ts';
 import { hasWebRtc } from '../../mesh/connection.ts';
 import type { Bytes } from '../../mesh/framing.ts';
-import { decodeText } from '../../mesh/control.ts';
 import type { PeerCall } from '../../mesh/webrtc/peerjs-call.ts';
 import {
   absent,
@@ -202,7 +201,7 @@ export class PeerServerConnector implements Connector, Exchange {
     const call = line.call(peerIdOf(this.#code, 0), null, { member: this.#options.seat.id });
     if (!call) return attempt.end('This browser refuses another connection: reload the page.');
     call.watch({
-      opened: () => call.onMessage((bytes) => attempt.heard(decodeText(bytes))),
+      opened: () => call.onMessage((bytes) => attempt.heard(new TextDecoder().decode(bytes))),
       failed: (why) => {
         if (why === absent && entry.type === 'join') attempt.refuse('no-such-room');
         else attempt.end(why === absent ? hostGone : hostSilent);

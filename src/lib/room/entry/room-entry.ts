@@ -20,6 +20,7 @@ import type { RoomSession } from '../session.ts';
 import { SignalingClient, type Entry, type SignalingState } from './signaling-client.ts';
 import { runnerOf, type GroupPlace } from '../epoch/split.ts';
 import { connectorFor, type Connector } from './connector.ts';
+import type { Farewell } from '../../mesh/farewells.ts';
 
 /** On an unstable network all links are replaced at most this often, in ms: each is an RTCPeerConnection. */
 const restartEveryMs = 5_000;
@@ -60,7 +61,7 @@ export interface Visit {
   readonly home: Visit | null;
   /** The bots of this tab. */
   readonly bots: Bots;
-  leave(reason: string): void;
+  leave(reason: Farewell): void;
 }
 
 /** Keeps this tab in a room, until it leaves or closes. */
@@ -187,7 +188,7 @@ export class RoomEntry {
   }
 
   /** Leaves the room, or gives up entering it. `bots`: what happens to the seats of this tab's bots. */
-  leave(reason: string, bots: 'kept' | 'forgotten' = 'kept'): void {
+  leave(reason: Farewell, bots: 'kept' | 'forgotten' = 'kept'): void {
     this.#bots.leave(reason, bots);
     this.#visit?.session.leave(reason);
     this.#mesh?.leave(reason);

@@ -19,7 +19,6 @@ import {
 import { isProved, isSigned } from '#signaling/proof.ts';
 import { createBucket, messageCost, rates, take, type Bucket } from '#signaling/rate.ts';
 import type { ConnectionId } from '#signaling/room.ts';
-import { decodeText } from '../../mesh/control.ts';
 import { meshLimits } from '../../mesh/limits.ts';
 import type { PeerCall } from '../../mesh/webrtc/peerjs-call.ts';
 import type { PeerLine } from '../../mesh/webrtc/peerjs-line.ts';
@@ -123,7 +122,7 @@ export class SignalingHost {
           },
           end: () => call.close(),
         });
-        call.onMessage((bytes) => this.#hear(id, decodeText(bytes) ?? ''));
+        call.onMessage((bytes) => this.#hear(id, new TextDecoder().decode(bytes)));
         call.onClose(() => this.#depart(id));
       },
       failed: over,

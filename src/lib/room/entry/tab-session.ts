@@ -8,6 +8,7 @@ import { RoomEntry, type EnterNews, type EnterOptions, type Visit } from './room
 import type { Seat } from '../seats/seats.ts';
 import type { SignalingState } from './signaling-client.ts';
 import { placeIn, type GroupPlace } from '../epoch/split.ts';
+import type { Farewell } from '../../mesh/farewells.ts';
 
 export type TabSessionOptions = Omit<EnterOptions, 'code' | 'group'>;
 
@@ -76,7 +77,7 @@ export class TabSession {
   }
 
   /** Leaves every room, or gives up entering one, and gives the seat back. */
-  leave(reason: string): void {
+  leave(reason: Farewell): void {
     if (this.#left) return;
     this.#left = true;
     for (const entrance of this.#entrances()) entrance.leave(reason);

@@ -24,6 +24,9 @@ export interface NameSources extends Pick<ModerationOrders, 'given' | 'drawn'> {
   readonly typed: readonly (Named & { readonly present: boolean })[];
 }
 
+/** How `Bot 12` looks, with or without its space. */
+const botLook = /^\w+ bot ?\d[\dlo]*$|^\w+ bot [\dlo]+$/i;
+
 /** A set of names that also contains their look-alikes. */
 export class TakenNames {
   readonly #looks = new Set<string>();
@@ -39,7 +42,7 @@ export class TakenNames {
 
   /** The names of bots are always taken, also of those that do not exist yet. */
   has(name: string): boolean {
-    return looksOf(name).some((look) => this.#looks.has(look) || /^b[oO]t ?[\dlO]+$/i.test(look));
+    return looksOf(name).some((look) => this.#looks.has(look) || botLook.test(look));
   }
 }
 

@@ -126,7 +126,7 @@ export class Gossip {
     this.introduce();
   }
 
-  /** Tells everybody this tab's name, links, and whether it wants a seat. */
+  /** Tells everybody this tab's links, and whether it wants a seat. */
   introduce(): void {
     if (this.#untold) this.#options.clock.clear(this.#untold.timer);
     this.#untold = null;
@@ -161,9 +161,8 @@ export class Gossip {
   }
 
   #introduction(): RoomMessage {
-    const { seat, messenger } = this.#options;
-    const { name } = seat;
-    return { type: 'member', name, wantsSeat: this.#wantsSeat, linkedWith: messenger.linked() };
+    const { messenger } = this.#options;
+    return { type: 'member', wantsSeat: this.#wantsSeat, linkedWith: messenger.linked() };
   }
 
   /**
@@ -219,9 +218,9 @@ export class Gossip {
       case 'charter':
         return this.keeper.offer(message.signed);
       case 'member': {
-        const { name, wantsSeat, linkedWith } = message;
+        const { wantsSeat, linkedWith } = message;
         this.attendance.heard(from);
-        this.members.note(from, { name, wantsSeat, linkedWith, present: true });
+        this.members.note(from, { wantsSeat, linkedWith, present: true });
         this.#options.changed();
         return null;
       }

@@ -15,6 +15,7 @@ import { reportPauseMs } from '../reports.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionOptions } from '../session-options.ts';
+import type { Farewell } from '../../mesh/farewells.ts';
 
 /** With more people than this, not everybody is linked with everybody. The largest cluster has as many links. */
 export const linkedMax = limits.votersMax;
@@ -34,7 +35,7 @@ const graceMs = 10_000;
 export interface Dialler {
   /** @param tab the member in whose tab `peer` runs: `peer` itself unless it is a bot. */
   dial(peer: MemberId, tab: MemberId): void;
-  drop(peer: MemberId, why: string): void;
+  drop(peer: MemberId, why: Farewell): void;
 }
 
 /** How many replicas show their stores to watchers. One would do if it were never behind or cut off. */

@@ -18,6 +18,7 @@ import type { TabPace } from '../messages.ts';
 import { createSeat, forget, openSeat, type Seat } from './seats.ts';
 import type { SessionNews } from '../session-news.ts';
 import type { RoomSession } from '../session.ts';
+import type { Farewell } from '../../mesh/farewells.ts';
 
 export interface BotsOptions {
   /** The tab's person. */
@@ -136,7 +137,7 @@ export class Bots {
   }
 
   /** Bots leave with their tab, and come back with it unless their seats are `forgotten`. */
-  leave(reason: string, seats: 'kept' | 'forgotten'): void {
+  leave(reason: Farewell, seats: 'kept' | 'forgotten'): void {
     this.vanish(reason);
     for (const { seat } of this.#bots) {
       seat.close();
@@ -146,7 +147,7 @@ export class Bots {
   }
 
   /** The page is closing: tells everybody at once. */
-  vanish(reason: string): void {
+  vanish(reason: Farewell): void {
     this.#left = true;
     for (const { session } of this.#bots) session.leave(reason);
   }
@@ -180,7 +181,7 @@ export class Bots {
     });
     const { session, mesh } = member;
     session.moderation.follow(person.session.moderation);
-    const leave = (reason: string): void => session.leave(reason);
+    const leave = (reason: Farewell): void => session.leave(reason);
     const visit: Visit = { ...person.visit, session, leave };
     const bot: Bot = { ...member, seat, visit, seated: false, wants: null, given: '' };
     await session.begin();

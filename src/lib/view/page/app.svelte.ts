@@ -23,6 +23,7 @@ import { TabLife } from './tab-life.svelte.ts';
 import { TabScreens } from './tab-screens.svelte.ts';
 import { signalingView } from '../links/signaling-words.ts';
 import type { SeatOffer } from '../types.ts';
+import type { Farewell } from '../../mesh/farewells.ts';
 
 export class App {
   place = $state.raw<Place>({ at: 'home' });
@@ -59,7 +60,7 @@ export class App {
 
   /** Goes to the home page. Leaves the room this tab is in, if any. */
   async goHome(): Promise<void> {
-    this.#leave('left the room');
+    this.#leave('it left the room');
     this.place = { at: 'home' };
     this.rendezvous.reset();
     this.seatOffers = await seatOffers();
@@ -97,7 +98,7 @@ export class App {
     if (await this.#session?.choose(code)) return;
     this.rendezvous.place = meets;
     if (this.rendezvous.problem !== null) return this.#trouble('problem', this.rendezvous.problem);
-    this.#leave('went to another room');
+    this.#leave('it went to another room');
     this.place = { at: 'entering' };
     const id = seatOfTab(code);
     const resumed = await resumeSeat(code);
@@ -142,7 +143,7 @@ export class App {
   async watch(code: string, meets: PeerPlace | null): Promise<void> {
     if (this.#visit?.code === code) return;
     this.rendezvous.place = meets;
-    this.#leave('went to another room');
+    this.#leave('it went to another room');
     this.place = { at: 'entering' };
     await this.#sit(await seatToWatch(code), 'to watch');
   }
@@ -232,7 +233,7 @@ export class App {
 
   async #onRefused(error: SignalingError, why: string): Promise<void> {
     const seat = this.#seat;
-    this.#leave('could not enter');
+    this.#leave('it could not enter');
     // The seat is new and was never in the room: do not offer it again.
     if (seat?.pageIncarnation === 1) await forget(seat.id);
     const known = troubleOf[error];
@@ -250,7 +251,7 @@ export class App {
     void requestPersistence().then((storage) => this.screens.setStorage(storage));
   }
 
-  #leave(reason: string): void {
+  #leave(reason: Farewell): void {
     this.#stopListening();
     this.screens.hold([]);
     this.#session?.leave(reason);
@@ -267,7 +268,7 @@ export class App {
     if (!this.#session) return;
     const code = this.#visit?.code;
     if (code === undefined) return location.reload();
-    this.#leave('comes back');
+    this.#leave('it comes back');
     await this.arrive(code, this.rendezvous.place);
   }
 

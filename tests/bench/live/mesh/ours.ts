@@ -42,7 +42,6 @@ export class OwnMesh implements PageMesh {
       signer,
       verify: verifySignature,
       incarnation: 1,
-      name,
       clock,
       patience: clock,
     });

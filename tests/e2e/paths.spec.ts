@@ -64,8 +64,9 @@ test('if only the TURN server of ICE_SERVERS connects the devices, the link uses
 }) => {
   test.skip(noTurn !== '', `needs ${noTurn}`);
   wifi.network.isolate(true);
-  const turn = await startTurn(wifi.network.hostAddress);
-  const server = await ServerProcess.start({ ICE_SERVERS: turn.iceServers });
+  // The recipe denies all private addresses. Here the TURN server itself has one.
+  const turn = await startTurn(wifi.network.hostAddress, [wifi.network.hostAddress]);
+  const server = await ServerProcess.start(turn.settings);
   try {
     const url = `http://${wifi.network.hostAddress}:${server.port}`;
     await meet({ ...wifi, url }, /connected through a TURN server/);

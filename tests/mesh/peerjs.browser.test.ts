@@ -109,7 +109,8 @@ describe('an id at a PeerServer', () => {
   }
 
   test('belongs to its token: a reloaded page takes it over at once, and nobody else can', async () => {
-    const id = peerIdOf(newCode(), 1);
+    const code = newCode();
+    const id = peerIdOf(code, 1);
     const before = await claim(id, 'mine');
     const stranger = await claimLine({ server, id, token: 'theirs', iceServers: [], clock });
     expect(stranger).toMatchObject({ ok: false, taken: true });
@@ -118,7 +119,7 @@ describe('an id at a PeerServer', () => {
     const after = await claim(id, 'mine');
     expect(performance.now() - start).toBeLessThan(3_000);
     expect(after.held).toBe(true);
-    const caller = await claim(peerIdOf(newCode(), 1));
+    const caller = await claim(peerIdOf(code, 2));
     await callBetween(caller, after);
     before.close();
     expect(after.held).toBe(true);
@@ -149,9 +150,10 @@ describe('an id at a PeerServer', () => {
   });
 
   test('a call to an id that nobody holds fails as soon as the server says so', async () => {
-    const line = await claim(peerIdOf(newCode(), 1));
+    const code = newCode();
+    const line = await claim(peerIdOf(code, 1));
     let why = '';
-    const call = line.call(peerIdOf(newCode(), 2), null, { member: self });
+    const call = line.call(peerIdOf(code, 2), null, { member: self });
     call?.watch({
       opened: () => undefined,
       failed: (reason) => (why = reason),

@@ -42,10 +42,11 @@ export class ServerProcess {
   private constructor(
     readonly port: number,
     private readonly settings: Settings,
+    private readonly args: readonly string[],
   ) {}
 
-  static async start(settings: Settings = {}): Promise<ServerProcess> {
-    const server = new ServerProcess(await freePort(), settings);
+  static async start(settings: Settings = {}, args: readonly string[] = []): Promise<ServerProcess> {
+    const server = new ServerProcess(await freePort(), settings, args);
     await server.restart();
     return server;
   }
@@ -73,7 +74,7 @@ export class ServerProcess {
   /** Starts it again on the same port, after {@link kill} or {@link stop}, or instead of the running one. */
   async restart(): Promise<void> {
     await this.kill();
-    const { child, output } = spawnServer(['--port', String(this.port)], this.settings);
+    const { child, output } = spawnServer(['--port', String(this.port), ...this.args], this.settings);
     this.#child = child;
     const deadline = Date.now() + readyMs;
     while (!(await this.#isHealthy())) {
@@ -87,7 +88,7 @@ export class ServerProcess {
 
   async #isHealthy(): Promise<boolean> {
     try {
-      return (await fetch(`${this.url}/health`)).ok;
+      return (await fetch(`http://127.0.0.1:${this.port}/health`)).ok;
     } catch {
       return false;
     }

@@ -1,60 +1,40 @@
-/** A TURN server (coturn) on an address of this machine. */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { connect } from 'node:net';
-import { tmpdir } from 'node:os';
+/** A TURN server (coturn) with the configuration of signaling/hosting, on an address of this machine. */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { find, lacking } from '../../scripts/programs.mjs';
-import { freePort } from './server-process.ts';
+import { recipe, startProgram } from './program.ts';
+import { freePort, type Settings } from './server-process.ts';
 
 /** The missing packages; empty if coturn is installed. */
 export const noTurn = lacking(['turn']);
 
+export const turnSecret = 'for-tests-only-and-long-enough-to-pass';
+
 export interface Turn {
-  /** For ICE_SERVERS. */
-  readonly iceServers: string;
+  readonly port: number;
+  /** For a Synod server that uses it. */
+  readonly settings: Settings;
   stop(): Promise<void>;
 }
 
-const pollMs = 50;
-
-export async function startTurn(address: string): Promise<Turn> {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-turn-'));
+/** @param allowedPeers private addresses that it may relay to all the same */
+export async function startTurn(address: string, allowedPeers: string[] = []): Promise<Turn> {
   const port = await freePort();
-  const [username, credential] = ['synod', 'for-tests-only'];
-  const child = spawn(
-    find('turn') ?? '',
-    [
-      ...['-n', '--listening-ip', address, '--relay-ip', address, '--listening-port', `${port}`],
-      ...['--lt-cred-mech', '--realm', 'synod', '--user', `${username}:${credential}`],
-      ...['--no-tls', '--no-dtls', '--no-cli', '--log-file', 'stdout'],
-      ...['--pidfile', join(folder, 'pid'), '--userdb', join(folder, 'users')],
-    ],
-    { stdio: 'ignore', cwd: folder },
-  );
-  const answers = async (): Promise<boolean> => {
-    const socket = connect(port, address);
-    try {
-      await once(socket, 'connect');
-      return true;
-    } catch {
-      return false;
-    } finally {
-      socket.destroy();
-    }
+  const argumentsIn = (folder: string): string[] => {
+    const lines = [
+      recipe('turnserver.conf', { 'listening-port=3478': `listening-port=${port}` }),
+      `static-auth-secret=${turnSecret}`,
+      `listening-ip=${address}`,
+      `relay-ip=${address}`,
+      ...allowedPeers.map((peer) => `allowed-peer-ip=${peer}`),
+      `pidfile=${join(folder, 'pid')}`,
+      `userdb=${join(folder, 'users')}`,
+    ];
+    writeFileSync(join(folder, 'turnserver.conf'), `${lines.join('\n')}\n`);
+    return ['-c', join(folder, 'turnserver.conf'), '--log-file', 'stdout'];
   };
-  while (!(await answers())) {
-    if (child.exitCode !== null) throw new Error(`coturn ended with ${child.exitCode}`);
-    await new Promise((resolve) => setTimeout(resolve, pollMs));
-  }
-  return {
-    iceServers: JSON.stringify([{ urls: `turn:${address}:${port}`, username, credential }]),
-    async stop() {
-      const exited = once(child, 'exit');
-      child.kill('SIGKILL');
-      await exited;
-      rmSync(folder, { recursive: true, force: true });
-    },
-  };
+  const stop = await startProgram({ path: find('turn') ?? '', argumentsIn, address, port });
+  const environment = recipe('synod.env', { 'synod.example:3478': `${address}:${port}` });
+  const iceServers = /^ICE_SERVERS='(.*)'$/m.exec(environment)?.[1] ?? '';
+  return { port, settings: { ICE_SERVERS: iceServers, TURN_SECRET: turnSecret }, stop };
 }

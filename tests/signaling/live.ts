@@ -4,7 +4,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import * as v from 'valibot';
 import { WebSocket, type ClientOptions } from 'ws';
-import { signalPath, toTabSchema, type ToTab } from '#signaling/messages.ts';
+import { signalPath, toTabSchema, type IceServers, type ToTab } from '#signaling/messages.ts';
 import { createSignaling, type Signaling, type SignalingOptions } from '#signaling/server.ts';
 import type { Identity } from './identity.ts';
 
@@ -49,11 +49,13 @@ export class Tab {
   closeCode: number | null = null;
   /** What the server said first. */
   welcome: ToTab | null = null;
+  /** The TURN servers that it was given, each time. */
+  readonly turns: IceServers[] = [];
 
   private constructor(readonly socket: WebSocket) {
     socket.on('message', (data, isBinary) => {
       if (isBinary) this.#relayed++;
-      else this.#heard.push(v.parse(toTabSchema, JSON.parse(String(data))));
+      else this.#hear(v.parse(toTabSchema, JSON.parse(String(data))));
       this.#wake?.();
     });
     socket.on('close', (code) => {
@@ -114,6 +116,11 @@ export class Tab {
     const proof = prove(this.nonce, room.code);
     this.send({ type: 'resume', locked: false, ...room, member, proof });
     return this.next();
+  }
+
+  #hear(message: ToTab): void {
+    if (message.type === 'turn') this.turns.push(message.iceServers);
+    else this.#heard.push(message);
   }
 
   async #until(isSo: () => boolean): Promise<void> {

@@ -1,0 +1,63 @@
+/** Synod behind nginx with https, as signaling/hosting describes it. Only ports and paths differ. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { find, lacking } from '../../scripts/programs.mjs';
+import { writeCertificate } from './certificate.ts';
+import { recipe, startProgram } from './program.ts';
+import { freePort, ServerProcess, type Settings } from './server-process.ts';
+
+/** The missing packages; empty if all are installed. */
+export const noHosting = lacking(['proxy', 'openssl', 'turn']);
+
+export interface Hosting {
+  /** The https address of the proxy, without a final slash. */
+  readonly url: string;
+  readonly plainPort: number;
+  /** Its self-signed certificate. */
+  readonly ca: Buffer;
+  stop(): Promise<void>;
+}
+
+const temporaryFolders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
+
+export async function startHosting(settings: Settings): Promise<Hosting> {
+  const command = /signaling\/main\.ts (.*)$/m.exec(recipe('synod.service', { ' --port 3000': '' }));
+  const server = await ServerProcess.start(settings, command?.[1]?.split(' '));
+  const [plainPort, port] = [await freePort(), await freePort()];
+  let ca = Buffer.alloc(0);
+  const argumentsIn = (folder: string): string[] => {
+    ca = readFileSync(writeCertificate(folder).cert);
+    const site = recipe('nginx.conf', {
+      '127.0.0.1:3000': `127.0.0.1:${server.port}`,
+      'listen 80;': `listen 127.0.0.1:${plainPort};`,
+      'listen 443 ': `listen 127.0.0.1:${port} `,
+      '/etc/letsencrypt/live/synod.example': folder,
+      '/var/log/nginx': folder,
+    });
+    const whole = `daemon off; master_process off; pid ${folder}/pid; error_log stderr;
+      events { worker_connections 4096; }
+      http {
+        ${temporaryFolders.map((name) => `${name}_temp_path ${folder}/${name};`).join(' ')}
+        access_log off;
+        ${site}
+      }`;
+    writeFileSync(join(folder, 'nginx.conf'), whole);
+    return ['-p', folder, '-c', join(folder, 'nginx.conf')];
+  };
+  const path = find('proxy') ?? '';
+  const stopProxy = await startProgram({ path, argumentsIn, address: '127.0.0.1', port }).catch(
+    async (error: unknown) => {
+      await server.kill();
+      throw error;
+    },
+  );
+  return {
+    url: `https://127.0.0.1:${port}`,
+    plainPort,
+    ca,
+    async stop() {
+      await stopProxy();
+      await server.kill();
+    },
+  };
+}

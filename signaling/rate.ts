@@ -68,11 +68,11 @@ export function spend(bucket: Bucket, shape: BucketShape, now: number, cost: num
   return bucket.tokens >= 0 ? 0 : (-bucket.tokens / shape.perSecond) * 1_000;
 }
 
-/** Takes `cost` tokens, or all that are left. Returns whether there were enough. */
+/** Like {@link spend}, but the debt is never more than a second's tokens. Returns whether there is none. */
 export function drain(bucket: Bucket, shape: BucketShape, now: number, cost: number): boolean {
-  if (take(bucket, shape, now, cost)) return true;
-  bucket.tokens = 0;
-  return false;
+  refill(bucket, shape, now);
+  bucket.tokens = Math.max(-shape.perSecond, bucket.tokens - cost);
+  return bucket.tokens >= 0;
 }
 
 export function isFull(bucket: Bucket, shape: BucketShape, now: number): boolean {

@@ -40,6 +40,11 @@ export class LongBrowser {
     return new LongBrowser(server, context, folder);
   }
 
+  /** Of its server, without a final slash. */
+  get url(): string {
+    return this.server.url;
+  }
+
   /**
    * Replaces the current tabs with `count` new ones. With Playwright, all pages believe that they are visible. `hidden`
    * pages are told otherwise, like background tabs, and draw nothing.

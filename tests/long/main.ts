@@ -5,6 +5,7 @@ import { away } from './away.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { blocks } from './blocks.ts';
 import { closedTab } from './closed-tab.ts';
+import { besideFlood } from './flood.ts';
 import { fuzz } from './fuzz.ts';
 import { hidden } from './hidden.ts';
 import { names } from './browser.ts';
@@ -42,6 +43,7 @@ const checks: Readonly<Record<string, (options: LongOptions, report: Report) => 
   away,
   soak,
   fuzz,
+  flood: besideFlood,
   'closed-tab': closedTab,
   blocks,
   tabs,
@@ -62,6 +64,7 @@ const usage = `Usage: npm run long -- <name> [options]
   partition     cuts and disturbs links at random under load (--runs 60)
   soak          opens a thousand rooms of eight scripted members on one server, several times (--runs 4)
   fuzz          sends malformed messages to signaling, and hostile frames to Raft, PBFT and HotStuff (--runs 1000000)
+  flood         times relayed writes without and beside a stranger who floods the server (--runs 5)
   away          has devices without network, asleep or stopped for a minute each (--runs 6)
   closed-tab    closes one of four tabs and goes on writing (--protocol hotstuff --minutes 5)
   blocks        counts the messages of 100 decisions, also with PBFT (--protocol hotstuff --tabs 16)

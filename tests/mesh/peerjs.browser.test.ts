@@ -194,14 +194,15 @@ describe('an id at a PeerServer', () => {
   });
 
   test('the holder of an id gets no malformed offers, and none that it must not accept', async () => {
-    const line = await claim(peerIdOf(newCode(), 1));
+    const code = newCode();
+    const line = await claim(peerIdOf(code, 1));
     const made = wires.length;
     let asked = 0;
     line.onCall(
       () => ++asked > 100,
       () => expect.unreachable('no call is made of these'),
     );
-    const socket = rawSocket(peerIdOf(newCode(), 9));
+    const socket = rawSocket(peerIdOf(code, 9));
     await until('it is open', () => socket.readyState === WebSocket.OPEN);
     const offer = {
       sdp: { type: 'offer', sdp: 'v=0' },

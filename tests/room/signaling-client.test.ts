@@ -116,6 +116,15 @@ describe('coming in', () => {
     expect(events.map(({ type }) => type)).toEqual(['state', 'state', 'joined']);
   });
 
+  test('new links use the newest TURN credential', async () => {
+    await comeIn();
+    for (const credential of ['old', 'new']) {
+      signaling.say({ type: 'turn', iceServers: [{ urls: 'turn:x', username: 'u', credential }] });
+    }
+    await until('it has come', () => client.iceServers.at(-1)?.credential === 'new');
+    expect(client.iceServers.map(({ urls }) => urls)).toEqual(['stun:127.0.0.1:3478', 'turn:x']);
+  });
+
   test('a refusal is final, and a sentence says what to do', async () => {
     client.enter({ type: 'join', code: 'ABCDEF' });
     await until('it has asked', () => signaling.heard.length === 1);

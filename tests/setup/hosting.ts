@@ -21,7 +21,9 @@ export interface Hosting {
 const temporaryFolders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
 
 export async function startHosting(settings: Settings): Promise<Hosting> {
-  const command = /signaling\/main\.ts (.*)$/m.exec(recipe('synod.service', { ' --port 3000': '' }));
+  const command = /signaling\/main\.ts (.*)$/m.exec(
+    recipe('synod.service', { ' --port 3000': '' }),
+  );
   const server = await ServerProcess.start(settings, command?.[1]?.split(' '));
   const [plainPort, port] = [await freePort(), await freePort()];
   let ca = Buffer.alloc(0);

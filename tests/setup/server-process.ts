@@ -45,7 +45,10 @@ export class ServerProcess {
     private readonly args: readonly string[],
   ) {}
 
-  static async start(settings: Settings = {}, args: readonly string[] = []): Promise<ServerProcess> {
+  static async start(
+    settings: Settings = {},
+    args: readonly string[] = [],
+  ): Promise<ServerProcess> {
     const server = new ServerProcess(await freePort(), settings, args);
     await server.restart();
     return server;
@@ -74,7 +77,10 @@ export class ServerProcess {
   /** Starts it again on the same port, after {@link kill} or {@link stop}, or instead of the running one. */
   async restart(): Promise<void> {
     await this.kill();
-    const { child, output } = spawnServer(['--port', String(this.port), ...this.args], this.settings);
+    const { child, output } = spawnServer(
+      ['--port', String(this.port), ...this.args],
+      this.settings,
+    );
     this.#child = child;
     const deadline = Date.now() + readyMs;
     while (!(await this.#isHealthy())) {

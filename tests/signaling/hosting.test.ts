@@ -37,7 +37,10 @@ async function ask(url: string, ca: Buffer) {
 }
 
 async function connect(url: string, options: ClientOptions): Promise<Tab> {
-  const tab = await Tab.connect(`${url.replace('https', 'wss')}/signal`, { origin: url, ...options });
+  const tab = await Tab.connect(`${url.replace('https', 'wss')}/signal`, {
+    origin: url,
+    ...options,
+  });
   open.push({ close: () => tab.socket.terminate() });
   return tab;
 }
@@ -100,7 +103,14 @@ describe.skipIf(noHosting !== '')(`the recipe${noHosting && ` (needs ${noHosting
     const client = turnClient(await credentialOfMember('Cy'));
     expect(await client.allocate()).toBe(granted);
     expect(await client.permit('9.9.9.9')).toBe(granted);
-    const peers = ['10.0.0.1', '172.16.0.1', '192.168.1.1', '169.254.169.254', '127.0.0.1', '0.0.0.0'];
+    const peers = [
+      '10.0.0.1',
+      '172.16.0.1',
+      '192.168.1.1',
+      '169.254.169.254',
+      '127.0.0.1',
+      '0.0.0.0',
+    ];
     for (const peer of peers) expect(await client.permit(peer), peer).toBe(403);
     expect(await turnClient(await credentialOfMember('Dee')).allocate('tcp')).toBe(442);
   });
@@ -174,6 +184,7 @@ describe.skipIf(noOpenSsl !== '')(`a certificate${noOpenSsl && ` (needs ${noOpen
       [{ cert, key: cert }, `${cert} is no private key in PEM format without a passphrase.`],
       [{ cert, key: other.key }, `${other.key} is not the key of ${cert}.`],
     ] as const;
-    for (const [files, sentence] of problems) expect(createTlsServer(files, wordsLog)).toBe(sentence);
+    for (const [files, sentence] of problems)
+      expect(createTlsServer(files, wordsLog)).toBe(sentence);
   });
 });

@@ -2,33 +2,45 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { mountPeerServer, type MountedPeerServer } from '#signaling/network/peer-server.ts';
+import { slotMax } from '#signaling/messages.ts';
+import {
+  mountPeerServer,
+  peerLimits,
+  type MountedPeerServer,
+} from '#signaling/network/peer-server.ts';
+import { rates } from '#signaling/rate.ts';
 import { identity } from './identity.ts';
 import { openServer, Tab, type LiveServer } from './live.ts';
 
+const patiently = { timeout: 15_000, interval: 10 };
+
+let now: number;
 let server: LiveServer;
 let mounted: MountedPeerServer;
 beforeEach(async () => {
   server = await openServer({ otherUpgrades: 'leave' });
-  mounted = await mountPeerServer({ server: server.server });
+  now = 0;
+  mounted = await mountPeerServer({ server: server.server, now: () => now });
 });
 afterEach(async () => {
   mounted.close();
   await server.close();
 });
 
-const at = (path: string): string => `ws://localhost:${server.port}${path}`;
+const at = (path: string): string => `ws://127.0.0.1:${server.port}${path}`;
 const place = (id: string, token = 'mine'): string =>
   at(`/peerjs/peerjs?key=peerjs&id=${id}&token=${token}`);
 
 /** Resolves to the first message, or to `ended` when the connection is not taken. */
-async function firstWord(url: string): Promise<{ socket: WebSocket; said: string }> {
-  const socket = new WebSocket(url);
+async function firstWord(url: string, localAddress = '127.0.0.1') {
+  const socket = new WebSocket(url, { localAddress });
+  const all: string[] = [];
+  socket.on('message', (data) => all.push(String(data)));
   const said = await new Promise<string>((resolve) => {
     socket.on('message', (data) => resolve(String(data)));
     socket.on('error', () => resolve('ended'));
   });
-  return { socket, said };
+  return { socket, said, all };
 }
 
 test('the signaling server and the PeerServer both answer, on one port', async () => {
@@ -81,3 +93,105 @@ test.each([
   expect(JSON.parse(String((await heard)[0]))).toMatchObject({ src: 'synod-ABCDEF-2' });
   for (const { socket } of [one, other]) socket.terminate();
 });
+
+async function hold(id: string, token = 'mine', localAddress = '127.0.0.1') {
+  const { socket, said, all } = await firstWord(place(id, token), localAddress);
+  const heard = () => all.slice(1).map((text) => JSON.parse(text) as { src?: string });
+  const send = (message: object | string): void =>
+    socket.send(typeof message === 'string' ? message : JSON.stringify(message));
+  /** Resolves when the server has handled all that was sent before. */
+  const settle = async (): Promise<void> => {
+    const echoes = () => heard().filter(({ src }) => src === id).length;
+    const before = echoes();
+    send({ type: 'LEAVE', dst: id });
+    await expect.poll(echoes, patiently).toBe(before + 1);
+  };
+  const others = () => heard().filter(({ src }) => src !== id);
+  return { socket, answer: (JSON.parse(said) as { type: string }).type, send, settle, others };
+}
+
+const host = 'synod-ABCDEF-0';
+
+test.each([
+  [
+    'is nested deeply',
+    `{"type":"OFFER","dst":"${host}","payload":${'['.repeat(8_000)}${']'.repeat(8_000)}}`,
+  ],
+  ['is nested a little too deeply', { type: 'OFFER', dst: host, payload: { a: { b: { c: 1 } } } }],
+  ['is for an object', { type: 'OFFER', dst: { toString: 1 }, payload: {} }],
+  ['leaves without a receiver', { type: 'LEAVE' }],
+  ['speaks as the server', { type: 'EXPIRE', dst: host }],
+])(
+  '[T8] a message that %s never reaches the library, and frees no place',
+  async (_what, message) => {
+    const [anas, eves] = [await hold(host), await hold('synod-ABCDEF-1', 'eve')];
+    eves.send(message);
+    await eves.settle();
+    await anas.settle();
+    expect(anas.others()).toEqual([]);
+    expect((await hold(host, 'eve')).answer).toBe('ID-TAKEN');
+  },
+);
+
+test('[T8] a socket can neither write to another room, nor learn by EXPIRE whether it exists', async () => {
+  const [anas, eves] = [await hold(host), await hold('synod-222222-1', 'eve')];
+  for (const dst of [host, 'synod-333333-0', 'synod-222222-0']) {
+    eves.send({ type: 'CANDIDATE', dst, payload: {} });
+  }
+  await expect.poll(eves.others, patiently).not.toEqual([]);
+  await eves.settle();
+  expect(eves.others()).toMatchObject([{ type: 'EXPIRE', src: 'synod-222222-0' }]);
+  expect(anas.others()).toEqual([]);
+});
+
+test('[T8] the queue for an id that nobody holds is bounded', async () => {
+  const eves = await hold('synod-ABCDEF-1', 'eve');
+  const payload = { sdp: 'x'.repeat(16_000) };
+  for (let i = 0; i < 100; i += 1) eves.send({ type: 'OFFER', dst: host, payload });
+  await eves.settle();
+  const anas = await hold(host);
+  await anas.settle();
+  expect(anas.others().length).toBeLessThanOrEqual(peerLimits.queuedBytes.burst / 16_000);
+});
+
+test('[T8] a flooder cannot get a slow reader cut off', async () => {
+  const [anas, eves] = [await hold(host), await hold('synod-ABCDEF-1', 'eve')];
+  anas.socket.pause();
+  const payload = { sdp: 'x'.repeat(16_000) };
+  for (let round = 0; round < 3; round += 1) {
+    for (let i = 0; i < 400; i += 1) eves.send({ type: 'OFFER', dst: host, payload });
+    await eves.settle();
+    now += 20_000;
+  }
+  anas.socket.resume();
+  await anas.settle();
+  expect(anas.others().length).toBeLessThan(1_200);
+});
+
+test('[T8] wrong codes slow their address, but not in rooms where it has a tab', async () => {
+  await hold(host, 'ana', '127.0.0.2');
+  await hold('synod-BBBBBB-0', 'ben');
+  const codeOf = (i: number) =>
+    [...i.toString(8).padStart(6, '0')].map((d) => Number(d) + 2).join('');
+  for (let i = 1; i < rates.guessesPerAddress.burst; i += 1) {
+    const guess = await hold(`synod-${codeOf(i)}-0`, 'eve');
+    expect(guess.answer).toBe('OPEN');
+    guess.socket.terminate();
+  }
+  // A room that exists and one that does not get the same answer.
+  for (const id of [host, 'synod-ABCDEF-1', 'synod-CCCCCC-0']) {
+    expect((await hold(id, 'eve')).answer).toBe('ERROR');
+  }
+  expect((await hold('synod-BBBBBB-1', 'cy')).answer).toBe('OPEN');
+  expect((await hold('synod-ABCDEF-1', 'dee', '127.0.0.3')).answer).toBe('OPEN');
+  now += 1_000 / rates.guessesPerAddress.perSecond;
+  expect((await hold('synod-ABCDEF-2', 'eve')).answer).toBe('OPEN');
+});
+
+test('[T8] 64 tabs behind one address find their places, each by trying all lower ones', async () => {
+  for (let tab = 1; tab <= slotMax; tab += 1) {
+    const tries = Array.from({ length: tab }, (_, i) => hold(`synod-ABCDEF-${i + 1}`, `tab${tab}`));
+    const answers = (await Promise.all(tries)).map(({ answer }) => answer);
+    expect(answers).toEqual([...Array<string>(tab - 1).fill('ID-TAKEN'), 'OPEN']);
+  }
+}, 60_000);

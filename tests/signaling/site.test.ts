@@ -184,3 +184,30 @@ test('without a build, a sentence says what to do', async () => {
   expect(await response.text()).toContain('npm run build');
   bare.close();
 });
+
+test('[T8] a very long path is refused before any pattern sees it', async () => {
+  for (const part of ['.', '/', 'a']) {
+    expect(await ask(`/_app/${part.repeat(16_000)}/`)).toMatch(/^HTTP\/1.1 414/);
+  }
+});
+
+test('[T8] malformed paths name no file', async () => {
+  const paths = ['/%E0%A4%A.js', '/a%00.js', '/_app/immutable/.', '/_app/..%2f..%2fsecret.txt'];
+  for (const path of paths) expect(await ask(path), path).toMatch(/^HTTP\/1.1 404/);
+});
+
+test('every answer has the security headers', async () => {
+  for (const path of ['/', '/missing.js']) {
+    const answer = await ask(path);
+    expect(answer).toMatch(/x-content-type-options: nosniff/i);
+    expect(answer).toMatch(/cross-origin-opener-policy: same-origin/i);
+    expect(answer).not.toMatch(/strict-transport-security/i);
+  }
+});
+
+test('[T8] clients of a proxy learn nothing from /health, /metrics and /addresses', async () => {
+  const forwarded = 'X-Forwarded-For: 127.0.0.1\r\n';
+  expect(await ask('/health', 'GET', forwarded)).toMatch(/\r\n\{"ok":true\}$/);
+  expect(await ask('/metrics', 'GET', forwarded)).toMatch(/^HTTP\/1.1 403/);
+  expect(await ask('/addresses', 'GET', forwarded)).toMatch(/\r\n\[\]$/);
+});

@@ -1,8 +1,8 @@
-import { createSocket } from 'node:dgram';
+import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { stunAt } from '#signaling/network/ice.ts';
-import { answerTo, openStun, type Stun } from '#signaling/network/stun.ts';
+import { answerOn, answerTo, openStun, type Stun } from '#signaling/network/stun.ts';
 
 const transaction = Buffer.from('b7e7a701bc34d686fa87dfae', 'hex');
 
@@ -14,12 +14,25 @@ function request(more: Buffer = Buffer.alloc(0)): Buffer {
   return Buffer.concat([header, transaction, more]);
 }
 
+async function boundAt(address: string, port = 0): Promise<Socket> {
+  const socket = createSocket('udp4').bind(port, address);
+  await once(socket, 'listening');
+  return socket;
+}
+
 describe('the answer to a binding request', () => {
   test('is the mapped address of RFC 5769, section 2.2', () => {
     const answer = answerTo(request(), { address: '192.0.2.1', port: 32_853 });
     expect(answer?.toString('hex')).toBe(
       `0101000c2112a442${transaction.toString('hex')}002000080001a147e112a643`,
     );
+  });
+
+  test('[T8] goes to no port of a well-known service, and does not grow with the request', () => {
+    for (const port of [0, 53, 123])
+      expect(answerTo(request(), { address: '192.0.2.1', port })).toBeNull();
+    const from = { address: '192.0.2.1', port: 50_000 };
+    expect(answerTo(request(Buffer.alloc(1_000)), from)).toHaveLength(32);
   });
 
   test('is sent for requests with attributes too, and for nothing else', () => {
@@ -54,6 +67,32 @@ describe('on UDP', () => {
     const { port } = socket.address();
     socket.close();
     expect(answer).toEqual(answerTo(request(), { address: '127.0.0.1', port }));
+  });
+
+  test('[T8] a request from port 0 ends nothing, and neither does a send that fails', async () => {
+    const [socket, client] = [await boundAt('127.0.0.1'), await boundAt('127.0.0.1')];
+    const own = answerOn(socket);
+    // Only a raw socket can forge a sender. Node reports such a request by this event.
+    const forge = (address: string, port: number) =>
+      socket.emit('message', request(), { address, port });
+    forge('127.0.0.1', 0);
+    const { send } = socket;
+    socket.send = () => expect.unreachable('this send throws');
+    forge('127.0.0.1', 50_000);
+    socket.send = send;
+    forge('255.255.255.255', 50_000);
+    client.send(request(), own.port, '127.0.0.1');
+    await once(client, 'message');
+    client.close();
+    own.close();
+  });
+
+  test('[T8] it listens only at the address of --host', async () => {
+    const own = await openStun(0, '127.0.0.1');
+    const beside = await boundAt('127.0.0.2', own.port);
+    expect(beside.address().port).toBe(own.port);
+    beside.close();
+    own.close();
   });
 
   test('if the port is busy, another one is used', async () => {

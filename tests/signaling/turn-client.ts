@@ -32,7 +32,7 @@ function attribute(type: number, value: Buffer): Buffer {
 
 function attributesOf(message: Buffer): Map<number, Buffer> {
   const found = new Map<number, Buffer>();
-  for (let at = headerBytes; at < message.length; ) {
+  for (let at = headerBytes; at < message.length;) {
     const length = message.readUInt16BE(at + 2);
     found.set(message.readUInt16BE(at), message.subarray(at + 4, at + 4 + length));
     at += 4 + Math.ceil(length / 4) * 4;
@@ -72,7 +72,9 @@ export class TurnClient {
   async #askSigned(method: number, body: Buffer): Promise<number> {
     const { username = '', credential = '' } = this.server ?? {};
     const realm = this.#challenge.get(attributes.realm) ?? Buffer.alloc(0);
-    const key = createHash('md5').update(`${username}:${String(realm)}:${credential}`).digest();
+    const key = createHash('md5')
+      .update(`${username}:${String(realm)}:${credential}`)
+      .digest();
     const whole = Buffer.concat([
       body,
       attribute(attributes.username, Buffer.from(username)),

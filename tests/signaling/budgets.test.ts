@@ -1,0 +1,86 @@
+/** Who waits when a budget is empty, by a manual clock. */
+import { beforeEach, expect, test } from 'vitest';
+import { Budgets, costs, type Meter } from '#signaling/budgets.ts';
+import { rates } from '#signaling/rate.ts';
+
+let now: number;
+let budgets: Budgets;
+beforeEach(() => {
+  now = 0;
+  budgets = new Budgets(() => now, new Map());
+});
+
+function member(address: string, room: string, name: string): Meter {
+  const meter = budgets.open(address);
+  meter.enter(room, name);
+  return meter;
+}
+
+const many = (count: number, create: (i: number) => Meter): Meter[] =>
+  Array.from({ length: count }, (_, i) => create(i));
+
+/** Each sends 16 KiB whenever it may, for `seconds`. Returns their bytes a second, in the last second. */
+function flood(meters: readonly Meter[], seconds: number): number {
+  const freeAt = meters.map(() => 0);
+  let bytes = 0;
+  for (const end = now + 1_000 * seconds; now < end; now += 1) {
+    for (const [i, meter] of meters.entries()) {
+      if ((freeAt[i] ?? 0) > now) continue;
+      meter.charge(16_384);
+      freeAt[i] = now + meter.takeWaitMs();
+      if (now >= end - 1_000) bytes += 16_384;
+    }
+  }
+  return bytes;
+}
+
+function waitAfterFrame(meter: Meter): number {
+  meter.charge(costs.frame);
+  return meter.takeWaitMs();
+}
+
+test('[T8] one guest cannot spend the budget of its room or its hall', () => {
+  const [eve, ben] = [member('hall', 'A', 'eve'), member('hall', 'A', 'ben')];
+  expect(flood([eve], 30)).toBeLessThan(1.05 * rates.bytesPerMember.perSecond);
+  expect(waitAfterFrame(ben)).toBe(0);
+  expect([...budgets.waits.keys()]).toEqual(['member']);
+});
+
+test('[T8] a member that reconnects keeps its debt, until it is paid', () => {
+  const eve = member('hall', 'A', 'eve');
+  eve.charge(rates.bytesPerMember.burst + rates.bytesPerMember.perSecond);
+  eve.close();
+  budgets.forgetUnused();
+  expect(waitAfterFrame(member('elsewhere', 'A', 'eve'))).toBeGreaterThan(1_000);
+  now += 2_000;
+  expect(waitAfterFrame(member('hall', 'A', 'eve'))).toBe(0);
+});
+
+test('[T8] an address with many rooms is held to its share; its neighbours wait milliseconds, others not at all', () => {
+  const eves = many(60, (i) => member('hall', `room ${i}`, 'eve'));
+  const [neighbour, other] = [member('hall', 'A', 'ben'), member('elsewhere', 'A', 'ana')];
+  expect(flood(eves, 5)).toBeLessThan(1.2 * rates.bytesPerAddress.perSecond);
+  eves[0]?.charge(rates.bytesPerMember.perSecond);
+  expect(waitAfterFrame(neighbour)).toBeLessThan(5);
+  expect(waitAfterFrame(other)).toBe(0);
+});
+
+test('[T8] a room of flooders from many addresses is held to the budget of one room', () => {
+  const eves = many(60, (i) => member(`address ${i}`, 'A', `eve ${i}`));
+  expect(flood(eves, 5)).toBeLessThan(1.2 * rates.bytesPerRoom.perSecond);
+  expect(waitAfterFrame(member('hall', 'B', 'ben'))).toBe(0);
+});
+
+test('[T8] many addresses together are held to the budget of the server, and a quiet room does not notice', () => {
+  const eves = many(160, (i) => member(`address ${i % 10}`, `room ${i}`, 'eve'));
+  expect(flood(eves, 20)).toBeLessThan(1.2 * rates.bytesOfServer.perSecond);
+  expect(waitAfterFrame(member('hall', 'A', 'ben'))).toBe(0);
+});
+
+test('[T8] 64 people behind one address may each relay 150 small frames a second for ever', () => {
+  const hall = many(64, (i) => member('hall', 'A', `person ${i}`));
+  for (; now < 60_000; now += 100) {
+    for (const meter of hall) meter.charge(15 * (costs.frame + 300));
+  }
+  expect(budgets.waits).toEqual(new Map());
+});

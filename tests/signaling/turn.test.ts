@@ -1,0 +1,57 @@
+/** Who gets TURN credentials, and when. hosting.test.ts tries them at a real coturn. */
+import { afterEach, expect, test } from 'vitest';
+import { iceOf, turnFor, turnLimits } from '#signaling/network/ice.ts';
+import { ServerProcess } from '../setup/server-process.ts';
+import { identity } from './identity.ts';
+import { codeIn, openServer, Tab } from './live.ts';
+
+const [ana, ben] = [identity('Ana'), identity('Ben')];
+const secret = 's'.repeat(turnLimits.secretCharactersMin);
+const urls = 'turn:turn.example:3478';
+
+let close = (): Promise<void> => Promise.resolve();
+afterEach(() => close());
+
+test('[T8] a fixed TURN password reaches nobody outside a room', async () => {
+  const fixed = [{ urls, username: 'u', credential: 'SECRET' }];
+  const server = await ServerProcess.start({ ICE_SERVERS: JSON.stringify(fixed) }, ['--no-stun']);
+  close = () => server.kill();
+  const tab = await Tab.connect(`${server.url.replace('http', 'ws')}/signal`);
+  expect(tab.welcome).toEqual({ type: 'welcome', nonce: tab.nonce, iceServers: [], hasTurn: true });
+  expect(await tab.join('222222', ana)).toMatchObject({ error: 'no-such-room' });
+  expect(tab.turns).toEqual([]);
+  codeIn(await tab.create(ana));
+  expect(tab.turns).toEqual([fixed]);
+});
+
+test('[T8] each member has its own credential, and gets a new one long before it expires', async () => {
+  let now = 0;
+  const ice = { stun: [], turn: [{ urls }], secret };
+  const server = await openServer({
+    turnFor: (member) => turnFor(ice, member, now),
+    pingEveryMs: 10,
+    silenceMs: Infinity,
+    now: () => now,
+  });
+  close = () => server.close();
+  const [anas, bens] = [await Tab.connect(server.url), await Tab.connect(server.url)];
+  await bens.join(codeIn(await anas.create(ana)), ben);
+  expect(anas.turns).not.toEqual(bens.turns);
+  now = turnLimits.renewEveryMs;
+  await expect.poll(() => anas.turns, { timeout: 15_000 }).toHaveLength(2);
+  const expiries = anas.turns.map(([first]) => Number(first?.username?.split(':')[0]));
+  expect(expiries).toEqual([3_600, 4_800]);
+  expect(JSON.stringify(anas.turns)).not.toMatch(new RegExp(`${secret}|${ana.member.id}`));
+});
+
+test.each([
+  ['turn:turn.example', '', /not JSON/],
+  ['[{"url":"turn:x"}]', '', /no list of/],
+  ['[{"urls":"turn.example"}]', '', /begins with stun:/],
+  ['[{"urls":"turn:x"}]', '', /needs TURN_SECRET/],
+  ['[{"urls":"turn:x"}]', 'short', /needs 32 characters/],
+  ['[{"urls":"stun:x"}]', secret, /needs a TURN server/],
+  ['[{"urls":"turn:x","username":"u","credential":"c"}]', secret, /no username/],
+])('the mistake in ICE_SERVERS=%s TURN_SECRET=%s is named', (servers, given, sentence) => {
+  expect(iceOf(servers, given)).toMatch(sentence);
+});

@@ -2,11 +2,12 @@
   import { untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { defaultProtocol } from '#protocols/registry.ts';
-  import type { LobbyActions, RoomActions } from '$lib/components/actions.ts';
+  import type { LobbyActions, MoveActions, RoomActions } from '$lib/components/actions.ts';
   import { keyAction } from '#lib/components/keys.ts';
   import BlankWall from '#lib/components/people/BlankWall.svelte';
   import { setPeopleOpener } from '#lib/components/people/context.ts';
   import PeopleSheet from '#lib/components/people/PeopleSheet.svelte';
+  import DeviceSheet from '#lib/components/facilitators/DeviceSheet.svelte';
   import GuestLobby from '#lib/components/lobby/GuestLobby.svelte';
   import Lobby from '#lib/components/lobby/Lobby.svelte';
   import ScreenNote from '#lib/components/room/ScreenNote.svelte';
@@ -96,8 +97,15 @@
     return () => app.life.holdScreen(false);
   });
 
+  const move: MoveActions = {
+    openNewRoom: () => void app.openNewRoom(),
+    acceptInvitation: (invitation) => void app.acceptInvitation(invitation),
+    declineInvitation: (from) => screen.session.gossip.invitations.decline(from),
+  };
+
   const room: RoomActions = $derived({
     ...screen.orders,
+    ...move,
     pull: (lever) => {
       if (lever === 'restartWiped') onWipe?.();
       else if (lever !== 'openAnother') screen.pull(lever);
@@ -116,6 +124,7 @@
 
   const lobby: LobbyActions = $derived({
     ...screen.orders,
+    ...move,
     takeSeat: () => screen.session.setWantsSeat(true),
     beScreen: () => screen.session.setWantsSeat(false),
     hrefOf: (code, route) => roomHash(code, app.rendezvous.place, route),
@@ -168,6 +177,7 @@
       <LessonPicker {lessons} members={view.members} />
     </Lobby>
   {/if}
+  <DeviceSheet pairing={view.header.facilitation.pairing} onClose={room.endPairing} />
   {#if isPeopleOpen && isFacilitator}
     <PeopleSheet {view} actions={room} isOnWall={isBlank} onClose={() => (isPeopleOpen = false)} />
   {/if}

@@ -20,3 +20,14 @@ test.each([true, false])('a step prolongs a freeze only by hand (by hand: %s)', 
   freeze.prolong();
   expect(changes).toEqual([true, false]);
 });
+
+test('[T1] a freeze ends while all facilitators are gone, and holds again when one is back', () => {
+  const changes: boolean[] = [];
+  const freeze = new Freeze(new PlainClock(), (frozen) => changes.push(frozen));
+  freeze.order({ frozen: 1, byHand: true });
+  freeze.suspend();
+  freeze.suspend();
+  expect([freeze.until, freeze.isByHand]).toEqual([null, false]);
+  freeze.resume();
+  expect(changes).toEqual([true, false, true]);
+});

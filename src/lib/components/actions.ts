@@ -4,6 +4,7 @@ import type { Operation } from '#protocols/contract/replica.ts';
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { PeerPlace } from '../room/entry/rendezvous.ts';
+import type { Invitation } from '../room/invitations.ts';
 import type { SaveOptions } from '../room/recording/saved-run.ts';
 import type { HandStep } from '../tab/replica/waiting.ts';
 import type { Orders } from '../view/controls/orders.ts';
@@ -30,7 +31,15 @@ export interface RendezvousActions {
   choose(place: PeerPlace): void;
 }
 
-export interface LobbyActions extends Orders {
+/** For a room whose facilitators are all gone. */
+export interface MoveActions {
+  /** Leaves this room for a new one, and invites its people. */
+  openNewRoom(): void;
+  acceptInvitation(invitation: Invitation): void;
+  declineInvitation(from: MemberId): void;
+}
+
+export interface LobbyActions extends Orders, MoveActions {
   takeSeat(): void;
   beScreen(): void;
   /** The link to join (`r`) or to watch the room of a group. */
@@ -50,7 +59,7 @@ export interface ControlActions {
   behave(behaviours: readonly Behaviour[]): void;
 }
 
-export interface RoomActions extends Orders, ControlActions {
+export interface RoomActions extends Orders, MoveActions, ControlActions {
   /** While the room is played by hand: lets messages in, or a timer expire. */
   stepByHand(step: HandStep): void;
   /** Checks whether one order explains what clients saw; `local`: checks local reads too. */

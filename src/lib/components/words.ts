@@ -10,7 +10,7 @@ import type { ProtocolScreen } from '../view/protocol-screen.ts';
 import { eraOf, instanceSentence } from '../view/instances.ts';
 import { isUnheard } from '../view/pictures.ts';
 import type { Slowness } from '../view/links/slowness.ts';
-import type { AbsenceView } from '../view/controls/facilitation.ts';
+import type { AbsenceView, FacilitationView } from '../view/controls/facilitation.ts';
 import type { Condition, EventLine, LinkFaultView, RoomHeader, SeatView } from '../view/types.ts';
 import type { StoreView } from '../view/store.ts';
 
@@ -178,12 +178,27 @@ export function vitalsSentence(header: RoomHeader): string {
   return `${seats}, ${header.alive} heard, ${header.quorum} needed`;
 }
 
-/** `Leo, who runs this room, has been gone for 40 s.` */
-export function absenceSentence({ home, names, goneMs }: AbsenceView): string {
+/** `Leo, who runs this room, has been gone for 40 s. The cluster runs on while it has a quorum.` */
+export function absenceSentence(
+  { home, names, goneMs, isAbandoned }: AbsenceView,
+  { phase }: Pick<RoomHeader, 'phase'>,
+): string {
   const room = home === '' ? 'this room' : `the big room ${home}`;
-  if (names.length === 0) return `Nobody here runs ${room}.`;
   const [runs, has] = names.length === 1 ? ['runs', 'has'] : ['run', 'have'];
-  return `${list(names, names.length)}, who ${runs} ${room}, ${has} been gone for ${running(goneMs)}.`;
+  const gone =
+    names.length === 0
+      ? `Nobody here runs ${room}.`
+      : `${list(names, names.length)}, who ${runs} ${room}, ${has} been gone for ${running(goneMs)}.`;
+  if (!isAbandoned || home !== '') return gone;
+  const runsOn = 'The cluster runs on while it has a quorum, without bots and without a freeze.';
+  return `${gone} ${phase === 'running' ? runsOn : 'Nobody else can start it.'}`;
+}
+
+/** `Ana and Ben`: the founder first. */
+export function facilitatorNames({ facilitators }: FacilitationView): string {
+  const names = facilitators.flatMap(({ name }) => name || []);
+  if (names.length === 0) return 'not known yet';
+  return list(names, names.length);
 }
 
 /** For a room between two epochs: its facilitator left too early, or the next epoch could not begin. */

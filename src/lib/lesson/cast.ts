@@ -22,6 +22,9 @@ export function inTurn(people: readonly Person[], played: number): readonly Pers
   return [...people.slice(first), ...people.slice(0, first)];
 }
 
+export const wipesDisks = (lesson: Lesson): boolean =>
+  actionsOf(lesson).some((one) => 'pull' in one && one.pull === 'restartWiped');
+
 /** People get the roles that act first. */
 export function castOf(
   lesson: Lesson,
@@ -44,7 +47,7 @@ export function castOf(
   }
   // The facilitator's key signs the orders of the room, so its disk must stay. No lesson wipes that of L.
   const own = players.find(({ id }) => id === facilitator);
-  if (own && actionsOf(lesson).some((one) => 'pull' in one && one.pull === 'restartWiped')) {
+  if (own && wipesDisks(lesson)) {
     players = players.filter((one) => one !== own).toSpliced(wanted.indexOf('L'), 0, own);
   }
   return roles.map((role) => ({ ...(players[wanted.indexOf(role)] as Person), role }));

@@ -14,6 +14,8 @@ import { shareKeySchema } from './accountability/share-keys.ts';
 import { slotsPerAnswerMax } from './accountability/divergence.ts';
 import { diskLostSchema } from './seats/lost-disk.ts';
 import { seatsSchema } from './membership-talk.ts';
+import { invitationSchema } from './invitations.ts';
+import { pairAnswerSchema, pairRequestSchema } from './pairing.ts';
 import { lookBackSchema } from './look-back-order.ts';
 import { historySchema, historyWantedSchema } from './epoch/histories.ts';
 import { recordingSchema, recordingWantedSchema } from './recording/recordings.ts';
@@ -138,6 +140,9 @@ export const roomMessageSchema = v.variant('type', [
   recordingSchema,
   deviceSchema,
   lookBackSchema,
+  pairRequestSchema,
+  pairAnswerSchema,
+  invitationSchema,
   ...lessonMessageSchemas,
 ]);
 export type RoomMessage = v.InferOutput<typeof roomMessageSchema> | LessonMessage;

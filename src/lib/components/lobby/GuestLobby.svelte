@@ -3,11 +3,13 @@
   import { roomName } from '../../view/page/room-name.ts';
   import type { RoomView } from '../../view/types.ts';
   import type { LobbyActions } from '../actions.ts';
+  import DeviceCode from '../facilitators/DeviceCode.svelte';
   import Fold from '../parts/Fold.svelte';
   import Icon from '../parts/Icon.svelte';
   import ThemeToggle from '../parts/ThemeToggle.svelte';
   import RoomNotes from '../room/RoomNotes.svelte';
   import SignalingNote from '../room/SignalingNote.svelte';
+  import { facilitatorNames } from '../words.ts';
   import Invite from './Invite.svelte';
   import { groupWords, hereWords, seatedOf } from './lobby-words.ts';
   import LobbyLinkQuality from './LobbyLinkQuality.svelte';
@@ -45,7 +47,7 @@
     <strong>{numbers[seated.length] ?? seated.length} computers that must agree</strong>.
   </h1>
   {#if header.signaling.text !== ''}<SignalingNote signaling={header.signaling} />{/if}
-  <RoomNotes {header} />
+  <RoomNotes {header} {actions} />
   <LobbyLinks {members} relayed={header.relayed} />
   <div class="waiting" role="status">
     <Icon name="clock" />
@@ -69,6 +71,9 @@
     <Fold title="More" chosen="your seat, {header.protocolTitle}, the invitation">
       <LobbyStart {header} {members} {actions} {startDisabledBecause} {split} {bots} />
       <Invite code={header.code} url={header.inviteUrl} tabUrl={header.tabUrl} />
+    </Fold>
+    <Fold title="Facilitators" chosen={facilitatorNames(header.facilitation)}>
+      <DeviceCode onCode={actions.askPairing} />
     </Fold>
   </div>
 </main>

@@ -64,7 +64,7 @@
   </section>
 
   <section class="start" aria-label="Start">
-    <RoomNotes {header} />
+    <RoomNotes {header} {actions} />
     {#if split.groups}
       <LobbyGroups
         groups={split.groups}

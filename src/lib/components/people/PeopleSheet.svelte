@@ -1,8 +1,10 @@
 <script lang="ts">
   import type { Orders } from '../../view/controls/orders.ts';
   import type { RoomView } from '../../view/types.ts';
+  import Facilitators from '../facilitators/Facilitators.svelte';
   import Icon from '../parts/Icon.svelte';
   import Sheet from '../parts/Sheet.svelte';
+  import { covered } from './covered.ts';
   import PersonRow from './PersonRow.svelte';
 
   /** Everything about people, for a facilitator. One press opens it from every screen, and the second press acts. */
@@ -59,7 +61,9 @@
         <Icon name="bot" />Add a bot
       </button>
     </section>
-    <div class="more"></div>
+    <div class="more">
+      <Facilitators {view} {actions} shown={(name) => (isCovered && !isDrawn ? covered(name) : name)} />
+    </div>
   </div>
 </Sheet>
 

@@ -70,7 +70,7 @@
       onSheet={(kind) => (sheet = { kind })}
       onLeave={actions.leave}
     />
-    <RoomNotes header={view.header} />
+    <RoomNotes header={view.header} {actions} />
     {#key view.header.epoch}<HealedNote
         seats={view.seats}
         onCheck={() => (sheet = { kind: 'answers' })}

@@ -1,11 +1,13 @@
 <script lang="ts">
   import type { RoomView } from '../../view/types.ts';
   import type { RoomActions } from '../actions.ts';
+  import DeviceCode from '../facilitators/DeviceCode.svelte';
   import Panel from '../parts/Panel.svelte';
   import SpaceTime from '../space-time/SpaceTime.svelte';
   import Controls from './Controls.svelte';
   import FacilitatorDock from './FacilitatorDock.svelte';
   import SaveRun from '../panels/SaveRun.svelte';
+  import { facilitatorNames } from '../words.ts';
   import { getLookBack } from '../time/context.ts';
 
   /** The controls in a room: those of this tab's replica, those of the facilitator, and the recording. */
@@ -52,6 +54,13 @@
         {/if}
       </Panel>
     </div>
+    {#if !view.header.facilitator}
+      <div data-panel="mine">
+        <Panel title="Facilitators" summary={facilitatorNames(view.header.facilitation)} open={false}>
+          <DeviceCode onCode={actions.askPairing} />
+        </Panel>
+      </div>
+    {/if}
   {/snippet}
 </Controls>
 

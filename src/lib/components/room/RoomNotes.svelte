@@ -1,23 +1,27 @@
 <script lang="ts">
   import type { RoomHeader } from '../../view/types.ts';
+  import type { MoveActions } from '../actions.ts';
+  import NewRoom from '../facilitators/NewRoom.svelte';
   import Icon from '../parts/Icon.svelte';
   import { absenceSentence, betweenSentence, thawSentence } from '../words.ts';
 
   /** Important notes for everybody: problems, and what blocks the room, until when, and who can end it. */
   interface Props {
     readonly header: RoomHeader;
+    readonly actions: MoveActions;
   }
-  const { header }: Props = $props();
+  const { header, actions }: Props = $props();
   const { absences, frozenUntil, isBetweenEpochs, isByHand } = $derived(header.facilitation);
 </script>
 
 {#if header.problem !== ''}<p class="note problem" role="alert">{header.problem}</p>{/if}
 {#each absences as absence (absence.home)}
   <!-- Not read aloud at each change: it counts the seconds. -->
-  <p class="note gone" role="status" aria-live="off">
+  <div class="note gone">
     <Icon name="warning" size={18} />
-    <span class="number">{absenceSentence(absence)}</span>
-  </p>
+    <span class="number" role="status" aria-live="off">{absenceSentence(absence, header)}</span>
+    {#if absence.isAbandoned && absence.home === ''}<NewRoom {header} {actions} />{/if}
+  </div>
 {/each}
 {#if isBetweenEpochs}
   <p class="note gone" role="status">

@@ -56,7 +56,7 @@
   {/if}
 {/snippet}
 
-{#snippet notes()}<RoomNotes {header} />{/snippet}
+{#snippet notes()}<RoomNotes {header} {actions} />{/snippet}
 
 {#snippet foot()}
   <PeopleButton tight />

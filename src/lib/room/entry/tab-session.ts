@@ -27,6 +27,8 @@ export class TabSession {
   #visit: Visit | null = null;
   #signaling: SignalingState = { state: 'closed' };
   #chosen: string | null = null;
+  /** The code of a group whose runner has removed this member. That gives the runner no right in the big room. */
+  #removedFrom: string | null = null;
   #group: { readonly code: string; readonly entrance: RoomEntry } | null = null;
   #shown: Visit | null = null;
   #left = false;
@@ -112,7 +114,8 @@ export class TabSession {
     const { session } = visit;
     const who = { home: visit.code, member: session.id, chosen: this.#chosen };
     const split = session.charter?.split;
-    const place = split && !session.isFacilitator ? placeIn(split, who) : null;
+    const drawn = split && !session.isFacilitator ? placeIn(split, who) : null;
+    const place = drawn?.group.code === this.#removedFrom ? null : drawn;
     if (place?.group.code !== this.#group?.code) {
       const why = place ? 'it was drawn into another group' : 'it was called back';
       this.#group?.entrance.leave(why, 'forgotten');
@@ -132,10 +135,16 @@ export class TabSession {
     const entrance = new RoomEntry({ ...this.#options, code, group: place }, (news) => {
       if (this.#group?.entrance !== entrance) return;
       if (news.type === 'inside') this.#onGroup(news.visit, place);
+      else if (news.type === 'removed') this.#leaveGroup(code);
       else if (news.type !== 'slept') this.#tell(news);
     });
     this.#group = { code, entrance };
     void entrance.go();
+  }
+
+  #leaveGroup(code: string): void {
+    this.#removedFrom = code;
+    this.#follow();
   }
 
   #onGroup(visit: Visit, { group }: GroupPlace): void {

@@ -64,6 +64,10 @@ export const roomRows: Readonly<Record<RoomMessage['type'], Row>> = {
   // The room and its people. A tab describes itself at most twice a second, and its device every two seconds.
   charter: { from: all, kB: 256, rate: [20, 1_000], travels: 'onward' },
   member: { from: all, kB: 12, rate: [8, 50], travels: 'newest' },
+  pairRequest: { from: all, kB: 0.1, rate: [4, 1], travels: 'to one' },
+  // The founder answers each request, so this rate is twice that one.
+  pairAnswer: { from: facilitators, kB: 0.1, rate: [8, 1], travels: 'to one' },
+  invitation: { from: all, kB: 0.2, rate: [1, 1], travels: 'to all' },
   device: { from: all, kB: 12, rate: [4, 25], travels: 'newest' },
   seats: { from: all, kB: 8, rate: [8, 25], travels: 'newest' },
   overspent: { from: all, kB: 4, rate: [4, 10], travels: 'newest' },

@@ -11,6 +11,8 @@ import { BaseStates, withEnd, type EndReport } from '../epoch/base-state.ts';
 import { CharterKeeper, type KeeperOptions } from '../charter-keeper.ts';
 import type { DeviceReport } from '../entry/device.ts';
 import { keepWish } from '../entry/room-record.ts';
+import { Invitations } from '../invitations.ts';
+import { Pairing } from '../pairing.ts';
 import { Members } from '../members.ts';
 import { MembershipTalk } from '../membership-talk.ts';
 import type { SessionNews } from '../session-news.ts';
@@ -63,6 +65,8 @@ export class Gossip {
   readonly members = new Members();
   readonly attendance: Attendance;
   readonly keeper: CharterKeeper;
+  readonly pairing: Pairing;
+  readonly invitations: Invitations;
   readonly bases: BaseStates;
   readonly shareKeys: ShareKeyRound;
   readonly recordings: Recordings;
@@ -92,6 +96,8 @@ export class Gossip {
       facilitators: () => this.keeper.facilitators,
       isRelayed: () => options.messenger.fellows !== null,
     });
+    this.pairing = new Pairing({ ...options, self: seat.id, keeper: this.keeper, say });
+    this.invitations = new Invitations(this.attendance);
     this.bases = new BaseStates(seat, (state) => this.tellAll({ type: 'stateWanted', state }));
     this.shareKeys = new ShareKeyRound(options, this.members, say);
     this.recordings = new Recordings(options, this.keeper, say);
@@ -140,6 +146,8 @@ export class Gossip {
    */
   remind(): void {
     this.attendance.look();
+    this.invitations.look();
+    this.pairing.look();
     const { clock, messenger, seat } = this.#options;
     if (messenger.fellows === null) return;
     const mustWrite = !messenger.fellows.has(seat.id) || this.keeper.facilitators.includes(seat.id);
@@ -224,6 +232,13 @@ export class Gossip {
         this.#options.changed();
         return null;
       }
+      case 'pairRequest':
+      case 'pairAnswer':
+        this.pairing.take(from, message);
+        return null;
+      case 'invitation':
+        this.invitations.take(from, message);
+        return null;
       case 'shareKeyWanted':
         await this.shareKeys.answer(from);
         return null;

@@ -1,6 +1,9 @@
 /** What a screen says about the facilitators, and about a room that waits for one of them. */
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { authorityLimits } from '#signaling/authority.ts';
 import type { Visit } from '../../room/entry/room-entry.ts';
+import type { Invitation } from '../../room/invitations.ts';
+import { pairingNumber, type PairingState } from '../../room/pairing.ts';
 import type { RoomSession } from '../../room/session.ts';
 
 /** All facilitators of a room are gone. */
@@ -14,8 +17,38 @@ export interface AbsenceView {
   readonly isAbandoned: boolean;
 }
 
+export interface FacilitatorView {
+  readonly id: MemberId;
+  /** Empty if this tab does not know it. */
+  readonly name: string;
+  readonly role: 'founder' | 'deputy';
+  readonly mine: boolean;
+  readonly isHere: boolean;
+}
+
+/** How far a second device has come, on either device. `name`: who has used the code. */
+export type PairingView =
+  | { readonly step: 'offering'; readonly code: string }
+  | { readonly step: 'confirming'; readonly name: string; readonly number: string }
+  | { readonly step: 'comparing'; readonly number: string }
+  | { readonly step: Exclude<PairingState['step'], 'offering' | 'confirming' | 'comparing'> };
+
+export interface InvitationView extends Invitation {
+  readonly from: MemberId;
+  /** The sender's name. */
+  readonly name: string;
+}
+
 export interface FacilitationView {
+  /** The founder, then the deputies. */
+  readonly facilitators: readonly FacilitatorView[];
+  /** Whether this screen's person opened the room, and whether there is space for one more deputy of theirs. */
+  readonly isFounder: boolean;
+  readonly mayAddDeputy: boolean;
+  readonly pairing: PairingView;
   readonly absences: readonly AbsenceView[];
+  /** To other rooms; none while a facilitator is here. */
+  readonly invitations: readonly InvitationView[];
   /** Whether the epoch has ended and no other has begun. */
   readonly isBetweenEpochs: boolean;
   /** When a freeze ends by itself, in ms since 1970; `null`: the room is not frozen. */
@@ -32,16 +65,44 @@ export function facilitationOf({
   home,
   facilitator,
 }: Pick<Visit, 'session' | 'home' | 'facilitator'>): FacilitationView {
-  const { freeze, run, options } = session;
+  const { gossip, freeze, run, options } = session;
   const end = run && facilitator.agreedEnd(run);
   const away = home && absenceOf(home.session, home.code);
   const own = absenceOf(session, '');
+  const isFounder = session.id === session.founder;
   return {
+    facilitators: session.facilitators.map((id) => ({
+      id,
+      name: nameOf(session, id),
+      role: id === session.founder ? 'founder' : 'deputy',
+      mine: id === session.id,
+      isHere: gossip.attendance.isHere(id),
+    })),
+    isFounder,
+    mayAddDeputy: isFounder && session.facilitators.length <= authorityLimits.deputiesMax,
+    pairing: pairingOf(session),
+    invitations: gossip.invitations.shown.map((one) => ({ ...one, name: nameOf(session, one.from) })),
     absences: [...(own ? [own] : []), ...(away ? [away] : [])],
     isBetweenEpochs: end !== null && options.clock.now() - end.heardAt >= saidAfterMs,
     frozenUntil: freeze.until,
     isByHand: freeze.isByHand,
   };
+}
+
+const nameOf = ({ gossip }: RoomSession, id: MemberId): string => gossip.members.get(id)?.name ?? '';
+
+function pairingOf(session: RoomSession): PairingView {
+  const { state } = session.gossip.pairing;
+  switch (state.step) {
+    case 'confirming': {
+      const number = pairingNumber(state.nonce, state.device);
+      return { step: state.step, name: nameOf(session, state.device), number };
+    }
+    case 'comparing':
+      return { step: state.step, number: pairingNumber(state.nonce, session.id) };
+    default:
+      return state;
+  }
 }
 
 function absenceOf({ gossip, facilitators }: RoomSession, home: string): AbsenceView | null {

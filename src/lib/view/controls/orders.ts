@@ -46,11 +46,19 @@ export interface Orders extends Moderating {
   delegate(member: MemberId): Promise<void>;
   /** Founder only: makes a deputy a guest again. */
   withdraw(deputy: MemberId): Promise<void>;
+  /** Founder only: shows a code for a second device; makes the device that sent it a deputy. */
+  offerPairing(): void;
+  confirmPairing(): Promise<void>;
+  /** On the second device: sends that code. */
+  askPairing(code: string): void;
+  /** Gives up, on either device. */
+  endPairing(): void;
 }
 
 /** @param say shows a sentence to the person; an empty one clears it. */
 export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
   const { facilitator, session } = visit;
+  const { pairing } = session.gossip;
 
   let botsAdded: Promise<unknown> = Promise.resolve();
 
@@ -79,6 +87,10 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
     record: (recorded) => facilitator.record(recorded),
     delegate: (member) => facilitator.delegate(member),
     withdraw: (deputy) => facilitator.withdraw(deputy),
+    offerPairing: () => pairing.offer(),
+    confirmPairing: () => pairing.confirm(),
+    askPairing: (code) => pairing.ask(code),
+    endPairing: () => pairing.end(),
     async start() {
       await botsAdded;
       await newEpoch({

@@ -7,10 +7,12 @@ import {
   peerPlaceSchema,
 } from '../../room/entry/rendezvous.ts';
 import * as v from 'valibot';
+import { parseCode } from '#signaling/messages.ts';
 
 /** Query parameters of an invitation to a room with a PeerServer. */
 const serverParameter = 'peers';
 const iceParameter = 'ice';
+const deviceParameter = 'device';
 
 /** The address of the signaling server that belongs to this page's server. */
 export function signalUrl(): string {
@@ -58,6 +60,17 @@ export function inviteUrl(code: string, place: PeerPlace | null): string {
   url.hash = roomHash(code, place);
   return url.href;
 }
+
+/** The invitation link for a second device of the founder, with the code that it must send. */
+export const deviceUrl = (invitation: string, code: string): string =>
+  `${invitation}${invitation.includes('?') ? '&' : '?'}${deviceParameter}=${code}`;
+
+/** The code for a second device in a link, or in its part after `#`; `null` if it has none. */
+export const deviceCodeIn = (link: string): string | null =>
+  parseCode(new URLSearchParams(link.split('?')[1]).get(deviceParameter) ?? '');
+
+export const withoutDeviceCode = (link: string): string =>
+  link.replace(new RegExp(`[?&]${deviceParameter}=[^&]*$`), '');
 
 /** The invitation in `pasted`, if it leads to another address than this page's. */
 export function invitationElsewhere(pasted: string): string | null {

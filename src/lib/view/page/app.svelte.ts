@@ -4,6 +4,7 @@ import { parseCode, type SignalingError } from '#signaling/messages.ts';
 import { peersOf } from '../../room/entry/room-record.ts';
 import type { EnterNews, Visit } from '../../room/entry/room-entry.ts';
 import type { PeerPlace } from '../../room/entry/rendezvous.ts';
+import type { Invitation } from '../../room/invitations.ts';
 import { createSeat, forget, openSeat, requestPersistence } from '../../room/seats/seats.ts';
 import { resumeSeat, wipe } from '../../room/seats/seats.ts';
 import type { Seat, SeatOutcome } from '../../room/seats/seats.ts';
@@ -25,6 +26,9 @@ import { signalingView } from '../links/signaling-words.ts';
 import type { SeatOffer } from '../types.ts';
 import type { Farewell } from '../../mesh/farewells.ts';
 
+/** A tab that has opened a new room stays in the old one for this long, in ms, so that its invitation gets out. */
+const invitingMs = 2_000;
+
 export class App {
   place = $state.raw<Place>({ at: 'home' });
   readonly screens = new TabScreens((code) => inviteUrl(code, this.rendezvous.place));
@@ -40,6 +44,8 @@ export class App {
   /** The seat of the tab that this one was duplicated from. */
   #copied: MemberId | null = null;
   #visit: Visit | null = null;
+  /** The room that this tab is leaving for a new one of its own. */
+  #former: { readonly session: TabSession; readonly visit: Visit } | null = null;
   #stopListening: () => void = () => undefined;
 
   /** The lifecycle of this tab. */
@@ -148,11 +154,33 @@ export class App {
     await this.#sit(await seatToWatch(code), 'to watch');
   }
 
+  /** Leaves a room whose facilitators are gone for a new one, and invites its people. */
+  async openNewRoom(): Promise<void> {
+    const [session, visit] = [this.#session, this.#visit];
+    if (!session || !visit) return;
+    this.#session = null;
+    this.#leave('opened a new room');
+    this.#former = { session, visit };
+    this.place = { at: 'entering' };
+    await this.startRoom(visit.session.options.seat.name);
+  }
+
+  /** Leaves a room whose facilitators are gone for the room of `invitation`, with the same name. */
+  async acceptInvitation(invitation: Invitation): Promise<void> {
+    const session = this.#visit?.session;
+    if (!session) return;
+    this.#leave('went to a new room');
+    this.place = { at: 'entering' };
+    const seat = await seatNamed(invitation.code, session.options.seat.name);
+    await this.#sit(seat, session.gossip.wantsSeat ? 'as usual' : 'to watch');
+  }
+
   /** Wipes the disk of the crashed replica. Its owner comes back as a new member. */
   async wipe(): Promise<void> {
     const seat = this.#seat;
     const code = this.#visit?.code;
-    if (!seat || !code) return;
+    // The founder's key runs the room. Otherwise a deputy could destroy it with a lesson.
+    if (!seat || !code || this.#visit?.session.founder === seat.id) return;
     await this.#visit?.session.forensics.loseDisk();
     this.#leave('its disk was wiped');
     this.place = { at: 'entering' };
@@ -199,14 +227,18 @@ export class App {
     const tab = (): TabState => this.life.tab;
     const [wantsSeat, cameBackWiped] = [how !== 'to watch', how === 'came back wiped'];
     const options = { seat, rendezvous, wantsSeat, cameBackWiped, tab };
-    this.#session = new TabSession(options, (news) => this.#take(news));
-    await this.#session.go();
+    const session: TabSession = new TabSession(options, (news) => {
+      if (session === this.#session) this.#take(news);
+    });
+    this.#session = session;
+    await session.go();
   }
 
   #take(news: EnterNews): void {
     switch (news.type) {
       case 'inside':
         this.#show(news.visit);
+        this.#inviteFormerRoom(news.visit);
         return this.onEntered(news.visit.code, roomHash(news.visit.code, this.rendezvous.place));
       case 'signaling':
         return this.#onSignaling(news.state);
@@ -220,6 +252,14 @@ export class App {
       case 'slept':
         return this.life.slept(news.ms);
     }
+  }
+
+  #inviteFormerRoom({ code, session: { founder } }: Visit): void {
+    const former = this.#former;
+    if (!former) return;
+    this.#former = null;
+    former.visit.session.gossip.tellAll({ type: 'invitation', code, founder });
+    setTimeout(() => former.session.leave('opened a new room'), invitingMs);
   }
 
   #onSignaling(state: SignalingState): void {
@@ -255,6 +295,8 @@ export class App {
     this.#stopListening();
     this.screens.hold([]);
     this.#session?.leave(reason);
+    this.#former?.session.leave(reason);
+    this.#former = null;
     this.#visit = null;
     this.#session = null;
     this.busy = false;

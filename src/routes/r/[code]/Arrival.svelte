@@ -5,7 +5,7 @@
   import { parseCode } from '#signaling/messages.ts';
   import Notice from '#lib/components/home/Notice.svelte';
   import type { ChoiceId } from '#lib/components/home/notices.ts';
-  import { placeIn } from '#lib/view/page/addresses.ts';
+  import { deviceCodeIn, placeIn, withoutDeviceCode } from '#lib/view/page/addresses.ts';
   import { getApp } from '#lib/view/page/context.ts';
   import RoomPage from '../../RoomPage.svelte';
   import TabMembers from '../../TabMembers.svelte';
@@ -18,6 +18,16 @@
     const to = code;
     // Only a new address may run this again, not a change in the room.
     untrack(() => arrive(to));
+  });
+
+  // The link may be for a second device of the founder. Its code works once, so a reload must not send it again.
+  $effect(() => {
+    const [screen, deviceCode] = [app.screen, deviceCodeIn(page.url.hash)];
+    if (!screen || deviceCode === null) return;
+    untrack(() => {
+      screen.orders.askPairing(deviceCode);
+      void goto(withoutDeviceCode(page.url.hash), { replaceState: true });
+    });
   });
 
   function arrive(to: string): void {

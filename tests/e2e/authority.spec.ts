@@ -35,7 +35,7 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', a
   const eveId = await eve.page.evaluate(() => globalThis.synod.screen?.session.id);
   for (const { page } of [ana, ben]) {
     const refused = () =>
-      page.evaluate((id) => id && globalThis.synod.screen?.session.refused.get(id), eveId);
+      page.evaluate((id) => id && globalThis.synod.screen?.session.guard.budgets.refused.get(id), eveId);
     await expect.poll(refused, patient).toBeGreaterThanOrEqual(2);
   }
   await eve.page.evaluate(() =>
@@ -85,7 +85,7 @@ test('[T1] without facilitators the cluster runs on, nobody leads it, and people
   const room = await openRoom(context, 3);
   const [ana, ben, cleo] = [at(room.tabs, 0), at(room.tabs, 1), at(room.tabs, 2)];
   await press(lever(ana.page, 'Freeze the room'));
-  await expect(cleo.page.getByText(/^The room is frozen/)).toBeVisible(patient);
+  await expect(cleo.page.getByText(/^The room is frozen: /)).toBeVisible(patient);
   await ana.page.close();
   // A room counts as abandoned after 20 s. A tab that vanishes without a word is missed some seconds later.
   const gone = /^Ana, who runs this room, has been gone for .* The cluster runs on/;

@@ -196,8 +196,7 @@ export function absenceSentence(
 
 /** `Ana and Ben`: the founder first. */
 export function facilitatorNames({ facilitators }: FacilitationView): string {
-  const names = facilitators.flatMap(({ name }) => name || []);
-  if (names.length === 0) return 'not known yet';
+  const names = facilitators.map(({ name }) => name);
   return list(names, names.length);
 }
 

@@ -136,7 +136,7 @@ export function headerOf(
   const switches = run?.genesis.switches ?? charter?.switches ?? [];
   const removed = session.door.removed.includes(session.id);
   const voters = seats.filter(({ membership }) => membership === 'voter');
-  const facilitator = session.gossip.members.get(leadingOf(session))?.name ?? '';
+  const facilitator = session.moderation.names.get(leadingOf(session)) ?? '';
   return {
     code: options.code,
     phase: removed ? 'removed' : !charter ? 'joining' : run ? 'running' : 'lobby',

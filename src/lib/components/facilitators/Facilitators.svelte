@@ -46,7 +46,7 @@
     {/each}
   </ul>
   {#if mayAddDeputy}
-    <SecondDevice {pairing} inviteUrl={view.header.inviteUrl} {actions} {shown} />
+    <SecondDevice {pairing} inviteUrl={view.header.inviteUrl} isRunning={view.header.phase === 'running'} {actions} {shown} />
     {#if guests.length > 0 && pairing.step === 'idle'}
       <div class="deputy">
         <select aria-label="Person for a new deputy" bind:value={chosenId}>

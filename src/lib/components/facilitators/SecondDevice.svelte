@@ -10,11 +10,13 @@
   interface Props {
     readonly pairing: PairingView;
     readonly inviteUrl: string;
+    /** Whether the room has left its lobby. */
+    readonly isRunning: boolean;
     readonly actions: Pick<Orders, 'offerPairing' | 'confirmPairing' | 'endPairing'>;
     /** A name as this screen may show it. */
     readonly shown: (name: string) => string;
   }
-  const { pairing, inviteUrl, actions, shown }: Props = $props();
+  const { pairing, inviteUrl, isRunning, actions, shown }: Props = $props();
 
   // A code that nobody can see must not stay valid.
   $effect(() => () => actions.endPairing());
@@ -33,7 +35,7 @@
       <Qr text={deviceUrl(inviteUrl, pairing.code)} label="QR code for your second device" />
     </div>
     <p class="small">
-      Or join the room there, open “Facilitators”, and type:
+      Or join the room there, and type this code under “{isRunning ? 'Facilitators' : 'More'}”:
     </p>
     <p class="large mono" data-device-code>{pairing.code}</p>
     <p class="small soft">

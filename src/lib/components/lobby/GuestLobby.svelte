@@ -9,7 +9,6 @@
   import ThemeToggle from '../parts/ThemeToggle.svelte';
   import RoomNotes from '../room/RoomNotes.svelte';
   import SignalingNote from '../room/SignalingNote.svelte';
-  import { facilitatorNames } from '../words.ts';
   import Invite from './Invite.svelte';
   import { groupWords, hereWords, seatedOf } from './lobby-words.ts';
   import LobbyLinkQuality from './LobbyLinkQuality.svelte';
@@ -71,8 +70,6 @@
     <Fold title="More" chosen="your seat, {header.protocolTitle}, the invitation">
       <LobbyStart {header} {members} {actions} {startDisabledBecause} {split} {bots} />
       <Invite code={header.code} url={header.inviteUrl} tabUrl={header.tabUrl} />
-    </Fold>
-    <Fold title="Facilitators" chosen={facilitatorNames(header.facilitation)}>
       <DeviceCode onCode={actions.askPairing} />
     </Fold>
   </div>

@@ -19,7 +19,6 @@ export interface AbsenceView {
 
 export interface FacilitatorView {
   readonly id: MemberId;
-  /** Empty if this tab does not know it. */
   readonly name: string;
   readonly role: 'founder' | 'deputy';
   readonly mine: boolean;
@@ -73,7 +72,7 @@ export function facilitationOf({
   return {
     facilitators: session.facilitators.map((id) => ({
       id,
-      name: nameOf(session, id),
+      name: session.moderation.nameOf(id),
       role: id === session.founder ? 'founder' : 'deputy',
       mine: id === session.id,
       isHere: gossip.attendance.isHere(id),
@@ -81,7 +80,7 @@ export function facilitationOf({
     isFounder,
     mayAddDeputy: isFounder && session.facilitators.length <= authorityLimits.deputiesMax,
     pairing: pairingOf(session),
-    invitations: gossip.invitations.shown.map((one) => ({ ...one, name: nameOf(session, one.from) })),
+    invitations: gossip.invitations.shown.map((one) => ({ ...one, name: session.moderation.nameOf(one.from) })),
     absences: [...(own ? [own] : []), ...(away ? [away] : [])],
     isBetweenEpochs: end !== null && options.clock.now() - end.heardAt >= saidAfterMs,
     frozenUntil: freeze.until,
@@ -89,14 +88,12 @@ export function facilitationOf({
   };
 }
 
-const nameOf = ({ gossip }: RoomSession, id: MemberId): string => gossip.members.get(id)?.name ?? '';
-
 function pairingOf(session: RoomSession): PairingView {
   const { state } = session.gossip.pairing;
   switch (state.step) {
     case 'confirming': {
       const number = pairingNumber(state.nonce, state.device);
-      return { step: state.step, name: nameOf(session, state.device), number };
+      return { step: state.step, name: session.moderation.nameOf(state.device), number };
     }
     case 'comparing':
       return { step: state.step, number: pairingNumber(state.nonce, session.id) };
@@ -105,10 +102,10 @@ function pairingOf(session: RoomSession): PairingView {
   }
 }
 
-function absenceOf({ gossip, facilitators }: RoomSession, home: string): AbsenceView | null {
+function absenceOf({ gossip, moderation, facilitators }: RoomSession, home: string): AbsenceView | null {
   const { goneMs, isAbandoned } = gossip.attendance;
   if (goneMs === null || goneMs < saidAfterMs) return null;
-  const names = facilitators.flatMap((id) => gossip.members.get(id)?.name || []);
+  const names = facilitators.flatMap((id) => moderation.names.get(id) ?? []);
   return { home, names, goneMs, isAbandoned };
 }
 

@@ -35,11 +35,14 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', a
   const eveId = await eve.page.evaluate(() => globalThis.synod.screen?.session.id);
   for (const { page } of [ana, ben]) {
     const refused = () =>
-      page.evaluate((id) => id && globalThis.synod.screen?.session.guard.budgets.refused.get(id), eveId);
+      page.evaluate(
+        (id) => id && globalThis.synod.screen?.session.guard.budgets.refused.get(id),
+        eveId,
+      );
     await expect.poll(refused, patient).toBeGreaterThanOrEqual(2);
   }
   await eve.page.evaluate(() =>
-    globalThis.synod.screen?.session.leave('the facilitator removed you'),
+    globalThis.synod.screen?.session.leave('a facilitator removed this member'),
   );
   await expectLinked(ana.page, 2);
   for (const { page } of [ana, ben]) expect(await facilitatorsOn(page)).toEqual(['Ana']);

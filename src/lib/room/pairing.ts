@@ -23,7 +23,10 @@ export const pairingMsMax = 120_000;
 const askingMsMax = 30_000;
 
 /** To the founder: the sender has read this code. */
-export const pairRequestSchema = v.strictObject({ type: v.literal('pairRequest'), code: codeSchema });
+export const pairRequestSchema = v.strictObject({
+  type: v.literal('pairRequest'),
+  code: codeSchema,
+});
 /** From the founder. `null`: the code is wrong, used or expired, or the founder has said no. */
 export const pairAnswerSchema = v.strictObject({
   type: v.literal('pairAnswer'),

@@ -17,7 +17,8 @@
 
 <form onsubmit={send}>
   <label class="small" for={id}>
-    Is this the second device of the person who opened the room? Type the code from “Add a second device”.
+    Is this the second device of the person who opened the room? Type the code from “Add a second
+    device”.
   </label>
   <input {id} class="mono" autocomplete="off" autocapitalize="characters" bind:value={typed} />
   <button type="submit">Send the code</button>

@@ -15,7 +15,8 @@
     refused:
       'This device was not accepted: the code is wrong, too old or already used, or the request was refused. ' +
       'If the first device shows a number, press “No” there. Then ask for a new code.',
-    unanswered: 'The first device did not answer. Check that it is in the room, and ask for a new code.',
+    unanswered:
+      'The first device did not answer. Check that it is in the room, and ask for a new code.',
   };
   const sentence = $derived(sentences[pairing.step]);
 </script>
@@ -23,7 +24,9 @@
 {#if sentence}
   <Sheet title="Second device" {onClose}>
     <div role="status">
-      {#if pairing.step === 'comparing'}<p class="large mono" data-device-number>{pairing.number}</p>{/if}
+      {#if pairing.step === 'comparing'}<p class="large mono" data-device-number>
+          {pairing.number}
+        </p>{/if}
       <p>{sentence}</p>
     </div>
   </Sheet>

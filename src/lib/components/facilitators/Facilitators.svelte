@@ -38,7 +38,11 @@
           </span>
         </span>
         {#if isFounder && !one.mine}
-          <button type="button" aria-label="Withdraw {name}" onclick={() => actions.withdraw(one.id)}>
+          <button
+            type="button"
+            aria-label="Withdraw {name}"
+            onclick={() => actions.withdraw(one.id)}
+          >
             Withdraw
           </button>
         {/if}
@@ -46,13 +50,20 @@
     {/each}
   </ul>
   {#if mayAddDeputy}
-    <SecondDevice {pairing} inviteUrl={view.header.inviteUrl} isRunning={view.header.phase === 'running'} {actions} {shown} />
+    <SecondDevice
+      {pairing}
+      inviteUrl={view.header.inviteUrl}
+      isRunning={view.header.phase === 'running'}
+      {actions}
+      {shown}
+    />
     {#if guests.length > 0 && pairing.step === 'idle'}
       <div class="deputy">
         <select aria-label="Person for a new deputy" bind:value={chosenId}>
           <option value="">Choose a person…</option>
-          {#each guests as guest (guest.id)}<option value={guest.id}>{shown(guest.name)}</option
-            >{/each}
+          {#each guests as guest (guest.id)}<option value={guest.id}>
+              {shown(guest.name)}
+            </option>{/each}
         </select>
         <ConfirmButton
           label="Make deputy"

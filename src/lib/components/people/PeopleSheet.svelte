@@ -62,7 +62,11 @@
       </button>
     </section>
     <div class="more">
-      <Facilitators {view} {actions} shown={(name) => (isCovered && !isDrawn ? covered(name) : name)} />
+      <Facilitators
+        {view}
+        {actions}
+        shown={(name) => (isCovered && !isDrawn ? covered(name) : name)}
+      />
     </div>
   </div>
 </Sheet>

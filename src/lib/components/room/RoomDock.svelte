@@ -56,7 +56,11 @@
     </div>
     {#if !view.header.facilitator}
       <div data-panel="mine">
-        <Panel title="Facilitators" summary={facilitatorNames(view.header.facilitation)} open={false}>
+        <Panel
+          title="Facilitators"
+          summary={facilitatorNames(view.header.facilitation)}
+          open={false}
+        >
           <DeviceCode onCode={actions.askPairing} />
         </Panel>
       </div>

@@ -80,7 +80,10 @@ export function facilitationOf({
     isFounder,
     mayAddDeputy: isFounder && session.facilitators.length <= authorityLimits.deputiesMax,
     pairing: pairingOf(session),
-    invitations: gossip.invitations.shown.map((one) => ({ ...one, name: session.moderation.nameOf(one.from) })),
+    invitations: gossip.invitations.shown.map((one) => ({
+      ...one,
+      name: session.moderation.nameOf(one.from),
+    })),
     absences: [...(own ? [own] : []), ...(away ? [away] : [])],
     isBetweenEpochs: end !== null && options.clock.now() - end.heardAt >= saidAfterMs,
     frozenUntil: freeze.until,
@@ -102,7 +105,10 @@ function pairingOf(session: RoomSession): PairingView {
   }
 }
 
-function absenceOf({ gossip, moderation, facilitators }: RoomSession, home: string): AbsenceView | null {
+function absenceOf(
+  { gossip, moderation, facilitators }: RoomSession,
+  home: string,
+): AbsenceView | null {
   const { goneMs, isAbandoned } = gossip.attendance;
   if (goneMs === null || goneMs < saidAfterMs) return null;
   const names = facilitators.flatMap((id) => moderation.names.get(id) ?? []);

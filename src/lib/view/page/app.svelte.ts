@@ -159,7 +159,7 @@ export class App {
     const [session, visit] = [this.#session, this.#visit];
     if (!session || !visit) return;
     this.#session = null;
-    this.#leave('opened a new room');
+    this.#leave('it went to another room');
     this.#former = { session, visit };
     this.place = { at: 'entering' };
     await this.startRoom(visit.session.options.seat.name);
@@ -169,7 +169,7 @@ export class App {
   async acceptInvitation(invitation: Invitation): Promise<void> {
     const session = this.#visit?.session;
     if (!session) return;
-    this.#leave('went to a new room');
+    this.#leave('it went to another room');
     this.place = { at: 'entering' };
     const seat = await seatNamed(invitation.code, session.options.seat.name);
     await this.#sit(seat, session.gossip.wantsSeat ? 'as usual' : 'to watch');
@@ -259,7 +259,7 @@ export class App {
     if (!former) return;
     this.#former = null;
     former.visit.session.gossip.tellAll({ type: 'invitation', code, founder });
-    setTimeout(() => former.session.leave('opened a new room'), invitingMs);
+    setTimeout(() => former.session.leave('it went to another room'), invitingMs);
   }
 
   #onSignaling(state: SignalingState): void {

@@ -122,20 +122,29 @@ const isByFounder = (order: Order): boolean => order.signerKey === order.delegat
  * Why `order` cannot hold in the room with this code and founder, in words, or `null`. It holds if also its
  * {@link signedTexts} are all signed.
  */
-export function orderProblem(
-  order: Order,
-  room: { readonly code: string; readonly founder: string },
-): string | null {
-  const { delegation, door, signerKey } = order;
+export function orderProblem(order: Order, room: RoomName): string | null {
+  // With a key of small order, one signature is valid for every text.
+  const keys = [...new Set([order.delegation.founderKey, order.signerKey])];
+  const hasValidKeys = (): boolean => keys.every((key) => isAcceptableKey(hexToBytes(key)));
+  return termsProblem(order, room) ?? (hasValidKeys() ? null : 'an invalid key');
+}
+
+/** Names a room. Rooms of different founders may have the same code. */
+export interface RoomName {
+  readonly code: string;
+  readonly founder: string;
+}
+
+/** {@link orderProblem} without the check of the keys, which takes milliseconds. The server has a cheaper one. */
+export function termsProblem(order: Order, room: RoomName): string | null {
+  const { delegation, door } = order;
   if (delegation.room !== room.code) return 'an order for another room';
   if (founderOf(delegation) !== room.founder) return 'an order of another founder';
   const facilitators = facilitatorsOf(order);
   if (new Set(facilitators).size < facilitators.length) return 'a facilitator who is named twice';
   if (!facilitators.includes(signerOf(order))) return 'an order of somebody who is no facilitator';
   if (facilitators.some((id) => door.removed.includes(id))) return 'the removal of a facilitator';
-  // With a key of small order, one signature is valid for every text.
-  const keys = [...new Set([delegation.founderKey, signerKey])];
-  return keys.every((key) => isAcceptableKey(hexToBytes(key))) ? null : 'an invalid key';
+  return null;
 }
 
 /** An Ed25519 signature with its key, both as hex, and the text that it must cover. */

@@ -1,157 +1,160 @@
 /**
  * All rooms that this process takes part in. Pure like `room.ts`: no sockets, no clock, no randomness; events carry
  * what is needed of them. Where several processes share rooms, all of them step the room's events in one order, and so
- * agree about it. Nothing here checks keys: the server has done that before it passes an event on.
+ * agree about it. Nothing here checks signatures: the server has done that before it passes an event on.
+ *
+ * A room is named by its code and its founder. So a stranger who resumes a code under another founder only gets a room
+ * of their own, and learns nothing of other rooms with that code.
  */
-import { signalingLimits, type PresentMember, type Succession } from './messages.ts';
-import {
-  createRoom,
-  depart,
-  enter,
-  forgetMember,
-  refuse,
-  removeMember,
-  runs,
-  tellOthers,
-  type ConnectionId,
-  type Outgoing,
-  type Room,
-} from './room.ts';
-import { compare, facilitatorOf } from './succession.ts';
+import type { Order, RoomName } from './authority.ts';
+import { signalingLimits } from './messages.ts';
+import { createRoom, disconnect, enter, isFacilitator, leave, obey, refuse } from './room.ts';
+import type { Arrival, ConnectionId, Outgoing, Room } from './room.ts';
 
 /** An empty room is kept this long, so that phones that all went to sleep find it when they wake. */
 export const emptyRoomMs = 30 * 60_000;
+/**
+ * Beyond so many rooms with one code, the unused ones among them are given up, and `resume` makes them again. Stops a
+ * script with many keys from growing the message in which one process tells another all rooms of a code.
+ */
+export const roomsPerCodeMax = 8;
 
 export interface RoomDirectory {
+  /** By code and founder. */
   readonly rooms: Map<string, Room>;
+  /** The same rooms by their code alone. No list is empty. */
+  readonly byCode: Map<string, readonly Room[]>;
   readonly roomsMax: number;
 }
 
-export type DirectoryEvent = {
-  readonly code: string;
+interface Happened extends RoomName {
   readonly connection: ConnectionId;
   /** By the clock of the process that has the connection, ms since 1970. */
   readonly at: number;
-} & (
-  | { readonly type: 'create' | 'join'; readonly member: PresentMember }
-  | {
-      readonly type: 'resume';
-      readonly member: PresentMember;
-      readonly facilitator: string;
-      readonly locked: boolean;
-    }
-  /** The steps hold in this room: a server has checked what is signed. */
-  | { readonly type: 'takeOver'; readonly succession: Succession }
-  | { readonly type: 'lock'; readonly locked: boolean }
-  | { readonly type: 'remove'; readonly member: string }
-  | { readonly type: 'leave' }
-  /** The socket is gone, for whatever reason. */
-  | { readonly type: 'disconnect' }
-);
+}
+
+export interface Entering extends Happened, Arrival {
+  readonly type: 'create' | 'join' | 'resume';
+  /** The order that came with a `resume`, if it may be news. */
+  readonly order: Order | null;
+}
+
+export type DirectoryEvent =
+  | Entering
+  | (Happened & { readonly type: 'order'; readonly order: Order })
+  | (Happened & { readonly type: 'linked'; readonly members: readonly string[] })
+  /** `disconnect`: the socket is gone, for whatever reason. */
+  | (Happened & { readonly type: 'leave' | 'disconnect' });
 
 export function createDirectory(roomsMax: number = signalingLimits.roomsMax): RoomDirectory {
-  return { rooms: new Map(), roomsMax };
+  return { rooms: new Map(), byCode: new Map(), roomsMax };
+}
+
+const keyOf = ({ code, founder }: RoomName): string => `${code} ${founder}`;
+
+export const roomAt = (directory: RoomDirectory, name: RoomName): Room | undefined =>
+  directory.rooms.get(keyOf(name));
+
+export const roomsWith = (directory: RoomDirectory, code: string): readonly Room[] =>
+  directory.byCode.get(code) ?? [];
+
+/**
+ * The room that a typed code means: the one for which a server drew it. After a restart nothing tells a stranger's
+ * room from the right one, so the code means none if there are several.
+ */
+export function roomTypedAs(
+  directory: RoomDirectory,
+  code: string,
+): Room | 'no-such-room' | 'ambiguous-code' {
+  const all = roomsWith(directory, code);
+  const drawn = all.filter(({ rebuilt }) => !rebuilt);
+  const [room, other] = drawn.length > 0 ? drawn : all;
+  if (!room) return 'no-such-room';
+  return other ? 'ambiguous-code' : room;
+}
+
+export function addRoom(directory: RoomDirectory, room: Room): Room {
+  directory.rooms.set(keyOf(room), room);
+  directory.byCode.set(room.code, [...roomsWith(directory, room.code), room]);
+  return room;
+}
+
+export function dropRoom(directory: RoomDirectory, room: Room): void {
+  directory.rooms.delete(keyOf(room));
+  const others = roomsWith(directory, room.code).filter((other) => other !== room);
+  if (others.length > 0) directory.byCode.set(room.code, others);
+  else directory.byCode.delete(room.code);
+}
+
+/** Whether `entry` makes its room if there is none. That takes the founder's signature: of the entry, or of an order. */
+export function mayMakeRoom({ type, member, founder, order }: Entering): boolean {
+  return type !== 'join' && (member.id === founder || order !== null);
 }
 
 /** Applies `event` to `directory`. Returns what to send because of it, in order. `now`: monotonic, in ms. */
 export function step(directory: RoomDirectory, event: DirectoryEvent, now: number): Outgoing[] {
-  if (event.type === 'create' || event.type === 'resume') makeRoom(directory, event, now);
+  if ('member' in event) return stepEntry(directory, event, now);
   const { connection } = event;
-  const room = directory.rooms.get(event.code);
-  if (event.type === 'create' || event.type === 'join' || event.type === 'resume') {
-    if (!room) return refuse(connection, 'no-such-room');
-    return enter(room, { ...event, returning: event.type === 'resume' }, now);
-  }
-  const memberId = room?.seats.get(connection);
-  if (!room || memberId === undefined) {
-    const isOrder = event.type === 'lock' || event.type === 'remove';
-    return isOrder ? refuse(connection, 'not-allowed') : [];
-  }
+  const room = roomAt(directory, event);
+  if (!room) return [];
   switch (event.type) {
-    case 'takeOver':
-      if (facilitatorOf(event.succession, room.facilitator) !== memberId) {
+    case 'order':
+      return obey(room, event.order, now);
+    case 'linked':
+      if (!isFacilitator(room, room.seats.get(connection) ?? '')) {
         return refuse(connection, 'not-allowed');
       }
-      room.succession = greaterOf(room, event.succession);
+      room.linked = new Set(event.members);
       return [];
-    case 'lock':
-      return lock(room, { memberId, connection, locked: event.locked });
-    case 'remove':
-      return remove(room, { memberId, connection, whom: event.member }, now);
     case 'leave':
-    case 'disconnect': {
-      const outgoing = depart(room, memberId, now);
-      if (event.type === 'leave') forgetMember(room, memberId);
-      return outgoing;
-    }
+      return leave(room, connection, now);
+    case 'disconnect':
+      return disconnect(room, connection, now);
   }
 }
 
-/**
- * A room that a tab resumes and nobody here knows was on a server that has died. It is made again from what the tab
- * says. The first tab to speak names the facilitator. That decides only who may lock the room and remove members here:
- * orders inside the room are signed.
- */
-function makeRoom(
-  directory: RoomDirectory,
-  event: Extract<DirectoryEvent, { type: 'create' | 'join' } | { type: 'resume' }>,
-  now: number,
-): void {
-  if (directory.rooms.has(event.code)) return;
-  const isResume = event.type === 'resume';
-  const facilitator = isResume ? event.facilitator : event.member.id;
-  const room = createRoom({ code: event.code, facilitator, now });
-  room.locked = isResume && event.locked;
-  room.madeAnew = isResume;
-  directory.rooms.set(event.code, room);
+function stepEntry(directory: RoomDirectory, event: Entering, now: number): Outgoing[] {
+  const { type, member, connection, at, wiped, order } = event;
+  const room = roomAt(directory, event) ?? makeRoom(directory, event, now);
+  if (!room) return refuse(connection, 'no-such-room');
+  // The order comes first: those whom it puts out must not hear of this member.
+  const obeyed = order ? obey(room, order, now) : [];
+  const how = type === 'resume' ? 'returning' : 'new';
+  return [...obeyed, ...enter(room, { member, connection, at, wiped }, { how, now })];
 }
 
-/** The succession that outranks the other: everybody who knows both follows the same one. */
-export function greaterOf(
-  { succession, facilitator }: Pick<Room, 'succession' | 'facilitator'>,
-  other: Succession,
-): Succession {
-  return compare(other, succession, facilitator) > 0 ? other : succession;
+function makeRoom(directory: RoomDirectory, event: Entering, now: number): Room | null {
+  if (!mayMakeRoom(event)) return null;
+  const { code, founder, type } = event;
+  const others = roomsWith(directory, code);
+  if (others.length >= roomsPerCodeMax) {
+    for (const room of others) if (room.rebuilt && isUnused(room)) dropRoom(directory, room);
+  }
+  return addRoom(directory, createRoom({ code, founder, rebuilt: type === 'resume', now }));
 }
 
-interface Order {
-  readonly memberId: string;
-  readonly connection: ConnectionId;
-}
-
-function lock(room: Room, { memberId, connection, locked }: Order & { locked: boolean }) {
-  if (!runs(room, memberId)) return refuse(connection, 'not-allowed');
-  room.locked = locked;
-  room.madeAnew = false;
-  return tellOthers(room, null, { type: 'locked', locked });
-}
-
-function remove(
-  room: Room,
-  { memberId, connection, whom }: Order & { whom: string },
-  now: number,
-): Outgoing[] {
-  if (!runs(room, memberId)) return refuse(connection, 'not-allowed');
-  // A room without its facilitator could never be unlocked again.
-  if (memberId === whom) return refuse(connection, 'bad-message');
-  return removeMember(room, whom, now);
-}
+const isUnused = ({ present, waiting }: Room): boolean => present.size + waiting.size === 0;
 
 /** Forgets rooms that have been empty too long. Returns their codes. */
 export function expire(directory: RoomDirectory, now: number): string[] {
-  const codes = [...directory.rooms.values()]
-    .filter(({ emptySince }) => emptySince !== null && now - emptySince >= emptyRoomMs)
-    .map(({ code }) => code);
-  for (const code of codes) directory.rooms.delete(code);
-  return codes;
+  const expired = [...directory.rooms.values()].filter(
+    (room) => isUnused(room) && now - (room.emptySince ?? now) >= emptyRoomMs,
+  );
+  for (const room of expired) dropRoom(directory, room);
+  return expired.map(({ code }) => code);
 }
 
-/** The room that has been empty longest. A full server gives it up: `resume` makes it again. */
-export function leastMissed(directory: RoomDirectory): string | null {
-  let longest: Room | null = null;
+/**
+ * The empty room that a full server gives up; `resume` makes it again. It is the one with the fewest absent members,
+ * as the rooms of a script are, and of those the one that has been empty longest.
+ */
+export function leastMissed(directory: RoomDirectory): Room | null {
+  let least: Room | null = null;
   for (const room of directory.rooms.values()) {
-    if (room.emptySince === null) continue;
-    if (longest === null || room.emptySince < (longest.emptySince ?? Infinity)) longest = room;
+    if (isUnused(room) && (least === null || isMissedLess(room, least))) least = room;
   }
-  return longest?.code ?? null;
+  return least;
 }
+
+const isMissedLess = (a: Room, b: Room): boolean =>
+  (a.known.size - b.known.size || (a.emptySince ?? 0) - (b.emptySince ?? 0)) < 0;

@@ -1,6 +1,7 @@
 /** The open sockets of a server: what is counted for each, and how messages are sent to it. */
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
+import type { RoomName } from './authority.ts';
 import type { Meter } from './budgets.ts';
 import { count, type Counts } from './counts.ts';
 import { closeReasons, relayHeaderBytes, type SignalingError, type ToTab } from './messages.ts';
@@ -35,8 +36,8 @@ export interface Guest {
   readonly onJoined: (joined: Joined) => void;
   /** When it connected, ms. */
   readonly since: number;
-  /** The room that let it in last; `null` before the first one. */
-  code: string | null;
+  /** The room that last let it in, or let it wait; `null` before the first one. */
+  room: RoomName | null;
   /** Whether it is entering a room, which another process may have. */
   entering: boolean;
   /** When it last got TURN credentials, ms. */
@@ -65,7 +66,7 @@ export function createGuest(
     entries: createBucket(rates.entriesPerSocket, now),
     onJoined,
     since: now,
-    code: null,
+    room: null,
     entering: false,
     turnAt: now,
     heardAt: now,

@@ -5,8 +5,11 @@
  *
  * A tab proves its key once per connection: it signs {@link proofText} with the nonce of `welcome`. So nobody can take
  * another member's seat, and a member that comes back replaces its own stale connection.
+ *
+ * A room is named by its code and its founder's id together. People type the code alone; links carry both.
  */
 import * as v from 'valibot';
+import { authorityLimits, orderSchema } from './authority.ts';
 import { nameSchema } from './names.ts';
 
 /** Limits of the signaling server, with what they stop. */
@@ -15,6 +18,8 @@ export const signalingLimits = {
   messageBytesMax: 65_536,
   signalCharactersMax: 60_000,
   membersPerRoomMax: 64,
+  /** Guests who wait for approval in one room. One more displaces the one that has waited longest, who asks again. */
+  waitingPerRoomMax: 128,
   roomsMax: 10_000,
   /** One link frame with its seal and its two headers. */
   relayBytesMax: 16_512,
@@ -72,52 +77,43 @@ const presentSchema = v.strictObject({
 });
 export type PresentMember = v.InferOutput<typeof presentSchema>;
 
-/** Limits of a succession. A dozen of its longest steps fit into one message to the signaling server. */
-export const successionLimits = { stepsMax: 64, namedMax: 32, supportersMax: 16 } as const;
-
-/** Somebody who signed that the previous facilitator was gone. */
-export const supporterSchema = v.strictObject({
-  publicKey: publicKeySchema,
-  signature: signatureSchema,
+/** A guest who waits for approval, as facilitators see it. */
+const applicantSchema = v.strictObject({
+  id: memberIdSchema,
+  name: nameSchema,
+  /** By its own word: it was a member, and has a new key because it wiped its disk. */
+  wiped: v.boolean(),
 });
+export type Applicant = v.InferOutput<typeof applicantSchema>;
 
-/** What one facilitator signed with its last order: among other things, its successors (succession.ts). */
-const stepSchema = v.strictObject({
-  publicKey: publicKeySchema,
-  /** Grows with every order: milliseconds since 1970 on the facilitator's machine, or one more than before. */
-  number: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
-  /** Grows to invalidate take-overs that build on an earlier order. */
-  edition: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
-  /** The successors, in order. */
-  named: v.pipe(v.array(memberIdSchema), v.maxLength(successionLimits.namedMax)),
-  /** Successors named by the previous facilitator who signed that it was gone. */
-  supporters: v.pipe(v.array(supporterSchema), v.maxLength(successionLimits.supportersMax)),
-  /** SHA-256 of the charter. */
-  charter: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
-  signature: signatureSchema,
-});
-export type Step = v.InferOutput<typeof stepSchema>;
-
-/** Everybody who has run the room, in order; the last one runs it now. */
-export const successionSchema = v.pipe(v.array(stepSchema), v.maxLength(successionLimits.stepsMax));
-export type Succession = v.InferOutput<typeof successionSchema>;
+export const linkedSchema = v.pipe(
+  v.array(memberIdSchema),
+  v.maxLength(authorityLimits.admittedMax),
+);
 
 export const toServerSchema = v.variant('type', [
-  /** Opens a room. The sender becomes its facilitator. */
+  /** Opens a room. The sender is its founder. */
   v.strictObject({ type: v.literal('create'), member: memberSchema, proof: signatureSchema }),
   /** Enters a room that exists. */
   v.strictObject({
     type: v.literal('join'),
     code: codeSchema,
+    /** From the link. Absent if the code was typed: only such entries are slowed after wrong codes. */
+    founder: v.exactOptional(memberIdSchema),
+    /** The sender has wiped its disk. At a locked door it waits for approval, and is not refused. */
+    wiped: v.exactOptional(v.literal(true)),
     member: memberSchema,
     proof: signatureSchema,
   }),
-  /** Comes back to a room this tab was in. A restarted server makes the room again from this message. */
+  /**
+   * Comes back to a room this tab was in, with the newest order that it knows. A restarted server makes the room again
+   * from that order, or for the founder itself.
+   */
   v.strictObject({
     type: v.literal('resume'),
     code: codeSchema,
-    facilitator: memberIdSchema,
-    locked: v.boolean(),
+    founder: memberIdSchema,
+    order: v.nullable(orderSchema),
     member: memberSchema,
     proof: signatureSchema,
   }),
@@ -127,12 +123,10 @@ export const toServerSchema = v.variant('type', [
     to: memberIdSchema,
     data: v.pipe(v.string(), v.maxLength(signalingLimits.signalCharactersMax)),
   }),
-  /** The sender has taken the room over, as these steps prove, and may now give the orders below. */
-  v.strictObject({ type: v.literal('takeOver'), succession: successionSchema }),
-  /** Facilitator only: whether newcomers are refused. Members who were in before may always come back. */
-  v.strictObject({ type: v.literal('lock'), locked: v.boolean() }),
-  /** Facilitator only: removes a member, and refuses it from then on. */
-  v.strictObject({ type: v.literal('remove'), member: memberIdSchema }),
+  /** An order of the sender's room. Its signatures count, not who carries it. */
+  v.strictObject({ type: v.literal('order'), order: orderSchema }),
+  /** From a facilitator: all who have made a link. In a full room they keep their places; others may lose theirs. */
+  v.strictObject({ type: v.literal('linked'), members: linkedSchema }),
   v.strictObject({ type: v.literal('leave') }),
 ]);
 export type ToServer = v.InferOutput<typeof toServerSchema>;
@@ -140,8 +134,11 @@ export type ToServer = v.InferOutput<typeof toServerSchema>;
 export const signalingErrors = {
   'no-such-room':
     'There is no room with this code. Check the code with the person who gave it to you.',
+  'too-many-codes':
+    'Too many wrong codes came from this network. Scan the QR code or open the link: they always work.',
+  'ambiguous-code': 'More than one room has this code. Scan the QR code or open the link.',
   'room-full': 'This room is full. Ask the facilitator to open another one.',
-  'room-locked': 'This room is locked. Ask the facilitator to unlock it.',
+  'room-locked': 'This room is locked. Ask the facilitator to let you in.',
   'name-taken':
     'Somebody in this room has this name, or one that looks like it. Choose another one.',
   removed: 'The facilitator removed you from this room.',
@@ -155,6 +152,8 @@ export const signalingErrors = {
   'bad-message':
     'The server did not understand this tab. Reload the page: its version may be too old.',
   'not-allowed': 'Only the facilitator can do this.',
+  'wrong-founder':
+    'The server offered a room that somebody else opened, so this tab did not enter.',
   'no-webrtc':
     'WebRTC is off in this browser, and this room has no Synod server that could relay for it. ' +
     'Switch WebRTC on, use another browser, or join a room that has a Synod server.',
@@ -199,21 +198,29 @@ export const toTabSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('joined'),
     code: codeSchema,
-    facilitator: memberIdSchema,
-    locked: v.boolean(),
+    founder: memberIdSchema,
     /** Everybody whose connection to the server is open, the receiver included. */
     members: v.pipe(v.array(presentSchema), v.maxLength(signalingLimits.membersPerRoomMax)),
   }),
   /** Somebody joined, or came back on a new connection. */
   v.strictObject({ type: v.literal('arrived'), member: presentSchema }),
   v.strictObject({ type: v.literal('departed'), member: memberIdSchema }),
-  v.strictObject({ type: v.literal('locked'), locked: v.boolean() }),
+  /** The receiver waits for approval. It hears nothing else until `joined` or an error. */
+  v.strictObject({ type: v.literal('wait') }),
+  /** For facilitators: guests who began to wait, and guests who no longer do. */
+  v.strictObject({
+    type: v.literal('waiting'),
+    came: v.pipe(v.array(applicantSchema), v.maxLength(signalingLimits.waitingPerRoomMax)),
+    left: v.pipe(v.array(memberIdSchema), v.maxLength(signalingLimits.waitingPerRoomMax)),
+  }),
   signalSchema,
   v.strictObject({
     type: v.literal('error'),
     error: v.picklist(Object.keys(signalingErrors) as SignalingError[]),
     /** For a `signal` or a relayed frame that could not be delivered: whom it was for. */
     about: v.optional(memberIdSchema),
+    /** For `removed` and `room-locked`, to a tab that was in the room: the order that says so. */
+    order: v.exactOptional(orderSchema),
   }),
 ]);
 export type ToTab = v.InferOutput<typeof toTabSchema>;
@@ -222,8 +229,8 @@ export type ToTab = v.InferOutput<typeof toTabSchema>;
 export const closeReasons = {
   /** Another connection of the same member took over. Do not reconnect: that would only replace it in turn. */
   replaced: 4001,
-  /** Removed by the facilitator. */
-  removed: 4002,
+  /** The member or waiting guest has lost its place. The error before says why. */
+  putOut: 4002,
   /** Too many malformed messages, or too many at once. */
   misbehaved: 4003,
   /** Too many connections from this address. Come back later. */

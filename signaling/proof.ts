@@ -1,9 +1,17 @@
-/** Checks that a tab holds the key behind its id, and that others have signed what it shows of them. */
+/** Checks that a tab holds the key behind its id, and that a facilitator has signed the order that it brings. */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import { isAcceptableKey, memberIdOf } from '#protocols/contract/keys.ts';
-import { proofText, type PresentMember, type Succession } from './messages.ts';
-import { signedTexts, successionProblem, type SignedText } from './succession.ts';
+import { memberIdOf } from '#protocols/contract/keys.ts';
+import { signedTexts, termsProblem } from './authority.ts';
+import type { Order, RoomName, SignedText } from './authority.ts';
+import { proofText, type PresentMember } from './messages.ts';
+
+/** Whether an Ed25519 signature is valid. It may throw for a malformed key. */
+export type Verify = (signed: SignedText) => boolean;
+
+/** For a tab that hosts signaling. The server has a faster one. */
+export const verifyInScript: Verify = ({ publicKey, text, signature }) =>
+  ed25519.verify(hexToBytes(signature), utf8ToBytes(text), hexToBytes(publicKey));
 
 export interface Claim {
   readonly member: PresentMember;
@@ -14,24 +22,24 @@ export interface Claim {
 }
 
 /** True when `claim` is signed, for this connection's `nonce`, by the key its id derives from. */
-export function isProved(nonce: string, claim: Claim): boolean {
+export function isProved(nonce: string, claim: Claim, verify: Verify): boolean {
   const { member, code, proof: signature } = claim;
   const { id, publicKey } = member;
-  const key = hexToBytes(publicKey);
-  // With a key of small order, one signature is valid for every text, and proves nothing.
-  if (memberIdOf(key) !== id || !isAcceptableKey(key)) return false;
-  return holds({ publicKey, signature, text: proofText(nonce, code, id) });
+  if (memberIdOf(hexToBytes(publicKey)) !== id) return false;
+  return holds({ publicKey, signature, text: proofText(nonce, code, id) }, verify);
 }
 
-/** Whether these steps are all signed, for the room with this code. */
-export const isSigned = (succession: Succession, code: string): boolean =>
-  successionProblem(succession) === null && [...signedTexts(succession, code)].every(holds);
+/** Whether the founder of `room`, or a deputy of that founder, has signed `order` for it. */
+export const isSigned = (order: Order, room: RoomName, verify: Verify): boolean =>
+  termsProblem(order, room) === null && signedTexts(order).every((one) => holds(one, verify));
 
-/** Never throws. */
-function holds({ publicKey, text, signature }: SignedText): boolean {
+/**
+ * With a key of small order, one signature is valid for every text, and proves nothing. The links also refuse keys of
+ * mixed order; that check costs ten signatures, and here such a key gains nothing. Never throws.
+ */
+function holds(signed: SignedText, verify: Verify): boolean {
   try {
-    // ZIP215, the library's default, as everywhere else in Synod.
-    return ed25519.verify(hexToBytes(signature), utf8ToBytes(text), hexToBytes(publicKey));
+    return verify(signed) && !ed25519.Point.fromHex(signed.publicKey).isSmallOrder();
   } catch {
     return false;
   }

@@ -18,11 +18,11 @@ export interface Bucket {
 
 export const rates = {
   /**
-   * Codes without a room: 64 people mistype, or rooms come back to a restarted server. Stops guessing: with 1,000 rooms
+   * Typed codes without a room: 64 people mistype twice. Stops guessing: with 1,000 rooms
    * open, it takes 84 days to find one of 30^6 codes.
    */
   guessesPerAddress: { burst: 128, perSecond: 0.1 },
-  /** A person who mistypes the code a few times. */
+  /** Entries and orders: a facilitator approves guests one by one. Stops signatures sent to burn the CPU. */
   entriesPerSocket: { burst: 12, perSecond: 0.5 },
   /** 63 links with about ten messages each, twice. Stops a tab that floods its room. */
   messagesPerMember: { burst: 2_000, perSecond: 100 },
@@ -111,6 +111,12 @@ export function hasFor(all: AddressBuckets, address: string, now: number): boole
   const bucket = bucketFor(all, address, now);
   refill(bucket, all.shape, now);
   return bucket.tokens >= 1;
+}
+
+/** Returns one token that {@link takeFor} took. */
+export function giveBackFor(all: AddressBuckets, address: string, now: number): void {
+  const bucket = bucketFor(all, address, now);
+  bucket.tokens = Math.min(all.shape.burst, bucket.tokens + 1);
 }
 
 function bucketFor(all: AddressBuckets, address: string, now: number): Bucket {

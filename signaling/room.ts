@@ -1,11 +1,13 @@
 /**
- * The rules of one room: who is admitted, who is told, who is refused. Pure: connections are ids, time is passed in,
- * and the messages to send are returned as a list.
+ * The rules of one room: who is admitted, who waits, who is told, who is refused. Pure: connections are ids, time is
+ * passed in, and the messages to send are returned as a list. The door is what the newest signed order says
+ * (authority.ts); no unsigned message changes it.
  */
+import { admissionOf, facilitatorsOf, outranks } from './authority.ts';
+import type { Admission, Order, RoomName } from './authority.ts';
 import { signalingLimits } from './messages.ts';
-import type { SignalingError, PresentMember, Succession, ToTab } from './messages.ts';
+import type { Applicant, SignalingError, PresentMember, ToTab } from './messages.ts';
 import { looksLike } from './names.ts';
-import { facilitatorOf } from './succession.ts';
 
 /** Names one open socket: the process that has it, a dot, and a number never used twice there. */
 export type ConnectionId = string;
@@ -13,7 +15,7 @@ export type ConnectionId = string;
 export const processOf = (connection: ConnectionId): string => connection.split('.', 1)[0] ?? '';
 
 /** Why the server ends a connection. */
-export type FarewellReason = 'replaced' | 'removed';
+export type FarewellReason = 'replaced' | 'putOut';
 
 export type Outgoing =
   | { readonly to: ConnectionId; readonly message: ToTab }
@@ -28,98 +30,235 @@ export interface Present {
   readonly at: number;
 }
 
-export interface Room {
-  readonly code: string;
-  /** The member who opened it. */
-  facilitator: string;
-  /** Who has taken it over since; empty: nobody. */
-  succession: Succession;
-  locked: boolean;
-  /**
-   * Made again from a tab's word after a restart. It does not know who was in before, so it believes every `resume`.
-   */
-  madeAnew: boolean;
-  /** Members whose connection is open, by member id. */
+/** Somebody at the door. */
+export interface Arrival extends Present {
+  /** By its own word: it was a member, and has wiped its disk. */
+  readonly wiped: boolean;
+}
+
+interface Known {
+  /** The first name of this key. It gets no other one in this room. */
+  readonly name: string;
+  /** `false`: the member has left or was put out, and others may take the name. */
+  readonly holdsName: boolean;
+}
+
+export interface Room extends RoomName {
+  /** Made from a `resume`, so its code is a tab's choice. `false`: a server drew the code for this room. */
+  rebuilt: boolean;
+  /** The newest order that a tab has brought. `null`: none yet, and the door is open. */
+  order: Order | null;
+  /** Members whose connection is open, by member id, earliest first. `order` admits all of them. */
   readonly present: Map<string, Present>;
   /** By connection: the id of its member. */
   readonly seats: Map<ConnectionId, string>;
-  /** Names of all who were in and have not left, by member id, oldest first. Holds every member of `present`. */
-  readonly known: Map<string, string>;
-  /** Ids of members that the facilitator removed, oldest first. Disjoint from `present` and `known`. */
-  readonly removed: Set<string>;
+  /** Guests who wait for approval, by member id, earliest first. Disjoint from `present`. */
+  readonly waiting: Map<string, Arrival>;
+  /** All who were in, by member id, oldest first. Holds every member of `present`. */
+  readonly known: Map<string, Known>;
+  /** Ids of those who have made a link, as a facilitator last said. */
+  linked: ReadonlySet<string>;
   /** Time in ms at which the last member left; `null` while somebody is in. */
   emptySince: number | null;
 }
 
 /** New keys cost nothing: without a limit, one person could fill a room's memory with former members. */
 export const knownMax = 4 * signalingLimits.membersPerRoomMax;
-export const removedMax = 4 * signalingLimits.membersPerRoomMax;
+/**
+ * In a full room, so many of the latest members without a link may lose their place, the earliest first. So a script
+ * must come this often to displace a newcomer before it has its link, and cannot displace those who came long before.
+ */
+const displaceableMax = signalingLimits.membersPerRoomMax / 2;
 
-export interface EnterAs {
-  readonly connection: ConnectionId;
-  readonly member: PresentMember;
-  readonly at: number;
-  /** The tab says that it was in before (`resume`). Only a room made again after a restart believes that. */
-  readonly returning: boolean;
-}
-
-export function createRoom(options: { code: string; facilitator: string; now: number }): Room {
+export function createRoom(options: RoomName & { rebuilt: boolean; now: number }): Room {
   return {
     code: options.code,
-    facilitator: options.facilitator,
-    succession: [],
-    locked: false,
-    madeAnew: false,
+    founder: options.founder,
+    rebuilt: options.rebuilt,
+    order: null,
     present: new Map(),
     seats: new Map(),
+    waiting: new Map(),
     known: new Map(),
-    removed: new Set(),
+    linked: new Set(),
     emptySince: options.now,
   };
 }
 
-/** Whether this member runs the room now, and may lock it and remove members. */
-export const runs = ({ succession, facilitator }: Room, memberId: string): boolean =>
-  facilitatorOf(succession, facilitator) === memberId;
+const facilitatorsIn = ({ order, founder }: Room): readonly string[] =>
+  order ? facilitatorsOf(order) : [founder];
 
-/** Why `entry` is refused, or `null`. Of several reasons, a person reads the one checked first. */
-function refusal(room: Room, entry: EnterAs): SignalingError | null {
-  const { id, name } = entry.member;
-  if (room.removed.has(id)) return 'removed';
-  const wasIn = room.known.has(id) || (room.madeAnew && entry.returning);
-  if (room.locked && !wasIn && !runs(room, id)) return 'room-locked';
-  if (!room.present.has(id) && room.present.size >= signalingLimits.membersPerRoomMax) {
-    return 'room-full';
-  }
-  // A member that is asleep keeps its name: its seat in the running cluster has it.
-  for (const [other, otherName] of room.known) {
-    if (other !== id && looksLike(otherName, name)) return 'name-taken';
-  }
-  return null;
+export const isFacilitator = (room: Room, id: string): boolean => facilitatorsIn(room).includes(id);
+
+/** Whether a facilitator knows this member as more than a socket. */
+const isSettled = (room: Room, id: string): boolean =>
+  room.linked.has(id) ||
+  isFacilitator(room, id) ||
+  (room.order?.door.admitted.some((admitted) => admitted === id) ?? false);
+
+/** The connections of members and of waiting guests. */
+export const connectionsOf = ({ seats, waiting }: Room): readonly ConnectionId[] => [
+  ...seats.keys(),
+  ...[...waiting.values()].map(({ connection }) => connection),
+];
+
+/** What the door says to `arrival`. A member that wiped its disk has a new key, so it may ask even at a locked door. */
+export function admissionAt({ order }: Room, { member, wiped }: Arrival): Admission {
+  const admission = admissionOf(order, member.id);
+  return admission === 'locked' && wiped ? 'waiting' : admission;
 }
 
-/** Admits `entry`, or says why not. */
-export function enter(room: Room, entry: EnterAs, now: number): Outgoing[] {
-  const error = refusal(room, entry);
-  if (error) return refuse(entry.connection, error);
-  const { member, connection, at } = entry;
+const errorOf = { removed: 'removed', locked: 'room-locked' } as const;
+
+/** Admits `arrival`, lets it wait, or says why not. `how`: whether the tab says that it was in before. */
+export function enter(
+  room: Room,
+  arrival: Arrival,
+  { how, now }: { readonly how: 'new' | 'returning'; readonly now: number },
+): Outgoing[] {
+  const { member, connection } = arrival;
+  const admission = admissionAt(room, arrival);
+  if (admission === 'removed' || admission === 'locked') {
+    // An order tells the founder's id and who is on the list: strangers get none.
+    return refuse(connection, errorOf[admission], how === 'returning' ? proofOf(room) : {});
+  }
+  if (admission === 'waiting') {
+    return [...disconnect(room, connection, now), ...wait(room, arrival)];
+  }
+  const name = room.known.get(member.id)?.name ?? member.name;
+  // A rebuilt room has lost its names, and the first to return may have taken another's. Tabs tell such doubles apart.
+  const wasIn = room.known.has(member.id) || room.rebuilt;
+  const keepsName = isFacilitator(room, member.id) || (how === 'returning' && wasIn);
+  if (!keepsName && isNameTaken(room, { ...member, name })) return refuse(connection, 'name-taken');
+  return admit(room, { ...arrival, member: { ...member, name } }, now);
+}
+
+const proofOf = ({ order }: Room): { order?: Order } => (order ? { order } : {});
+
+/** A member that is asleep keeps its name: its seat in the running cluster has it. */
+function isNameTaken({ known }: Room, { id, name }: PresentMember): boolean {
+  for (const [otherId, other] of known) {
+    if (otherId !== id && other.holdsName && looksLike(other.name, name)) return true;
+  }
+  return false;
+}
+
+function freeName({ known }: Room, id: string): void {
+  const name = known.get(id)?.name;
+  if (name !== undefined) known.set(id, { name, holdsName: false });
+}
+
+function admit(room: Room, { member, connection, at }: Present, now: number): Outgoing[] {
   const outgoing: Outgoing[] = [];
-  const before = room.seats.get(connection);
   // One connection may change from one member to another.
-  if (before !== undefined && before !== member.id) outgoing.push(...depart(room, before, now));
+  if (room.seats.get(connection) !== member.id) outgoing.push(...disconnect(room, connection, now));
+  if (!room.present.has(member.id) && room.present.size >= signalingLimits.membersPerRoomMax) {
+    const displaced = displacedBy(room, member.id);
+    if (!displaced) return refuse(connection, 'room-full');
+    outgoing.push(...putOut(displaced.connection, 'room-full'));
+    outgoing.push(...leave(room, displaced.connection, now));
+  }
   outgoing.push(...seat(room, { member, connection, at }));
   const members = [...room.present.values()].map((present) => present.member);
-  const { code, facilitator, locked } = room;
-  outgoing.push({
-    to: connection,
-    message: { type: 'joined', code, facilitator, locked, members },
-  });
+  const { code, founder } = room;
+  outgoing.push({ to: connection, message: { type: 'joined', code, founder, members } });
+  if (isFacilitator(room, member.id)) outgoing.push(...showWaiting(room, connection));
   outgoing.push(...tellOthers(room, member.id, { type: 'arrived', member }));
   return outgoing;
 }
 
-export function refuse(to: ConnectionId, error: SignalingError, about?: string): Outgoing[] {
-  return [{ to, message: { type: 'error', error, ...(about === undefined ? {} : { about }) } }];
+/** The member who gives up its place in a full room for `id`, if any. */
+function displacedBy(room: Room, id: string): Present | undefined {
+  const present = [...room.present.values()];
+  // Without a facilitator nobody reports links, and honest newcomers look like sockets.
+  const isWatched = facilitatorsIn(room).some((facilitator) => room.present.has(facilitator));
+  if (!isWatched && !isSettled(room, id)) return undefined;
+  const [unlinked] = present
+    .filter(({ member }) => !isSettled(room, member.id))
+    .slice(-displaceableMax);
+  if (unlinked || !isFacilitator(room, id)) return unlinked;
+  return present.filter(({ member }) => !isFacilitator(room, member.id)).at(-1);
+}
+
+function wait(room: Room, arrival: Arrival): Outgoing[] {
+  return [...queue(room, arrival), { to: arrival.connection, message: { type: 'wait' } }];
+}
+
+/** Adds a guest to those who wait, and tells the facilitators. */
+export function queue(room: Room, arrival: Arrival): Outgoing[] {
+  const outgoing: Outgoing[] = [];
+  const stale = room.waiting.get(arrival.member.id);
+  const [earliest] = room.waiting.values();
+  if (stale) outgoing.push({ to: stale.connection, close: 'replaced' });
+  else if (earliest && room.waiting.size >= signalingLimits.waitingPerRoomMax) {
+    // If newcomers were refused instead, sockets that stay would shut everybody out.
+    outgoing.push(...putOut(earliest.connection, 'too-fast'), ...stopWaiting(room, earliest));
+  }
+  room.waiting.set(arrival.member.id, arrival);
+  return [...outgoing, ...tellFacilitators(room, { came: [applicantOf(arrival)], left: [] })];
+}
+
+function stopWaiting(room: Room, { member }: Arrival): Outgoing[] {
+  room.waiting.delete(member.id);
+  return tellFacilitators(room, { came: [], left: [member.id] });
+}
+
+const applicantOf = ({ member: { id, name }, wiped }: Arrival): Applicant => ({ id, name, wiped });
+
+function showWaiting({ waiting }: Room, to: ConnectionId): Outgoing[] {
+  const came = [...waiting.values()].map(applicantOf);
+  return came.length === 0 ? [] : [{ to, message: { type: 'waiting', came, left: [] } }];
+}
+
+function tellFacilitators(room: Room, news: { came: Applicant[]; left: string[] }): Outgoing[] {
+  const message: ToTab = { type: 'waiting', ...news };
+  return facilitatorConnections(room).map((to) => ({ to, message }));
+}
+
+const facilitatorConnections = (room: Room): readonly ConnectionId[] =>
+  facilitatorsIn(room).flatMap((id) => room.present.get(id)?.connection ?? []);
+
+/**
+ * Follows `order` if it is newer than the room's: puts out those whom it does not admit, and answers those who wait.
+ * Its signatures have been checked.
+ */
+export function obey(room: Room, order: Order, now: number): Outgoing[] {
+  if (!outranks(order, room.order)) return [];
+  const informed = facilitatorConnections(room);
+  room.order = order;
+  const outgoing: Outgoing[] = [];
+  for (const { member, connection } of [...room.present.values()]) {
+    const admission = admissionOf(order, member.id);
+    if (admission === 'admitted') continue;
+    // A member that needs approval now comes back by itself, and waits.
+    if (admission === 'waiting') outgoing.push({ to: connection, close: 'putOut' });
+    else outgoing.push(...putOut(connection, errorOf[admission], { order }));
+    outgoing.push(...disconnect(room, connection, now));
+  }
+  for (const id of [...room.known.keys()]) {
+    if (admissionOf(order, id) !== 'admitted') freeName(room, id);
+  }
+  for (const arrival of [...room.waiting.values()]) {
+    if (admissionAt(room, arrival) === 'waiting') continue;
+    outgoing.push(...stopWaiting(room, arrival), ...enter(room, arrival, { how: 'new', now }));
+    if (!room.seats.has(arrival.connection)) {
+      outgoing.push({ to: arrival.connection, close: 'putOut' });
+    }
+  }
+  for (const to of facilitatorConnections(room)) {
+    if (!informed.includes(to)) outgoing.push(...showWaiting(room, to));
+  }
+  return outgoing;
+}
+
+type Details = Pick<Extract<ToTab, { type: 'error' }>, 'about' | 'order'>;
+
+export function refuse(to: ConnectionId, error: SignalingError, details: Details = {}): Outgoing[] {
+  return [{ to, message: { type: 'error', error, ...details } }];
+}
+
+function putOut(to: ConnectionId, error: SignalingError, details: Details = {}): Outgoing[] {
+  return [...refuse(to, error, details), { to, close: 'putOut' }];
 }
 
 /** Seats a member, and ends its stale connection. */
@@ -136,13 +275,12 @@ export function seat(room: Room, present: Present): Outgoing[] {
 
 function remember(room: Room, member: PresentMember): void {
   room.known.delete(member.id);
-  room.known.set(member.id, member.name);
+  room.known.set(member.id, { name: member.name, holdsName: true });
   if (room.known.size <= knownMax) return;
-  for (const id of room.known.keys()) {
-    if (room.present.has(id)) continue;
-    room.known.delete(id);
-    return;
-  }
+  // Keys that never made a link go first: a script must not free the name of somebody who is asleep.
+  const absent = [...room.known.keys()].filter((id) => !room.present.has(id));
+  const forgotten = absent.find((id) => !isSettled(room, id)) ?? absent[0];
+  if (forgotten !== undefined) room.known.delete(forgotten);
 }
 
 /** `message` for everybody present except `except`. */
@@ -152,35 +290,22 @@ export function tellOthers(room: Room, except: string | null, message: ToTab): O
     .map(({ connection }) => ({ to: connection, message }));
 }
 
-/** The member's connection is gone. It keeps its name. */
-export function depart(room: Room, memberId: string, now: number): Outgoing[] {
-  const present = room.present.get(memberId);
-  if (!present) return [];
+/** The connection of a member or of a waiting guest is gone. A member keeps its name. */
+export function disconnect(room: Room, connection: ConnectionId, now: number): Outgoing[] {
+  const memberId = room.seats.get(connection);
+  if (memberId === undefined) {
+    const arrival = [...room.waiting.values()].find((one) => one.connection === connection);
+    return arrival ? stopWaiting(room, arrival) : [];
+  }
   room.present.delete(memberId);
-  room.seats.delete(present.connection);
+  room.seats.delete(connection);
   if (room.present.size === 0) room.emptySince = now;
   return tellOthers(room, null, { type: 'departed', member: memberId });
 }
 
-/** The member left for good: its name is free. */
-export function forgetMember(room: Room, memberId: string): void {
-  room.known.delete(memberId);
-}
-
-/** Removes a member, present or asleep, and refuses it from now on. */
-export function removeMember(room: Room, memberId: string, now: number): Outgoing[] {
-  const guest = room.present.get(memberId);
-  room.removed.delete(memberId);
-  room.removed.add(memberId);
-  for (const oldest of room.removed) {
-    if (room.removed.size <= removedMax) break;
-    room.removed.delete(oldest);
-  }
-  room.known.delete(memberId);
-  if (!guest) return [];
-  return [
-    ...refuse(guest.connection, 'removed'),
-    { to: guest.connection, close: 'removed' },
-    ...depart(room, memberId, now),
-  ];
+/** Like {@link disconnect}, but for good: the member's name is free. */
+export function leave(room: Room, connection: ConnectionId, now: number): Outgoing[] {
+  const memberId = room.seats.get(connection);
+  if (memberId !== undefined) freeName(room, memberId);
+  return disconnect(room, connection, now);
 }

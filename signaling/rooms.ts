@@ -6,15 +6,20 @@
  * fails, each process goes on alone; when it is back, they merge their rooms (replica.ts). When a process dies, its
  * members are dropped after some silence, and its tabs come back through another process.
  */
+import { outranks, type Order, type RoomName } from './authority.ts';
 import { decodeParcel, encodeParcel, parseRoomMessage, topicOf } from './cluster/bus-messages.ts';
 import type { Load, Parcel, RoomMessage, RoomState } from './cluster/bus-messages.ts';
 import type { RoomBus } from './cluster/bus.ts';
 import type { Counts } from './counts.ts';
-import { expire, leastMissed, step, type RoomDirectory, type DirectoryEvent } from './directory.ts';
+import { addRoom, dropRoom, expire, leastMissed, mayMakeRoom } from './directory.ts';
+import { roomAt, roomsWith, roomTypedAs, step } from './directory.ts';
+import type { DirectoryEvent, Entering, RoomDirectory } from './directory.ts';
 import { deliver, sendMessage, sendRelayed, type Guest } from './guests.ts';
 import { merge, roomOf, stateOf } from './cluster/replica.ts';
 import { drawCode } from './draw-code.ts';
-import { processOf, refuse, type ConnectionId, type Outgoing, type Room } from './room.ts';
+import type { SignalingError } from './messages.ts';
+import { connectionsOf, processOf, refuse } from './room.ts';
+import type { ConnectionId, Outgoing, Room } from './room.ts';
 
 export interface RoomsOptions {
   readonly directory: RoomDirectory;
@@ -27,18 +32,17 @@ export interface RoomsOptions {
   readonly now: () => number;
 }
 
-type Entering = Extract<DirectoryEvent, { member: object }>;
 type Apart<E, Keys extends PropertyKey> = E extends unknown ? Omit<E, Keys> : never;
-/** What a guest asked for; `code` is empty when it opens a room. */
-export type Entry = Apart<Entering, 'at' | 'connection'>;
-/** A request of a member that is already in a room. */
-type Order = Apart<Exclude<DirectoryEvent, Entering>, 'at' | 'code' | 'connection'>;
+/** What a guest says of itself at the door. */
+export type Entry = Omit<Entering, keyof RoomName | 'at' | 'connection'>;
+/** What a guest does in a room, or while it waits for one. */
+type Act = Apart<Exclude<DirectoryEvent, Entering>, keyof RoomName | 'at' | 'connection'>;
 
-/** A room whose topic this process listens to. */
+/** A code whose topic this process listens to. All rooms with that code share it. */
 interface Topic {
   /** Entries published by this process and not stepped yet. */
   entering: number;
-  /** `null`: this process has the room, or knows that no process has it. */
+  /** `null`: this process has all rooms with this code. */
   question: Question | null;
 }
 
@@ -48,7 +52,7 @@ interface Question {
   /** Answers to wait for; `null` while unknown. */
   expected: number | null;
   answers: number;
-  readonly waiting: ((exists: boolean) => void)[];
+  readonly waiting: (() => void)[];
   readonly timer: NodeJS.Timeout;
 }
 
@@ -68,45 +72,56 @@ export class Rooms {
     });
   }
 
-  /** Admits `guest`, whichever process has its room, or tells it why not. */
-  enter(guest: Guest, entry: Entry): void {
+  /** Opens a room with a code that no other room has. */
+  create(guest: Guest, entry: Entry): void {
     guest.entering = true;
-    const code = entry.type === 'create' ? drawCode(this.#options.firstLetters) : entry.code;
-    this.#attach(code, (exists) => {
-      if (entry.type === 'create' && exists) this.enter(guest, entry);
-      else if (entry.type === 'join' && !exists) this.#turnAway(guest, 'no-such-room');
-      else if (!exists && !this.#makePlace()) this.#turnAway(guest, 'server-full');
-      else {
-        const topic = this.#topics.get(code);
-        if (topic) topic.entering++;
-        this.#publish({ ...entry, code, connection: guest.id, at: Date.now() });
-      }
+    const code = drawCode(this.#options.firstLetters);
+    this.#attach(code, () => {
+      if (roomsWith(this.#options.directory, code).length > 0) this.create(guest, entry);
+      else this.#ask(guest, { code, founder: entry.member.id }, entry);
+    });
+  }
+
+  /** Admits `guest`, whichever process has its room, or tells it why not. Other rooms with its code do not matter. */
+  enter(guest: Guest, name: RoomName, entry: Entry): void {
+    guest.entering = true;
+    this.#attach(name.code, () => this.#ask(guest, name, entry));
+  }
+
+  /** Like {@link enter}, for a code that a person typed. Calls `found` first if it names a room. */
+  enterTyped(guest: Guest, code: string, entry: Entry, found: (room: Room) => void): void {
+    guest.entering = true;
+    this.#attach(code, () => {
+      const room = roomTypedAs(this.#options.directory, code);
+      if (typeof room === 'string') return this.#turnAway(guest, room);
+      found(room);
+      this.#ask(guest, { code, founder: room.founder }, entry);
     });
   }
 
   /** Publishes what `guest` does in the room it is in. */
-  order(guest: Guest, order: Order): void {
-    if (guest.code !== null) {
-      const { code, id: connection } = guest;
-      this.#publish({ ...order, code, connection, at: Date.now() });
-    } else if (order.type === 'lock' || order.type === 'remove') {
-      this.#deliver(refuse(guest.id, 'not-allowed'));
-    }
+  act(guest: Guest, act: Act): void {
+    if (guest.room) this.#publish({ ...act, ...guest.room, connection: guest.id, at: Date.now() });
   }
 
-  /** The member behind `guest`; `null` outside a room. */
-  memberOf({ code, id }: Guest): string | null {
-    return (code !== null && this.#options.directory.rooms.get(code)?.seats.get(id)) || null;
+  /** Whether `order` would replace the one that this process knows for that room. */
+  isNews(name: RoomName, order: Order): boolean {
+    return outranks(order, roomAt(this.#options.directory, name)?.order ?? null);
+  }
+
+  /** The member behind `guest`; `null` outside a room, and while it waits for approval. */
+  memberOf({ room, id }: Guest): string | null {
+    return (room && roomAt(this.#options.directory, room)?.seats.get(id)) ?? null;
   }
 
   /** Passes something of `guest` to the member `to` of its room, or answers that it is not there. */
   pass(guest: Guest, to: string, load: Load): void {
     const { directory, bus } = this.#options;
-    const notThere = (): void => this.#deliver(refuse(guest.id, 'not-there', to));
-    const room = guest.code === null ? undefined : directory.rooms.get(guest.code);
+    const notThere = (): void => this.#deliver(refuse(guest.id, 'not-there', { about: to }));
+    const room = guest.room && roomAt(directory, guest.room);
     const target = room?.seats.has(guest.id) ? room.present.get(to) : undefined;
     if (!room || !target) return notThere();
-    const parcel: Parcel = { code: room.code, to, ...load };
+    const parcel: Parcel = { code: room.code, founder: room.founder, to, ...load };
     const process = processOf(target.connection);
     if (process === bus.process) return this.#take(parcel);
     bus.tell(process, encodeParcel(parcel), (was) => {
@@ -120,35 +135,48 @@ export class Rooms {
   }
 
   #take(parcel: Parcel | null): void {
-    const target = parcel && this.#options.directory.rooms.get(parcel.code)?.present.get(parcel.to);
+    const target = parcel && roomAt(this.#options.directory, parcel)?.present.get(parcel.to);
     const receiver = target && this.#options.guests.get(target.connection);
     if (!receiver) return;
     if ('signal' in parcel) sendMessage(receiver, parcel.signal);
     else sendRelayed(receiver, parcel.frame);
   }
 
-  #turnAway(guest: Guest, why: 'no-such-room' | 'server-full'): void {
+  /** Puts the entry on the bus, if its room exists or may be made. */
+  #ask(guest: Guest, name: RoomName, entry: Entry): void {
+    const event = { ...entry, ...name, connection: guest.id, at: Date.now() };
+    if (!roomAt(this.#options.directory, name)) {
+      if (!mayMakeRoom(event)) return this.#turnAway(guest, 'no-such-room');
+      if (!this.#makePlace(name.code)) return this.#turnAway(guest, 'server-full');
+    }
+    const topic = this.#topics.get(name.code);
+    if (topic) topic.entering++;
+    this.#publish(event);
+  }
+
+  #turnAway(guest: Guest, why: SignalingError): void {
     guest.entering = false;
     this.#deliver(refuse(guest.id, why));
   }
 
-  /** Makes space for one more room if it can. A full server gives up the room that has been empty longest. */
-  #makePlace(): boolean {
+  /** Makes space for one more room with `code` if it can. A full server gives up an empty room. */
+  #makePlace(code: string): boolean {
     const { directory } = this.#options;
     if (directory.rooms.size < directory.roomsMax) return true;
-    const code = leastMissed(directory);
-    if (code === null) return false;
-    directory.rooms.delete(code);
-    this.#settle(code);
+    const room = leastMissed(directory);
+    if (room === null) return false;
+    dropRoom(directory, room);
+    if (room.code !== code) this.#settle(room.code);
     return true;
   }
 
-  #attach(code: string, known: (exists: boolean) => void): void {
-    const { bus, directory } = this.#options;
+  /** Calls `known` when this process has all rooms with `code`. */
+  #attach(code: string, known: () => void): void {
+    const { bus } = this.#options;
     const topic = this.#topics.get(code);
     if (topic?.question) return void topic.question.waiting.push(known);
-    if (topic) return known(directory.rooms.has(code));
-    const timer = setTimeout(() => this.#answered(code, null), answerMs).unref();
+    if (topic) return known();
+    const timer = setTimeout(() => this.#answered(code, []), answerMs).unref();
     const question: Question = { since: null, expected: null, answers: 0, waiting: [known], timer };
     this.#topics.set(code, { entering: 0, question });
     const receive = (text: string): void => this.#receive(code, parseRoomMessage(text));
@@ -168,82 +196,82 @@ export class Rooms {
     else if (question.since === null) return;
     else if (message.type !== 'state') question.since.push(message);
     else if (message.to === this.#options.bus.process)
-      this.#hearState(code, question, message.state);
+      this.#hearState(code, question, message.rooms);
   }
 
   #hearAsk(code: string, question: Question, from: string): void {
     if (from !== this.#options.bus.process) {
-      return this.#say(code, { type: 'state', to: from, state: null });
+      return this.#say(code, { type: 'state', to: from, rooms: [] });
     }
     question.since = [];
     this.#countAnswers(code, question);
   }
 
-  #hearState(code: string, question: Question, state: RoomState | null): void {
-    if (state) return this.#answered(code, state);
+  #hearState(code: string, question: Question, rooms: readonly RoomState[]): void {
+    if (rooms.length > 0) return this.#answered(code, rooms);
     question.answers++;
     this.#countAnswers(code, question);
   }
 
   #countAnswers(code: string, { since, expected, answers }: Question): void {
-    if (since !== null && expected !== null && answers >= expected) this.#answered(code, null);
+    if (since !== null && expected !== null && answers >= expected) this.#answered(code, []);
   }
 
-  /** The question is answered: with the state of the room, or with `null` if no process has it. */
-  #answered(code: string, state: RoomState | null): void {
+  /** The question is answered: with all rooms that have this code. */
+  #answered(code: string, rooms: readonly RoomState[]): void {
     const topic = this.#topics.get(code);
     const { directory, now } = this.#options;
     if (!topic?.question) return;
     const { since, waiting, timer } = topic.question;
     clearTimeout(timer);
     topic.question = null;
-    if (state) directory.rooms.set(code, roomOf(code, state, now()));
+    for (const state of rooms) addRoom(directory, roomOf(code, state, now()));
     for (const message of since ?? []) this.#handle(code, message);
-    for (const known of waiting) known(directory.rooms.has(code));
+    for (const known of waiting) known();
     this.#settle(code);
   }
 
   #handle(code: string, message: RoomMessage): void {
     const { directory, bus } = this.#options;
-    const room = directory.rooms.get(code);
     if (message.type === 'event') this.#step(message.event);
     else if (message.type === 'ask' && message.from !== bus.process) {
-      this.#say(code, { type: 'state', to: message.from, state: room ? stateOf(room) : null });
+      const rooms = roomsWith(directory, code).map(stateOf);
+      this.#say(code, { type: 'state', to: message.from, rooms });
     } else if (message.type === 'merge' && message.from !== bus.process) this.#merge(code, message);
   }
 
   #step(event: DirectoryEvent): void {
     const { directory, bus, now } = this.#options;
     this.#deliver(step(directory, event, now()));
-    if ('member' in event && typeof event.member === 'object') {
-      if (processOf(event.connection) === bus.process) this.#entered(event.code, event.connection);
-    }
+    if ('member' in event && processOf(event.connection) === bus.process) this.#entered(event);
   }
 
-  /** An entry of this process has been stepped: the guest is in, or has been told why not. */
-  #entered(code: string, connection: ConnectionId): void {
+  /** An entry of this process has been stepped: the guest is in, or waits, or has been told why not. */
+  #entered({ code, founder, connection }: Entering): void {
     const topic = this.#topics.get(code);
     if (topic) topic.entering--;
     const guest = this.#options.guests.get(connection);
-    const isIn = this.#options.directory.rooms.get(code)?.seats.has(connection) ?? false;
+    const room = roomAt(this.#options.directory, { code, founder });
+    const hasPlace = room !== undefined && connectionsOf(room).includes(connection);
     if (guest) {
       guest.entering = false;
       // A tab may change rooms on one connection.
-      if (isIn && guest.code !== code) {
-        this.order(guest, { type: 'disconnect' });
-        guest.code = code;
+      if (hasPlace && !isAt(guest, room)) {
+        this.act(guest, { type: 'disconnect' });
+        guest.room = { code, founder };
       }
     }
-    if (isIn) this.#showOutGhosts(code);
+    if (hasPlace) this.#showOutGhosts(room);
     this.#settle(code);
   }
 
-  /** Gives up seats whose sockets, of this process, have closed or moved to another room. */
-  #showOutGhosts(code: string): void {
-    const { directory, guests, bus } = this.#options;
-    for (const connection of [...(directory.rooms.get(code)?.seats.keys() ?? [])]) {
-      if (processOf(connection) !== bus.process || guests.get(connection)?.code === code) continue;
-      this.#publish({ type: 'disconnect', code, connection, at: Date.now() });
+  /** Gives up places whose sockets, of this process, have closed or moved to another room. */
+  #showOutGhosts(room: Room): void {
+    const { guests, bus } = this.#options;
+    const { code, founder } = room;
+    for (const connection of connectionsOf(room)) {
+      if (processOf(connection) !== bus.process || isAt(guests.get(connection), room)) continue;
+      this.#publish({ type: 'disconnect', code, founder, connection, at: Date.now() });
     }
   }
 
@@ -251,10 +279,12 @@ export class Rooms {
     const { directory, bus, now } = this.#options;
     const isLost = (owner: string): boolean =>
       process === null ? owner !== bus.process : owner === process;
-    for (const { code, seats } of directory.rooms.values()) {
-      for (const connection of [...seats.keys()]) {
+    for (const room of directory.rooms.values()) {
+      const { code, founder } = room;
+      for (const connection of connectionsOf(room)) {
         if (!isLost(processOf(connection))) continue;
-        this.#deliver(step(directory, { type: 'disconnect', code, connection, at: 0 }, now()));
+        const event = { type: 'disconnect', code, founder, connection, at: 0 } as const;
+        this.#deliver(step(directory, event, now()));
       }
     }
   }
@@ -270,10 +300,11 @@ export class Rooms {
 
   #merge(code: string, { from, state, answer }: Extract<RoomMessage, { type: 'merge' }>): void {
     const { directory, now } = this.#options;
-    const room = directory.rooms.get(code) ?? roomOf(code, { ...state, present: [] }, now());
-    directory.rooms.set(code, room);
+    const room =
+      roomAt(directory, { code, founder: state.founder }) ??
+      addRoom(directory, roomOf(code, { ...state, present: [], waiting: [] }, now()));
     this.#deliver(merge(room, state, { from, now: now() }));
-    this.#showOutGhosts(code);
+    this.#showOutGhosts(room);
     if (answer) this.#offer(room, false);
   }
 
@@ -281,7 +312,7 @@ export class Rooms {
   #settle(code: string): void {
     const topic = this.#topics.get(code);
     if (!topic || topic.question || topic.entering > 0) return;
-    if (this.#options.directory.rooms.has(code)) return;
+    if (this.#options.directory.byCode.has(code)) return;
     this.#topics.delete(code);
     this.#options.bus.leave(topicOf(code));
   }
@@ -298,3 +329,6 @@ export class Rooms {
     deliver(this.#options.guests, outgoing);
   }
 }
+
+const isAt = (guest: Guest | undefined, room: RoomName): boolean =>
+  guest?.room?.code === room.code && guest.room.founder === room.founder;

@@ -9,7 +9,7 @@ import type { WebSocket } from 'ws';
 import { Budgets } from './budgets.ts';
 import { MemoryHub, type BusStatus, type RoomBus } from './cluster/bus.ts';
 import { count, createCounts, metricsText, type Levels } from './counts.ts';
-import { createDirectory } from './directory.ts';
+import { createDirectory, roomAt } from './directory.ts';
 import { createGuest, cut, guestLimits, sendMessage, type Guest, type Joined } from './guests.ts';
 import { hear, type Context } from './hear.ts';
 import { wordsLog, type Log } from './log.ts';
@@ -125,7 +125,7 @@ function createContext(options: SignalingOptions): ServerContext {
     options,
     sockets: new Sockets(signalingLimits.messageBytesMax),
     places: new Places<Guest>({
-      isInRoom: ({ code }) => code !== null,
+      isInRoom: ({ room }) => room !== null,
       evict: (guest) => cut(guest, 'evicted'),
       now,
     }),
@@ -194,15 +194,15 @@ function addGuest(context: ServerContext, socket: WebSocket, address: string): G
   socket.on('close', () => {
     guests.delete(guest.id);
     places.remove(guest);
-    guarded(context, guest, () => context.rooms.order(guest, { type: 'disconnect' }));
+    guarded(context, guest, () => context.rooms.act(guest, { type: 'disconnect' }));
   });
   return guest;
 }
 
-function onJoined(context: ServerContext, guest: Guest, { code }: Joined): void {
-  const member = context.directory.rooms.get(code)?.seats.get(guest.id);
+function onJoined(context: ServerContext, guest: Guest, { code, founder }: Joined): void {
+  const member = roomAt(context.directory, { code, founder })?.seats.get(guest.id);
   if (member === undefined) return;
-  guest.meter.enter(code, member);
+  guest.meter.enter(`${code} ${founder}`, member);
   giveTurn(context, guest, member);
 }
 
@@ -241,7 +241,7 @@ function makeRound(context: ServerContext, silenceMs: number): void {
   const now = context.now();
   for (const guest of context.guests.values()) {
     if (now - guest.heardAt > silenceMs) cut(guest, 'silent');
-    else if (guest.code === null && now - guest.since > guestLimits.enterWithinMs) {
+    else if (guest.room === null && now - guest.since > guestLimits.enterWithinMs) {
       cut(guest, 'never-entered');
     } else if (guest.socket.readyState === guest.socket.OPEN) guest.socket.ping(() => undefined);
     const member = context.rooms.memberOf(guest);

@@ -1,85 +1,67 @@
 /** Turns a room into what is sent to another process, and back, and merges two copies of a room. Pure. */
 import type { RoomState } from './bus-messages.ts';
-import { greaterOf } from '../directory.ts';
+import { admissionOf, authorityLimits } from '../authority.ts';
 import { signalingLimits } from '../messages.ts';
-import {
-  createRoom,
-  removeMember,
-  knownMax,
-  processOf,
-  seat,
-  tellOthers,
-  type Outgoing,
-  type Room,
-} from '../room.ts';
+import { admissionAt, createRoom, knownMax, obey, processOf, queue, seat } from '../room.ts';
+import { tellOthers, type Outgoing, type Present, type Room } from '../room.ts';
 
 export function stateOf(room: Room): RoomState {
   return {
-    facilitator: room.facilitator,
-    succession: room.succession,
-    locked: room.locked,
-    madeAnew: room.madeAnew,
+    founder: room.founder,
+    rebuilt: room.rebuilt,
+    order: room.order,
     present: [...room.present.values()],
+    waiting: [...room.waiting.values()],
     known: [...room.known],
-    removed: [...room.removed],
+    linked: [...room.linked],
   };
 }
 
 export function roomOf(code: string, state: RoomState, now: number): Room {
-  const room = createRoom({ code, facilitator: state.facilitator, now });
-  room.succession = state.succession;
-  room.locked = state.locked;
-  room.madeAnew = state.madeAnew;
-  for (const [id, name] of state.known) room.known.set(id, name);
-  for (const id of state.removed) room.removed.add(id);
+  const room = createRoom({ code, founder: state.founder, rebuilt: state.rebuilt, now });
+  room.order = state.order;
+  room.linked = new Set(state.linked);
+  for (const [id, known] of state.known) room.known.set(id, known);
   for (const present of state.present) seat(room, present);
+  for (const arrival of state.waiting) room.waiting.set(arrival.member.id, arrival);
   return room;
 }
 
 /**
- * Merges into `room` the copy of the process `from`, which went on without us: its members, and what was decided there.
- * A lock or a removal on either side holds. If a member has two connections, the later one counts. The result is the
- * same whichever copy is merged into the other.
+ * Merges into `room` the copy of the process `from`, which went on without us. The newer order holds, for the people of
+ * both sides. If somebody has two connections, the later one counts. The result is the same whichever copy is merged
+ * into the other. A guest who waited there and is admitted now comes with the next copy: each process answers its own.
  */
 export function merge(room: Room, state: RoomState, { from, now }: { from: string; now: number }) {
-  const outgoing: Outgoing[] = [];
-  if (state.facilitator !== room.facilitator) {
-    const [ours, theirs] = [trustOf(room), trustOf(state)];
-    if (theirs > ours) [room.facilitator, room.succession] = [state.facilitator, []];
+  const outgoing: Outgoing[] = state.order ? obey(room, state.order, now) : [];
+  const isAdmitted = (id: string): boolean => admissionOf(room.order, id) === 'admitted';
+  const isTheirs = ({ connection }: Present): boolean => processOf(connection) === from;
+  room.rebuilt &&= state.rebuilt;
+  room.linked = new Set([...room.linked, ...state.linked].slice(-authorityLimits.admittedMax));
+  for (const [id, known] of state.known) {
+    if (room.known.size < knownMax && !room.known.has(id) && isAdmitted(id)) {
+      room.known.set(id, known);
+    }
   }
-  if (state.facilitator === room.facilitator) room.succession = greaterOf(room, state.succession);
-  room.madeAnew &&= state.madeAnew;
-  if (state.locked && !room.locked) {
-    room.locked = true;
-    outgoing.push(...tellOthers(room, null, { type: 'locked', locked: true }));
+  for (const present of state.present.filter(isTheirs)) {
+    if (isAdmitted(present.member.id)) outgoing.push(...mergeMember(room, present));
   }
-  for (const [id, name] of state.known) {
-    if (room.known.size < knownMax && !room.known.has(id)) room.known.set(id, name);
-  }
-  for (const present of state.present) {
-    if (processOf(present.connection) !== from || room.removed.has(present.member.id)) continue;
-    outgoing.push(...mergeMember(room, present));
-  }
-  for (const id of state.removed) {
-    if (!room.removed.has(id)) outgoing.push(...removeMember(room, id, now));
+  for (const arrival of state.waiting.filter(isTheirs)) {
+    const ours = room.waiting.get(arrival.member.id);
+    if (admissionAt(room, arrival) !== 'waiting' || (ours && !isLater(arrival, ours))) continue;
+    outgoing.push(...queue(room, arrival));
   }
   return outgoing;
 }
 
-/**
- * A room made again after a restart has its facilitator from one tab's word, so it counts less. Otherwise the higher id
- * wins: any rule will do that is the same for all.
- */
-const trustOf = ({ madeAnew, facilitator }: Pick<Room, 'madeAnew' | 'facilitator'>): string =>
-  `${madeAnew ? 0 : 1} ${facilitator}`;
+const isLater = (a: Present, b: Present): boolean =>
+  a.at === b.at ? a.connection > b.connection : a.at > b.at;
 
-function mergeMember(room: Room, theirs: RoomState['present'][number]): Outgoing[] {
+function mergeMember(room: Room, theirs: Present): Outgoing[] {
   const { member, connection } = theirs;
   const ours = room.present.get(member.id);
   if (ours?.connection === connection) return [];
-  if (ours && (ours.at > theirs.at || (ours.at === theirs.at && ours.connection > connection))) {
-    return [{ to: connection, close: 'replaced' }];
-  }
+  if (ours && isLater(ours, theirs)) return [{ to: connection, close: 'replaced' }];
   // Each side may have filled up on its own. A member that no longer fits has to reconnect.
   if (!ours && room.present.size >= signalingLimits.membersPerRoomMax) return [];
   return [...seat(room, theirs), ...tellOthers(room, member.id, { type: 'arrived', member })];

@@ -85,7 +85,8 @@
     Boolean(view?.people.isBlank && (isWall || ((seatless || isFacilitator) && large.current))),
   );
   let isPeopleOpen = $state(false);
-  setPeopleOpener(() => (isFacilitator ? () => (isPeopleOpen = true) : null));
+  const waiting = $derived(view?.door?.waiting.length ?? 0);
+  setPeopleOpener(() => (isFacilitator ? { open: () => (isPeopleOpen = true), waiting } : null));
 
   function onkeydown(event: KeyboardEvent) {
     if (isFacilitator && keyAction(event, event.target) === 'people') isPeopleOpen = true;
@@ -127,7 +128,7 @@
     ...move,
     takeSeat: () => screen.session.setWantsSeat(true),
     beScreen: () => screen.session.setWantsSeat(false),
-    hrefOf: (code, route) => roomHash(code, app.rendezvous.place, route),
+    hrefOf: (link, route) => roomHash(link, app.rendezvous.place, route),
     leave: () => onLeave(),
   });
 </script>

@@ -44,6 +44,7 @@ describe('the lobby', () => {
     facilitator: n === 0,
     bot: '',
     wantsSeat: true,
+    hasLinked: true,
     linkedWith: linked.map(idOf),
     link: null,
     device: null,

@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test';
 import { urlsOf } from '#signaling/network/listen.ts';
 import { expect, test } from './fixtures.ts';
 import { expectLinked, giveName, joinRoom, startRoom } from './room.ts';
+import { memberId } from './screen.ts';
 import { hostBuild } from './static-host.ts';
 
 /** Forwards another port of this machine to `port`, like Docker's `-p` and local proxies. */
@@ -27,7 +28,7 @@ test('an invitation has the port that the page was opened with', async ({ contex
   const page = await context.newPage();
   const url = `http://localhost:${mapped.port}`;
   const code = await startRoom(page, 'Ana', url);
-  const link = `${url}/#/r/${code}?by=Ana`;
+  const link = `${url}/#/r/${code}?f=${await memberId(page)}&by=Ana`;
   expect(await inviteLink(page)).toBe(link);
   await expect(qr(page, link)).toBeVisible();
   await expect(page.getByText(onlyHere)).toBeVisible();
@@ -52,7 +53,8 @@ test('an invitation from localhost has the address that others can reach', async
   ]) {
     const page = await context.newPage();
     const code = await startRoom(page, 'Ana', `http://${opened}`);
-    expect(await inviteLink(page)).toBe(`http://${invited}/#/r/${code}?by=Ana`);
+    const link = `http://${invited}/#/r/${code}?f=${await memberId(page)}&by=Ana`;
+    expect(await inviteLink(page)).toBe(link);
     await expect(page.getByText(onlyHere)).toHaveCount(0);
   }
   mapped.server.close();

@@ -13,9 +13,7 @@ import {
   cutOff,
   expectDone,
   expectEpoch,
-  joinAnew,
   lever,
-  openLink,
   openLobby,
   patienceMs,
   press,
@@ -27,7 +25,7 @@ import {
   write,
 } from './room.ts';
 import { replayed, saveRun } from './saved.ts';
-import { expectSameLogs, expectStanding, memberId, seat, vitals } from './screen.ts';
+import { expectSameLogs, expectStanding, seat, vitals } from './screen.ts';
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 
@@ -60,27 +58,6 @@ test('a new epoch has another roster and pace, and keeps the state', async () =>
   await expect(commandLine(ben.page, 'get carried')).toContainText('= over');
   await expect(commandLine(ben.page, 'put carried')).toContainText('written');
   await expect(ben.page.getByText('fast pace')).toBeVisible();
-});
-
-test('a locked room keeps newcomers out and lets members back in', async () => {
-  const room = await begin();
-  const [ana, ben] = [at(room.tabs, 0), at(room.tabs, 1)];
-  await press(lever(ana.page, 'Lock the room'));
-  await expect(ben.page.getByText('Locked', { exact: true })).toBeVisible();
-  const stranger = await room.context.newPage();
-  await openLink(stranger, room);
-  await joinAnew(stranger, 'Eve');
-  await expect(heading(stranger)).toHaveText('This room is locked');
-  const id = await memberId(ben.page);
-  await ben.page.reload();
-  await expectEpoch(ben.page, room.epoch);
-  expect(await memberId(ben.page)).toBe(id);
-  await waitForLeader(room.tabs);
-  await press(lever(ana.page, 'Unlock the room'));
-  await expect(ben.page.getByText('Locked', { exact: true })).toBeHidden();
-  await press(stranger.getByRole('button', { name: 'Try again' }));
-  await joinAnew(stranger, 'Eve');
-  await expect(stranger.getByText('You watch.')).toBeVisible({ timeout: patienceMs });
 });
 
 test('the lobby shows who is connected, and its facilitator removes somebody', async ({

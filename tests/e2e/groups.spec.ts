@@ -49,7 +49,7 @@ test('one draw makes two clusters of three, and one press calls everybody back',
         timeout: patienceMs,
       });
     }
-    await press(page.getByRole('button', { name: /^Start / }));
+    await press(page.getByRole('button', { name: /^Start (?!without)/ }));
     for (const tab of tabs) await expectEpoch(tab.page, 1);
   }
   expect(await Promise.all(guests.map(({ page }) => memberId(page)))).toEqual(ids);

@@ -139,7 +139,7 @@ export async function expectLinked(page: Page, n: number): Promise<void> {
 
 /** Presses Start and waits until every tab has left the lobby. */
 export async function startEpoch({ tabs }: Pick<Room, 'tabs'>): Promise<void> {
-  await press(at(tabs, 0).page.getByRole('button', { name: /^Start / }));
+  await press(at(tabs, 0).page.getByRole('button', { name: /^Start (?!without)/ }));
   for (const { page } of tabs) await expectEpoch(page, 1);
 }
 

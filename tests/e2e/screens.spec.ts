@@ -26,7 +26,7 @@ test('a facilitator without a seat shows the room, and no controls', async ({ co
   const voters = room.tabs.slice(1);
   await press(wall.page.getByRole('radio', { name: /Be a screen/ }));
   await expect(wall.page.getByRole('heading', { level: 1 })).toContainText('3 seats');
-  await press(wall.page.getByRole('button', { name: /^Start / }));
+  await press(wall.page.getByRole('button', { name: /^Start (?!without)/ }));
   await waitForLeader(voters);
   await expect(wall.page.getByRole('button', { name: /^Invite/ })).toHaveText(room.code);
   await expect(wall.page.getByText('3 seats, 3 heard, 2 needed')).toBeVisible();

@@ -176,7 +176,7 @@ function malformed(random: Random): string | Buffer {
         data: 'x'.repeat(signalingLimits.signalCharactersMax + 1),
       });
     case 6:
-      return `{"type":"lock","locked":true,"__proto__":{"x":${random.next()}}}`;
+      return `{"type":"leave","__proto__":{"x":${random.next()}}}`;
     case 7: {
       const text = bad(member);
       return text.slice(0, random.between(0, text.length - 1));

@@ -35,9 +35,9 @@ let rooms = 0;
 /** The code of a new room. */
 function newRoom(): (keys: Keys) => SignalingClient {
   const code = `ABCD${letters[rooms % 20]}${letters[Math.floor(rooms++ / 20)]}`;
-  let facilitator: MemberId | null = null;
+  let founder: MemberId | null = null;
   return (keys) => {
-    facilitator ??= keys.id;
+    founder ??= keys.id;
     const member = {
       id: keys.id,
       publicKey: bytesToHex(keys.publicKey),
@@ -47,6 +47,7 @@ function newRoom(): (keys: Keys) => SignalingClient {
       member,
       signer: keys,
       clock: new PlainClock(),
+      order: () => null,
       random: () => 0,
       open: overWebSocket(() => {
         const socket = new Socket(signaling.url);
@@ -54,7 +55,7 @@ function newRoom(): (keys: Keys) => SignalingClient {
         return socket as unknown as WebSocket;
       }),
     });
-    client.enter({ type: 'resume', code, facilitator, locked: false });
+    client.enter({ type: 'resume', code, founder });
     clients.push(client);
     return client;
   };

@@ -8,6 +8,14 @@ import { PeerServerConnector } from '#lib/room/entry/peer-server-connector.ts';
 import { createSeat, forget, type Seat } from '#lib/room/seats/seats.ts';
 import { SignalingClient, type SignalingEvent } from '#lib/room/entry/signaling-client.ts';
 import { PlainClock } from '#lib/tab/clock.ts';
+import { textSignerOf } from '#lib/room/charter.ts';
+import {
+  openDoor,
+  signDelegation,
+  signOrder,
+  type Door,
+  type Order,
+} from '#signaling/authority.ts';
 import { signalingErrors, peerIdOf, slotMax, type SignalingError } from '#signaling/messages.ts';
 import { until } from '../mesh/members.ts';
 
@@ -17,6 +25,8 @@ const clock = new PlainClock();
 class Tab {
   readonly events: SignalingEvent[] = [];
   readonly client: SignalingClient;
+  /** The newest order that it knows. */
+  order: Order | null = null;
 
   constructor(
     readonly seat: Seat,
@@ -29,6 +39,7 @@ class Tab {
       member,
       signer,
       clock,
+      order: () => this.order,
       random: () => 0,
     });
     this.client.on((event) => {
@@ -88,14 +99,21 @@ async function claim(id: string): Promise<void> {
   lines.push(outcome.line);
 }
 
+async function orderBy({ seat }: Tab, room: string, door: Door, number = 1): Promise<Order> {
+  const signer = textSignerOf(seat.signer);
+  const delegation = await signDelegation({ room, edition: 0, deputies: [] }, signer);
+  return signOrder({ delegation, number, door, charter: '0'.repeat(64) }, signer);
+}
+
 /** A room of Ana's, with Ben in it. */
 async function openRoom(): Promise<{ ana: Tab; ben: Tab; code: string }> {
   const [ana, ben] = [await newTab('Ana'), await newTab('Ben')];
   ana.client.enter({ type: 'create' });
   await ana.inside();
   const code = ana.joined?.code ?? '';
-  ben.client.enter({ type: 'join', code });
+  ben.client.enter({ type: 'join', code, founder: ana.seat.id });
   await ben.inside();
+  ben.order = await orderBy(ana, code, openDoor, 0);
   return { ana, ben, code };
 }
 
@@ -103,7 +121,7 @@ describe('by a PeerServer', () => {
   test('the tab that opens a room hosts signaling, and says who is where', async () => {
     const { ana, ben, code } = await openRoom();
     expect(code).toBe(roomCodeOf(ana.seat.id));
-    expect(ben.joined).toMatchObject({ facilitator: ana.seat.id, locked: false });
+    expect(ben.joined).toMatchObject({ founder: ana.seat.id });
     expect(ben.joined?.members.map(({ name, slot }) => [name, slot])).toEqual([
       ['Ana', 1],
       ['Ben', 2],
@@ -117,14 +135,30 @@ describe('by a PeerServer', () => {
     const [other, late] = [await newTab('ben'), await newTab('Zoe')];
     other.client.enter({ type: 'join', code });
     expect(await other.refused()).toBe('name-taken');
-    ben.client.lock(true);
+    ben.client.carry(await orderBy(ben, code, { ...openDoor, removed: [ana.seat.id] }));
     await until('it is refused', () => ben.events.some(({ type }) => type === 'failed'));
-    ana.client.lock(true);
-    await until('it is locked', () => ben.events.some(({ type }) => type === 'locked'));
+    const order = await orderBy(ana, code, {
+      entry: 'locked',
+      admitted: [],
+      removed: [ben.seat.id],
+    });
+    ana.client.carry(order);
+    await until('it is out', () => ben.events.some(({ type }) => type === 'keptOut'));
+    expect(ben.events).toContainEqual({ type: 'keptOut', order });
     late.client.enter({ type: 'join', code });
     expect(await late.refused()).toBe('room-locked');
-    ana.client.remove(ben.seat.id);
-    expect(await ben.refused()).toBe('removed');
+  });
+
+  test('[T7] a guest waits at the signaling host until an order admits it', async () => {
+    const { ana, ben, code } = await openRoom();
+    const zoe = await newTab('Zoe');
+    const door: Door = { entry: 'approval', admitted: [], removed: [] };
+    ana.client.carry(await orderBy(ana, code, door));
+    await until('Ben waits', () => ben.client.state.state === 'waiting');
+    zoe.client.enter({ type: 'join', code });
+    await until('Zoe waits', () => zoe.client.state.state === 'waiting');
+    ana.client.carry(await orderBy(ana, code, { ...door, admitted: [zoe.seat.id] }, 2));
+    await zoe.inside();
   });
 
   test('a dial request reaches the member that it is for', async () => {
@@ -151,7 +185,7 @@ describe('by a PeerServer', () => {
     const dan = await newTab('Dan');
     dan.client.enter({ type: 'join', code });
     await dan.inside();
-    expect(dan.joined).toMatchObject({ facilitator: ana.seat.id });
+    expect(dan.joined).toMatchObject({ founder: ana.seat.id });
     expect(dan.joined?.members.map(({ name }) => name).sort()).toEqual(['Ben', 'Cleo', 'Dan']);
     // The lowest place that is free.
     expect(dan.joined?.members.find(({ name }) => name === 'Dan')).toMatchObject({ slot: 1 });
@@ -174,7 +208,7 @@ describe('by a PeerServer', () => {
     cleo.vanish();
     const again = new Tab(seat, connector);
     tabs.push(again);
-    again.client.enter({ type: 'resume', code, facilitator: ana.seat.id, locked: false });
+    again.client.enter({ type: 'resume', code, founder: ana.seat.id });
     await again.inside();
     expect(again.joined?.members.find(({ id }) => id === seat.id)).toMatchObject({ slot: 3 });
   });
@@ -221,9 +255,9 @@ describe('by a PeerServer', () => {
     }
   });
 
-  test('the signaling host cannot name itself the facilitator of another’s room', async () => {
+  test('the signaling host cannot name itself the founder of another’s room', async () => {
     const { ana, ben, code } = await openRoom();
-    expect(ben.connector.isFacilitator(ana.seat.id, code)).toBe(true);
-    expect(ben.connector.isFacilitator(ben.seat.id, code)).toBe(false);
+    expect(ben.connector.mayBeFounder(ana.seat.id, code)).toBe(true);
+    expect(ben.connector.mayBeFounder(ben.seat.id, code)).toBe(false);
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { rendezvousAt, roomCodeOf } from '#lib/room/entry/rendezvous.ts';
-import { placeIn, roomHash } from '#lib/view/page/addresses.ts';
+import { founderIn, placeIn, roomHash } from '#lib/view/page/addresses.ts';
 import { parseCode } from '#signaling/messages.ts';
 import { newKeys } from '../mesh/members.ts';
 
@@ -39,11 +39,22 @@ describe('where a room meets', () => {
 
   test('the link of a room says it, and nothing of it when the page’s own server introduces', () => {
     const place = { server: 'https://peers.example/?a=b&c#d', ice: 'stun:stun.example:3478' };
-    expect(placeIn(roomHash('K7PQ2X', place))).toEqual(place);
-    expect(roomHash('K7PQ2X', null)).toBe('#/r/K7PQ2X');
+    expect(placeIn(roomHash({ code: 'K7PQ2X', founder: newKeys().id }, place))).toEqual(place);
+    expect(roomHash({ code: 'K7PQ2X', founder: null }, null)).toBe('#/r/K7PQ2X');
     expect(placeIn('#/r/K7PQ2X')).toBeNull();
     expect(placeIn(`#/r/K7PQ2X?peers=${'x'.repeat(300)}`)).toBeNull();
   });
+});
+
+test('[T2] a link names the founder, also in a sentence; an old or damaged one names none', () => {
+  const founder = newKeys().id;
+  const link = `https://a.example/${roomHash({ code: 'K7PQ2X', founder }, null)}`;
+  for (const text of [link, `${link}&by=Ana`, `Are you coming? Open ${link}.`]) {
+    expect([parseCode(text), founderIn(text)]).toEqual(['K7PQ2X', founder]);
+  }
+  for (const text of ['K7PQ2X', '#/r/K7PQ2X?by=Ana', link.slice(0, -1)]) {
+    expect(founderIn(text)).toBeNull();
+  }
 });
 
 test('a room’s code is one that people can type, and another for another facilitator', () => {

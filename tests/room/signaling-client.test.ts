@@ -15,12 +15,15 @@ import {
 import { PlainClock } from '../../src/lib/tab/clock.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { newKeys, until } from '../mesh/members.ts';
+import { identity, orderOf } from '../signaling/identity.ts';
 
 const nonce = '0123456789abcdef0123456789abcdef';
 const keys = newKeys();
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const member: PresentMember = { id: keys.id, publicKey: hex(keys.publicKey), name: 'Ana' };
 const other = newKeys().id;
+const order = orderOf('ABCDEF', identity('Leo'));
+const news = { type: 'departed', member: other } as const;
 
 /** A signaling server controlled by the test: it welcomes, notes what it is told, and sends what the test wants. */
 class FakeServer {
@@ -58,9 +61,8 @@ class FakeServer {
     this.sockets.at(-1)?.send(text);
   }
 
-  letIn(locked: 'locked' | 'open' = 'open'): void {
-    const joined = { code: 'ABCDEF', facilitator: keys.id, locked: locked === 'locked' };
-    this.say({ type: 'joined', ...joined, members: [member] });
+  letIn(founder = keys.id): void {
+    this.say({ type: 'joined', code: 'ABCDEF', founder, members: [member] });
   }
 }
 
@@ -72,7 +74,7 @@ const open = overWebSocket(() => new Socket(signaling.url) as unknown as WebSock
 
 function newClient(overrides: Partial<SignalingOptions> = {}): void {
   const clock = new PlainClock();
-  const given = { member, signer: keys, open, clock, random: () => 0 };
+  const given = { member, signer: keys, open, clock, order: () => order, random: () => 0 };
   client = new SignalingClient({ ...given, ...overrides });
   events = [];
   client.on((event) => events.push(event));
@@ -99,12 +101,12 @@ describe('coming in', () => {
   test.each([
     [{ type: 'create' } as const, ''],
     [{ type: 'join', code: 'ABCDEF' } as const, 'ABCDEF'],
-    [{ type: 'resume', code: 'ABCDEF', facilitator: other, locked: true } as const, 'ABCDEF'],
+    [{ type: 'resume', code: 'ABCDEF', founder: other } as const, 'ABCDEF'],
   ])('it proves its key for the room it means: %o', async (entry, code) => {
     client.enter(entry);
     await until('it has asked', () => signaling.heard.length === 1);
     const { proof, ...said } = signaling.heard[0] as { proof: string };
-    expect(said).toEqual({ ...entry, member });
+    expect(said).toMatchObject({ ...entry, member });
     const message = utf8ToBytes(proofText(nonce, code, keys.id));
     expect(ed25519.verify(hexToBytes(proof), message, keys.publicKey)).toBe(true);
   });
@@ -138,6 +140,14 @@ describe('coming in', () => {
     expect(signaling.sockets).toHaveLength(1);
   });
 
+  test('[T2] it enters no other founder’s room than its link names', async () => {
+    client.enter({ type: 'join', code: 'ABCDEF', founder: other });
+    await until('it has asked', () => signaling.heard.length === 1);
+    signaling.letIn();
+    await until('it knows', () => client.state.state === 'refused');
+    expect(client.state).toMatchObject({ error: 'wrong-founder' });
+  });
+
   test('a server that is too busy is asked again, with growing pauses', async () => {
     client.enter({ type: 'join', code: 'ABCDEF' });
     await until('it has asked', () => signaling.heard.length === 1);
@@ -164,8 +174,6 @@ describe('coming in', () => {
 describe('coming back', () => {
   test('a restarted server is told all it needs to make the room again', async () => {
     await comeIn();
-    signaling.say({ type: 'locked', locked: true });
-    await until('it knows', () => events.at(-1)?.type === 'locked');
     await signaling.close();
     await until('it has noticed', () => client.state.state === 'reconnecting');
     expect(client.connected).toBe(false);
@@ -173,9 +181,9 @@ describe('coming back', () => {
     await new Promise((resolve) => setTimeout(resolve, 600));
     await signaling.open();
     await until('it comes back', () => signaling.heard.length === 2);
-    const known = { code: 'ABCDEF', facilitator: keys.id, locked: true, member };
+    const known = { code: 'ABCDEF', founder: keys.id, order, member };
     expect(signaling.heard[1]).toMatchObject({ type: 'resume', ...known });
-    signaling.letIn('locked');
+    signaling.letIn();
     await until('it is in', () => client.connected);
   });
 
@@ -187,7 +195,7 @@ describe('coming back', () => {
     expect(signaling.heard[1]).toMatchObject({
       type: 'resume',
       code: 'ABCDEF',
-      facilitator: keys.id,
+      founder: keys.id,
     });
   });
 
@@ -201,11 +209,24 @@ describe('coming back', () => {
     expect(signaling.sockets).toHaveLength(1);
   });
 
-  test('a removed member stays out', async () => {
+  test('[T2] the server’s word alone removes nobody: the member asks again', async () => {
     await comeIn();
     signaling.say({ type: 'error', error: 'removed' });
-    await until('it knows', () => events.at(-1)?.type === 'removed');
-    expect(client.state).toMatchObject({ state: 'refused', error: 'removed' });
+    await until('it asks again', () => signaling.heard.length === 2);
+    expect(JSON.stringify(events)).not.toMatch(/removed|keptOut|refused/);
+    signaling.say({ type: 'error', error: 'removed', order });
+    await until('it knows', () => events.at(-1)?.type === 'keptOut');
+    expect(events.at(-1)).toEqual({ type: 'keptOut', order });
+  });
+
+  test('[T2] it returns to no room of another founder', async () => {
+    await comeIn();
+    client.reopen();
+    await until('it has asked again', () => signaling.heard.length === 2);
+    signaling.letIn(other);
+    await until('it asks once more', () => signaling.heard.length === 3);
+    expect(signaling.heard[2]).toMatchObject({ founder: keys.id });
+    expect(events.filter(({ type }) => type === 'joined')).toHaveLength(1);
   });
 
   test('a member that leaves is not reconnected', async () => {
@@ -239,36 +260,19 @@ describe('inside', () => {
     await comeIn();
     signaling.say({ type: 'signal', from: other, data: 'offer' });
     signaling.say({ type: 'signal', from: other, data: 'candidate' });
-    signaling.say({ type: 'locked', locked: false });
-    await until('they have come', () => events.at(-1)?.type === 'locked');
+    signaling.say(news);
+    await until('they have come', () => events.at(-1)?.type === news.type);
     const heard: string[] = [];
     client.onSignal((_from, data) => heard.push(data));
     client.onSignal((_from, data) => heard.push(`again ${data}`));
     expect(heard).toEqual(['offer', 'candidate']);
   });
 
-  test('after a take-over it proves that to the server, and again after each reconnect', async () => {
+  test('an order goes out, and a refusal comes back as a sentence', async () => {
     await comeIn();
-    client.takeOver([]);
-    client.reopen();
-    await until('it has asked again', () => signaling.heard.length === 3);
-    signaling.letIn();
-    await until('the server is shown it again', () => signaling.heard.length === 4);
-    const shown = { type: 'takeOver', succession: [] };
-    expect([signaling.heard[1], signaling.heard[3]]).toEqual([shown, shown]);
-  });
-
-  test("the facilitator's orders go out, and a refused one comes back as a sentence", async () => {
-    await comeIn();
-    client.lock(true);
-    client.lock(false);
-    client.remove(other);
-    await until('the server has them', () => signaling.heard.length === 4);
-    expect(signaling.heard.slice(1)).toEqual([
-      { type: 'lock', locked: true },
-      { type: 'lock', locked: false },
-      { type: 'remove', member: other },
-    ]);
+    client.carry(order);
+    await until('the server has it', () => signaling.heard.length === 2);
+    expect(signaling.heard[1]).toEqual({ type: 'order', order });
     signaling.say({ type: 'error', error: 'not-allowed' });
     await until('it knows', () => events.at(-1)?.type === 'failed');
     expect(events.at(-1)).toMatchObject({ why: signalingErrors['not-allowed'] });
@@ -291,8 +295,8 @@ describe('inside', () => {
       '',
       '[',
       'null',
-      '{"type":"locked"}',
-      '{"type":"locked","locked":true,"__proto__":{"x":1}}',
+      '{"type":"departed"}',
+      '{"type":"locked","locked":true}',
       `{"type":"signal","from":"${other}","data":"${'x'.repeat(70_000)}"}`,
       '{"type":"departed","member":"nobody"}',
       '['.repeat(60_000),
@@ -300,9 +304,9 @@ describe('inside', () => {
       signaling.sayText(text);
     }
     signaling.sockets.at(-1)?.send(new Uint8Array([1, 2, 3]));
-    signaling.say({ type: 'locked', locked: false });
+    signaling.say(news);
     await until('the last has come', () => events.length > before);
-    expect(events.slice(before)).toEqual([{ type: 'locked', locked: false }]);
+    expect(events.slice(before)).toEqual([news]);
     expect(client.badMessages).toBe(9);
   });
 

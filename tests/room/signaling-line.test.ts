@@ -13,7 +13,7 @@ test('a tab tells a proxy only the first letter of the room code', () => {
   const entries: Entry[] = [
     { type: 'create' },
     { type: 'join', code: 'KBCDEF' },
-    { type: 'resume', code: 'ABCDEF', facilitator: 'a'.repeat(32) as MemberId, locked: true },
+    { type: 'resume', code: 'ABCDEF', founder: 'a'.repeat(32) as MemberId },
   ];
   for (const entry of entries) open(entry, { heard: () => undefined, ended: () => undefined });
   expect(queries).toEqual(['', '?room=K', '?room=A']);

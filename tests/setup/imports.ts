@@ -25,7 +25,6 @@ const areas = {
   'signaling/proof.ts': 'signaling rules',
   'signaling/rate.ts': 'signaling rules',
   'signaling/room.ts': 'signaling rules',
-  'signaling/succession.ts': 'signaling rules',
   'signaling/': 'signaling',
   'src/lib/host/': 'host',
   'src/lib/simulator/': 'simulator',

@@ -5,57 +5,69 @@ import {
   emptyRoomMs,
   expire,
   leastMissed,
+  roomAt,
+  roomsPerCodeMax,
+  roomsWith,
   step,
   type RoomDirectory,
 } from '#signaling/directory.ts';
 import type { DirectoryEvent } from '#signaling/directory.ts';
 import { signalingLimits, type PresentMember } from '#signaling/messages.ts';
-import { knownMax, removedMax } from '#signaling/room.ts';
-import { stranger } from './identity.ts';
+import { knownMax } from '#signaling/room.ts';
+import { identity, orderOf, stranger, type OrderTerms } from './identity.ts';
 
 const code = '234567';
-const [ana, ben, cy] = [stranger('Ana'), stranger('Ben'), stranger('Cy')];
+const founder = identity('Ana');
+const [ana, ben, cy] = [founder.member, stranger('Ben'), stranger('Cy')];
+const name = { code, founder: ana.id };
+const { membersPerRoomMax, waitingPerRoomMax } = signalingLimits;
 
 type Part<E> = E extends DirectoryEvent
-  ? Omit<E, 'at' | 'code' | 'connection'> & { connection: number; code?: string }
+  ? Partial<Omit<E, 'connection'>> & Pick<E, 'type'> & { connection: number }
   : never;
 
-/** Steps an event in the room `code`. Connections are numbers here. */
-function act(directory: RoomDirectory, event: Part<DirectoryEvent>, now: number) {
-  const connection = String(event.connection);
-  const outgoing = step(directory, { code, at: now, ...event, connection } as DirectoryEvent, now);
-  return outgoing.map((item) => ({ ...item, to: Number(item.to) }));
+/** Steps an event in Ana's room. Connections are numbers here. */
+function act(directory: RoomDirectory, event: Part<DirectoryEvent>, now = 0) {
+  const usual = { ...name, at: now, wiped: false, order: null };
+  const whole = { ...usual, ...event, connection: String(event.connection) } as DirectoryEvent;
+  return step(directory, whole, now).map((item) => ({ ...item, to: Number(item.to) }));
 }
 
 function open(directory: RoomDirectory = createDirectory()): RoomDirectory {
-  act(directory, { type: 'create', connection: 1, member: ana, code }, 0);
+  act(directory, { type: 'create', connection: 1, member: ana });
   return directory;
 }
 
-const join = (directory: RoomDirectory, connection: number, member: PresentMember, now = 0) =>
-  act(directory, { type: 'join', connection, member, code }, now);
+const join = (directory: RoomDirectory, connection: number, member: PresentMember) =>
+  act(directory, { type: 'join', connection, member });
 
-const resume = (
-  directory: RoomDirectory,
-  connection: number,
-  member: PresentMember,
-  locked = false,
-) => act(directory, { type: 'resume', connection, member, code, facilitator: ana.id, locked }, 0);
+const resume = (directory: RoomDirectory, connection: number, member: PresentMember) =>
+  act(directory, { type: 'resume', connection, member, order: orderOf(code, founder) });
+
+const order = (directory: RoomDirectory, terms: OrderTerms) =>
+  act(directory, { type: 'order', connection: 1, order: orderOf(code, founder, terms) });
+
+/** Ana's room, and 63 others on the connections 2 to 64. */
+function full() {
+  const directory = open();
+  const others = Array.from({ length: membersPerRoomMax - 1 }, (_, i) => stranger(`m${i}`));
+  for (const [i, member] of others.entries()) join(directory, i + 2, member);
+  const link = (members: readonly PresentMember[]) =>
+    act(directory, { type: 'linked', connection: 1, members: members.map(({ id }) => id) });
+  return { directory, others, link };
+}
+
+const isPresent = (directory: RoomDirectory, { id }: PresentMember): boolean =>
+  roomAt(directory, name)?.present.has(id) ?? false;
 
 const refusal = (to: number, error: string, about?: string) => [
   { to, message: { type: 'error', error, ...(about ? { about } : {}) } },
 ];
 
-const joined = (members: PresentMember[], locked = false) => ({
-  type: 'joined',
-  code,
-  facilitator: ana.id,
-  locked,
-  members,
-});
+const joined = (members: PresentMember[]) => ({ type: 'joined', ...name, members });
 
 describe('entering', () => {
-  test('the member that opens a room is its facilitator', () => {
+  test('the member that opens a room is its founder', () => {
     const directory = createDirectory();
     const outgoing = act(directory, { type: 'create', connection: 1, member: ana, code }, 0);
     expect(outgoing).toEqual([{ to: 1, message: joined([ana]) }]);
@@ -70,22 +82,6 @@ describe('entering', () => {
 
   test('a code that names no room is refused', () => {
     expect(join(createDirectory(), 2, ben)).toEqual(refusal(2, 'no-such-room'));
-  });
-
-  test('a full room refuses one more, and is open again when one leaves', () => {
-    const directory = open();
-    for (let i = 2; i <= signalingLimits.membersPerRoomMax; i += 1)
-      join(directory, i, stranger(`m${i}`));
-    expect(join(directory, 100, ben)).toEqual(refusal(100, 'room-full'));
-    act(directory, { type: 'disconnect', connection: 2 }, 0);
-    expect(join(directory, 100, ben)[0]).toMatchObject({ message: { type: 'joined' } });
-  });
-
-  test('a full room lets one of its own come back on a new connection', () => {
-    const directory = open();
-    for (let i = 2; i <= signalingLimits.membersPerRoomMax; i += 1)
-      join(directory, i, stranger(`m${i}`));
-    expect(join(directory, 100, ana)).toContainEqual({ to: 1, close: 'replaced' });
   });
 
   test('a name is taken whatever its case, its width or its spaces', () => {
@@ -104,17 +100,17 @@ describe('entering', () => {
       to: 1,
       message: { type: 'departed', member: ben.id },
     });
-    expect([...(directory.rooms.get(code)?.present.keys() ?? [])]).toEqual([ana.id, cy.id]);
-    expect(directory.rooms.get(code)?.seats.get('2')).toBe(cy.id);
+    expect([...(roomAt(directory, name)?.present.keys() ?? [])]).toEqual([ana.id, cy.id]);
+    expect(roomAt(directory, name)?.seats.get('2')).toBe(cy.id);
   });
 
   test('a full server gives up the room that has been empty longest', () => {
     const directory = open();
     expect(leastMissed(directory)).toBeNull();
-    act(directory, { type: 'create', connection: 2, member: ben, code: '222222' }, 0);
+    act(directory, { type: 'create', connection: 2, member: ana, code: '222222' }, 0);
     act(directory, { type: 'disconnect', connection: 2, code: '222222' }, 10);
     act(directory, { type: 'disconnect', connection: 1 }, 20);
-    expect(leastMissed(directory)).toBe('222222');
+    expect(leastMissed(directory)?.code).toBe('222222');
   });
 });
 
@@ -125,10 +121,8 @@ describe('coming back', () => {
     const outgoing = join(directory, 3, ben);
     expect(outgoing[0]).toEqual({ to: 2, close: 'replaced' });
     expect(outgoing).toContainEqual({ to: 1, message: { type: 'arrived', member: ben } });
-    const lock = { type: 'lock', connection: 2, locked: true } as const;
-    expect(act(directory, lock, 0)).toEqual(refusal(2, 'not-allowed'));
     expect(act(directory, { type: 'disconnect', connection: 2 }, 0)).toEqual([]);
-    expect(directory.rooms.get(code)?.present.get(ben.id)?.connection).toBe('3');
+    expect(roomAt(directory, name)?.present.get(ben.id)?.connection).toBe('3');
   });
 
   test('the others are told who went; a sleeping member keeps its name', () => {
@@ -149,6 +143,23 @@ describe('coming back', () => {
     expect(act(directory, { type: 'leave', connection: 2 }, 0)).toEqual([]);
   });
 
+  test('[T6] a key keeps its first name, also after it has left', () => {
+    const directory = open();
+    join(directory, 2, ben);
+    act(directory, { type: 'leave', connection: 2 });
+    expect(join(directory, 3, { ...ben, name: 'Cy' })[0]).toEqual({
+      to: 3,
+      message: joined([ana, ben]),
+    });
+  });
+
+  test('[T2] after a restart nobody is locked out by somebody who took their name first', () => {
+    const directory = createDirectory();
+    resume(directory, 2, stranger('Ben'));
+    resume(directory, 3, ben);
+    expect(isPresent(directory, ben)).toBe(true);
+  });
+
   test('an empty room is kept for thirty minutes', () => {
     const directory = open();
     act(directory, { type: 'disconnect', connection: 1 }, 1_000);
@@ -165,87 +176,76 @@ describe('coming back', () => {
   });
 });
 
-describe('a server that was restarted', () => {
-  test('makes the room again from a resume, with the facilitator named in it', () => {
-    const directory = createDirectory();
-    expect(resume(directory, 5, ben)).toEqual([{ to: 5, message: joined([ben]) }]);
-    const lock = { type: 'lock', connection: 5, locked: true } as const;
-    expect(act(directory, lock, 0)).toEqual(refusal(5, 'not-allowed'));
-    expect(resume(directory, 6, ana)[0]).toEqual({ to: 6, message: joined([ben, ana]) });
-    expect(act(directory, { ...lock, connection: 6 }, 0)).toHaveLength(2);
+describe('a full room', () => {
+  test('refuses one more if all have links, and is open again when one leaves', () => {
+    const { directory, others, link } = full();
+    link(others);
+    expect(join(directory, 100, ben)).toEqual(refusal(100, 'room-full'));
+    act(directory, { type: 'disconnect', connection: 2 });
+    expect(join(directory, 100, ben)[0]).toMatchObject({ message: { type: 'joined' } });
   });
 
-  test('cannot know who was in a locked room: it accepts a resume, but no join', () => {
-    const directory = createDirectory();
-    resume(directory, 5, ben, true);
-    expect(resume(directory, 6, cy)[0]).toEqual({ to: 6, message: joined([ben, cy], true) });
-    expect(join(directory, 7, stranger('Dee'))).toEqual(refusal(7, 'room-locked'));
+  test('lets one of its own come back on a new connection', () => {
+    expect(join(full().directory, 100, ana)).toContainEqual({ to: 1, close: 'replaced' });
   });
 
-  test('accepts no resume once the facilitator has locked the room again', () => {
-    const directory = createDirectory();
-    resume(directory, 5, ana, true);
-    act(directory, { type: 'lock', connection: 5, locked: true }, 0);
-    expect(resume(directory, 6, cy)).toEqual(refusal(6, 'room-locked'));
+  test('[T7] gives the place of a socket without a link to a newcomer, who keeps it once it has a link', () => {
+    const { directory, others, link } = full();
+    join(directory, 100, ben);
+    for (let i = 0; i < 20; i += 1) join(directory, 200 + i, stranger(`s${i}`));
+    link([ben]);
+    for (let i = 20; i < 200; i += 1) join(directory, 200 + i, stranger(`s${i}`));
+    expect(isPresent(directory, ben)).toBe(true);
+    expect(others.slice(0, 30).every((early) => isPresent(directory, early))).toBe(true);
+    expect(roomAt(directory, name)?.present.size).toBe(membersPerRoomMax);
+  });
+
+  test('[T7] without its facilitator lets no newcomer displace anybody, but takes back those with links', () => {
+    const { directory, link } = full();
+    link([cy]);
+    act(directory, { type: 'disconnect', connection: 1 });
+    join(directory, 99, stranger('last'));
+    expect(join(directory, 100, ben)).toEqual(refusal(100, 'room-full'));
+    resume(directory, 101, cy);
+    expect(isPresent(directory, cy)).toBe(true);
+  });
+
+  test('[T7] always has a place for its facilitator', () => {
+    const { directory, others, link } = full();
+    link([...others, ben]);
+    act(directory, { type: 'disconnect', connection: 1 });
+    join(directory, 99, ben);
+    resume(directory, 100, ana);
+    expect([ana, ben].map((one) => isPresent(directory, one))).toEqual([true, false]);
+  });
+
+  test('[T7] believes only a facilitator about links', () => {
+    const linked = { type: 'linked', connection: 2, members: [ben.id] } as const;
+    expect(act(full().directory, linked)).toEqual(refusal(2, 'not-allowed'));
   });
 });
 
-describe('the facilitator', () => {
-  test('locks the room: newcomers stay out, earlier members may come back', () => {
+describe('guests who wait', () => {
+  test('[T7] are bounded, and sockets that stay shut nobody out', () => {
+    const directory = open();
+    order(directory, { entry: 'approval' });
+    for (let i = 0; i < waitingPerRoomMax; i += 1) join(directory, 200 + i, stranger(`s${i}`));
+    const outgoing = join(directory, 2, ben);
+    expect(outgoing).toContainEqual(refusal(200, 'too-fast')[0]);
+    expect(outgoing).toContainEqual({ to: 2, message: { type: 'wait' } });
+    expect(roomAt(directory, name)?.waiting.size).toBe(waitingPerRoomMax);
+  });
+
+  test('[T7] are shown to a facilitator who comes back, and to a new deputy', () => {
     const directory = open();
     join(directory, 2, ben);
-    act(directory, { type: 'disconnect', connection: 2 }, 0);
-    expect(act(directory, { type: 'lock', connection: 1, locked: true }, 0)).toEqual([
-      { to: 1, message: { type: 'locked', locked: true } },
-    ]);
-    expect(join(directory, 3, cy)).toEqual(refusal(3, 'room-locked'));
-    expect(resume(directory, 3, cy)).toEqual(refusal(3, 'room-locked'));
-    expect(join(directory, 4, ben)[0]).toEqual({ to: 4, message: joined([ana, ben], true) });
-    act(directory, { type: 'lock', connection: 1, locked: false }, 0);
-    expect(join(directory, 5, cy)[0]).toMatchObject({ message: { type: 'joined' } });
-  });
-
-  test('is never locked out of its own room', () => {
-    const directory = open();
-    act(directory, { type: 'lock', connection: 1, locked: true }, 0);
-    act(directory, { type: 'leave', connection: 1 }, 0);
-    expect(join(directory, 2, ana)[0]).toMatchObject({ message: { type: 'joined' } });
-  });
-
-  test('removes a member, who stays out under every name, and the others are told', () => {
-    const directory = open();
-    join(directory, 2, ben);
-    const remove = { type: 'remove', connection: 1, member: ben.id } as const;
-    expect(act(directory, remove, 0)).toEqual([
-      ...refusal(2, 'removed'),
-      { to: 2, close: 'removed' },
-      { to: 1, message: { type: 'departed', member: ben.id } },
-    ]);
-    expect(join(directory, 3, { ...ben, name: 'Benno' })).toEqual(refusal(3, 'removed'));
-    expect(resume(directory, 3, ben)).toEqual(refusal(3, 'removed'));
-    expect(join(directory, 4, stranger('Ben'))[0]).toMatchObject({ message: { type: 'joined' } });
-  });
-
-  test('can remove a member that is asleep or has not come back yet', () => {
-    const directory = open();
-    act(directory, { type: 'remove', connection: 1, member: ben.id }, 0);
-    expect(join(directory, 2, ben)).toEqual(refusal(2, 'removed'));
-  });
-
-  test('cannot remove itself', () => {
-    const remove = { type: 'remove', connection: 1, member: ana.id } as const;
-    expect(act(open(), remove, 0)).toEqual(refusal(1, 'bad-message'));
-  });
-
-  test('is the only one who may lock or remove, and only from inside', () => {
-    const directory = open();
-    join(directory, 2, ben);
-    for (const connection of [2, 99]) {
-      const lock = { type: 'lock', connection, locked: true } as const;
-      const remove = { type: 'remove', connection, member: ana.id } as const;
-      expect(act(directory, lock, 0)).toEqual(refusal(connection, 'not-allowed'));
-      expect(act(directory, remove, 0)).toEqual(refusal(connection, 'not-allowed'));
-    }
+    const closed = { entry: 'approval', admitted: [{ member: ben }] } as const;
+    order(directory, closed);
+    join(directory, 3, cy);
+    const message = { type: 'waiting', came: [{ id: cy.id, name: 'Cy', wiped: false }], left: [] };
+    expect(join(directory, 4, ana)).toContainEqual({ to: 4, message });
+    const delegated = order(directory, { ...closed, edition: 1, deputies: [{ member: ben }] });
+    expect(delegated).toEqual([{ to: 2, message }]);
   });
 });
 
@@ -256,17 +256,21 @@ describe('memory', () => {
       join(directory, 2, stranger(`m${i}`));
       act(directory, { type: 'disconnect', connection: 2 }, 0);
     }
-    const room = directory.rooms.get(code);
+    const room = roomAt(directory, name);
     expect(room?.known.size).toBe(knownMax);
     expect(room?.known.has(ana.id)).toBe(true);
     expect(room?.seats.size).toBe(1);
   });
 
-  test('is bounded when a facilitator removes without end', () => {
+  test('is bounded when many founders resume one code and go', () => {
     const directory = open();
-    for (let i = 0; i < 2 * removedMax; i += 1) {
-      act(directory, { type: 'remove', connection: 1, member: stranger('x').id }, 0);
+    act(directory, { type: 'disconnect', connection: 1 });
+    for (let i = 0; i < 4 * roomsPerCodeMax; i += 1) {
+      const member = stranger('Eve');
+      act(directory, { type: 'resume', connection: 2, member, founder: member.id });
+      act(directory, { type: 'disconnect', connection: 2, founder: member.id });
     }
-    expect(directory.rooms.get(code)?.removed.size).toBe(removedMax);
+    expect(roomsWith(directory, code).length).toBeLessThanOrEqual(roomsPerCodeMax);
+    expect(roomAt(directory, name)).toBeDefined();
   });
 });

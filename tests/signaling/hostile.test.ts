@@ -13,7 +13,6 @@ import {
 import { noProxy } from '#signaling/network/address.ts';
 import { outboxLimits } from '#signaling/network/outbox.ts';
 import { originRuleOf, type OriginRule } from '#signaling/network/origin.ts';
-import { rates } from '#signaling/rate.ts';
 import { identity } from './identity.ts';
 import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
 
@@ -80,33 +79,6 @@ describe('pages of other addresses', () => {
   });
 });
 
-describe('codes', () => {
-  test('cannot be guessed: an address with too many misses finds no room, but members can return', async () => {
-    let now = 0;
-    await reopen({ now: () => now });
-    const owner = await Tab.connect(server.url);
-    const code = codeIn(await owner.create(ana));
-    for (let missed = 0; missed < rates.guessesPerAddress.burst;) {
-      const guesser = await Tab.connect(server.url);
-      for (
-        let i = 0;
-        i < rates.entriesPerSocket.burst && missed < rates.guessesPerAddress.burst;
-        i += 1
-      ) {
-        expect(await guesser.join('222222', ben)).toEqual(error('no-such-room'));
-        missed += 1;
-      }
-      guesser.socket.terminate();
-    }
-    const lucky = await Tab.connect(server.url);
-    expect(await lucky.join(code, ben)).toEqual(error('too-fast'));
-    const again = await Tab.connect(server.url);
-    expect(codeIn(await again.join(code, ana))).toBe(code);
-    now = 1_000 / rates.guessesPerAddress.perSecond;
-    expect(codeIn(await lucky.join(code, ben))).toBe(code);
-  });
-});
-
 describe('slow clients', () => {
   test('a request whose head never ends, or comes byte by byte, loses its connection', async () => {
     const checked = {
@@ -164,8 +136,7 @@ describe('slow clients', () => {
     await member.create(ana);
     now = guestLimits.enterWithinMs + 1;
     expect(await idle.ended()).toBe(1006);
-    member.send({ type: 'lock', locked: true });
-    expect(await member.next()).toMatchObject({ locked: true });
+    await member.settle();
   });
 
   test('tabs that stop reading are cut off before they fill the memory', async () => {

@@ -2,8 +2,9 @@
 import { memberIdOf } from '#protocols/contract/keys.ts';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, utf8ToBytes, hexToBytes } from '@noble/hashes/utils.js';
-import { proofText, type PresentMember, type Succession } from '#signaling/messages.ts';
-import { stepText } from '#signaling/succession.ts';
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { delegationText, orderText, type Door, type Order } from '#signaling/authority.ts';
+import { proofText, type PresentMember } from '#signaling/messages.ts';
 
 export interface Identity {
   readonly member: PresentMember;
@@ -28,17 +29,35 @@ export function identity(name: string): Identity {
   };
 }
 
-/** The steps in which a room went from each of these to the next; each names all the others. */
-export function successionOf(code: string, ...holders: readonly Identity[]): Succession {
-  const steps: Succession = [];
-  for (const { member, sign } of holders) {
-    const named = holders.map((other) => other.member.id).filter((id) => id !== member.id);
-    const step = { number: 1, edition: 0, named, supporters: [], charter: '0'.repeat(64) };
-    const former = steps.at(-1)?.signature ?? '';
-    const signature = sign(stepText(step, { room: code, former }));
-    steps.push({ ...step, publicKey: member.publicKey, signature });
-  }
-  return steps;
+type Person = Pick<Identity, 'member'>;
+
+export interface OrderTerms {
+  readonly entry?: Door['entry'];
+  readonly admitted?: readonly Person[];
+  readonly removed?: readonly Person[];
+  readonly number?: number;
+  readonly edition?: number;
+  readonly deputies?: readonly Person[];
+  /** Who signs the order; the founder, if absent. */
+  readonly by?: Identity;
+}
+
+const idsOf = (people: readonly Person[] = []): MemberId[] =>
+  people.map(({ member }) => member.id as MemberId);
+
+/** An order for the room that `founder` opened with this code. */
+export function orderOf(code: string, founder: Identity, terms: OrderTerms = {}): Order {
+  const { entry = 'open', number = 0, edition = 0, by = founder } = terms;
+  const founderKey = founder.member.publicKey;
+  const delegated = { room: code, founderKey, edition, deputies: idsOf(terms.deputies) };
+  const unsigned = {
+    delegation: { ...delegated, signature: founder.sign(delegationText(delegated)) },
+    number,
+    door: { entry, admitted: idsOf(terms.admitted), removed: idsOf(terms.removed) },
+    charter: '0'.repeat(64),
+    signerKey: by.member.publicKey,
+  };
+  return { ...unsigned, signature: by.sign(orderText(unsigned)) };
 }
 
 /** A member whose key is not used: for the pure rules, which check no keys. */

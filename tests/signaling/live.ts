@@ -4,6 +4,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import * as v from 'valibot';
 import { WebSocket, type ClientOptions } from 'ws';
+import type { Order } from '#signaling/authority.ts';
 import { signalPath, toTabSchema, type IceServers, type ToTab } from '#signaling/messages.ts';
 import { createSignaling, type Signaling, type SignalingOptions } from '#signaling/server.ts';
 import type { Identity } from './identity.ts';
@@ -104,23 +105,42 @@ export class Tab {
     return this.next();
   }
 
-  async join(code: string, { member, prove }: Identity): Promise<ToTab> {
-    this.send({ type: 'join', code, member, proof: prove(this.nonce, code) });
+  /** As with a typed code; with `more.founder`, as by a link. */
+  async join(
+    code: string,
+    { member, prove }: Identity,
+    more: { founder?: string; wiped?: true } = {},
+  ): Promise<ToTab> {
+    this.send({ type: 'join', code, ...more, member, proof: prove(this.nonce, code) });
     return this.next();
   }
 
   async resume(
-    room: { code: string; facilitator: string; locked?: boolean },
+    room: { code: string; founder: string; order?: Order },
     { member, prove }: Identity,
   ): Promise<ToTab> {
     const proof = prove(this.nonce, room.code);
-    this.send({ type: 'resume', locked: false, ...room, member, proof });
+    this.send({ type: 'resume', order: null, ...room, member, proof });
     return this.next();
   }
 
   #hear(message: ToTab): void {
     if (message.type === 'turn') this.turns.push(message.iceServers);
     else this.#heard.push(message);
+  }
+
+  carry(order: Order): void {
+    this.send({ type: 'order', order });
+  }
+
+  /** Resolves when the server has read all that this tab sent before. Drops what the tab heard until then. */
+  async settle(): Promise<void> {
+    const about = '0'.repeat(32);
+    this.send({ type: 'signal', to: about, data: '' });
+    for (;;) {
+      const heard = await this.next();
+      if (heard.type === 'error' && heard.about === about) return;
+    }
   }
 
   async #until(isSo: () => boolean): Promise<void> {

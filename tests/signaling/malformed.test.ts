@@ -9,12 +9,12 @@ import { openServer, Tab, type LiveServer } from './live.ts';
 
 const { member } = identity('Ana');
 const proof = '00'.repeat(64);
-const lock = { type: 'lock', locked: true };
+const linked = { type: 'linked', members: [] };
 const create = { type: 'create', member, proof };
 
 describe('parsing', () => {
   test('accepts what the schema allows, and normalizes the name', () => {
-    expect(parseToServer(JSON.stringify(lock))).toEqual(lock);
+    expect(parseToServer(JSON.stringify(linked))).toEqual(linked);
     const wide = { ...create, member: { ...member, name: '  A\u202ena ' } };
     expect(parseToServer(JSON.stringify(wide))).toEqual(create);
   });
@@ -24,16 +24,16 @@ describe('parsing', () => {
     nothing: '',
     'a number': '1',
     null: 'null',
-    'an array': JSON.stringify([lock]),
+    'an array': JSON.stringify([linked]),
     'an unknown type': '{"type":"constructor"}',
-    'a key too many': JSON.stringify({ ...lock, more: 1 }),
-    'a prototype key': '{"type":"lock","locked":true,"__proto__":{"x":1}}',
-    'a constructor key': '{"type":"lock","locked":true,"constructor":1}',
+    'a key too many': JSON.stringify({ ...linked, more: 1 }),
+    'a prototype key': '{"type":"leave","__proto__":{"x":1}}',
+    'a constructor key': '{"type":"leave","constructor":1}',
     'a prototype key further in': JSON.stringify(create).replace('"id"', '"__proto__":1,"id"'),
     'depth without end': '['.repeat(30_000) + ']'.repeat(30_000),
-    'depth in a field': `{"type":"lock","locked":${'['.repeat(9_999)}${']'.repeat(9_999)}}`,
-    'a boolean that is a number': '{"type":"lock","locked":1}',
-    'an id that is a number': '{"type":"remove","member":9007199254740993}',
+    'depth in a field': `{"type":"linked","members":${'['.repeat(9_999)}${']'.repeat(9_999)}}`,
+    'a lock without a signature': '{"type":"lock","locked":true}',
+    'an id that is a number': '{"type":"linked","members":[9007199254740993]}',
     'a name of control characters': JSON.stringify({
       ...create,
       member: { ...member, name: '\u202e\u0007' },
@@ -127,7 +127,6 @@ describe('on the socket', () => {
       }
       fuzzer.socket.terminate();
     }
-    tab.send(lock);
-    expect(await tab.next()).toEqual({ type: 'error', error: 'not-allowed' });
+    await tab.settle();
   });
 });

@@ -5,40 +5,52 @@ import { decodeParcel, encodeParcel, parseRoomMessage } from '#signaling/cluster
 import type { Parcel } from '#signaling/cluster/bus-messages.ts';
 import {
   createDirectory,
+  roomAt as roomIn,
   step,
   type RoomDirectory,
   type DirectoryEvent,
 } from '#signaling/directory.ts';
 import { merge, roomOf, stateOf } from '#signaling/cluster/replica.ts';
 import type { Room } from '#signaling/room.ts';
-import { identity, stranger, successionOf } from './identity.ts';
+import { identity, orderOf, stranger } from './identity.ts';
 
 const code = '234567';
 const [one, two] = ['aaaaaaaa', 'bbbbbbbb'];
-const [ana, ben, cy] = [stranger('Ana'), stranger('Ben'), stranger('Cy')];
+const founder = identity('Ana');
+const [ana, ben, cy, dee] = [founder.member, stranger('Ben'), stranger('Cy'), stranger('Dee')];
+const name = { code, founder: ana.id };
+
+/** Signed once: the test with random acts would spend its time on signatures. */
+const orders = {
+  approval: orderOf(code, founder, { number: 1, entry: 'approval', admitted: [{ member: cy }] }),
+  noBen: orderOf(code, founder, { number: 2, removed: [{ member: ben }] }),
+  locked: orderOf(code, founder, { number: 3, entry: 'locked', admitted: [{ member: ben }] }),
+  open: orderOf(code, founder, { number: 4 }),
+};
 
 type Act =
   | [type: 'join' | 'leave' | 'disconnect', who: typeof ana, at?: number]
-  | ['lock' | 'remove', typeof ana];
+  | [type: 'order', which: keyof typeof orders];
 
 /** The room as `process` sees it after these events. */
 function roomAt(process: string, ...acts: Act[]): Room {
   const directory: RoomDirectory = createDirectory();
   const numbers = new Map<string, number>();
+  let joins = 0;
   const act = (event: object, who: typeof ana, at = 0): void => {
     const connection = `${process}.${numbers.get(who.id) ?? 0}`;
-    step(directory, { code, at, connection, ...event } as DirectoryEvent, 0);
+    step(directory, { ...name, at, connection, ...event } as DirectoryEvent, 0);
   };
-  act({ type: 'create', member: ana }, ana);
-  for (const [type, who, at] of acts) {
-    if (type === 'join') {
-      numbers.set(who.id, numbers.size + 1);
-      act({ type, member: who }, who, at);
-    } else if (type === 'lock') act({ type, locked: true }, ana);
-    else if (type === 'remove') act({ type, member: who.id }, ana);
-    else act({ type }, who);
+  const entry = { wiped: false, order: null };
+  act({ type: 'create', member: ana, ...entry }, ana);
+  for (const [type, what, at] of acts) {
+    if (type === 'order') act({ type, order: orders[what] }, ana);
+    else if (type === 'join') {
+      numbers.set(what.id, ++joins);
+      act({ type, member: what, ...entry }, what, at);
+    } else if (numbers.has(what.id) || what === ana) act({ type }, what);
   }
-  return directory.rooms.get(code) as Room;
+  return roomIn(directory, name) as Room;
 }
 
 /** The results of both merges, each with the other's copy. */
@@ -48,6 +60,10 @@ function layTogether(a: Room, b: Room) {
     merge(a, fromB, { from: two, now: 0 }),
     merge(b, fromA, { from: one, now: 0 }),
   ] as const;
+  // Each answers the other's copy with its own.
+  const [againA, againB] = [stateOf(a), stateOf(b)];
+  merge(a, againB, { from: two, now: 0 });
+  merge(b, againA, { from: one, now: 0 });
   return { said, both: [stateOf(a), stateOf(b)] as const };
 }
 
@@ -66,15 +82,25 @@ describe('two copies that went on separately', () => {
     );
   });
 
-  test('keep a lock and a removal, whichever side did it', () => {
-    const locked = roomAt(one, ['lock', ana], ['remove', ben]);
-    const { said, both } = layTogether(locked, roomAt(two, ['join', ben], ['join', cy]));
-    for (const state of both) {
-      expect(state).toMatchObject({ locked: true, removed: [ben.id] });
-      expect(idsIn(state)).not.toContain(ben.id);
-    }
-    expect(said[1]).toContainEqual({ to: `${two}.1`, close: 'removed' });
-    expect(said[1]).toContainEqual({ to: `${two}.2`, message: { type: 'locked', locked: true } });
+  test('[T2] follow the newer order, whichever side has it', () => {
+    const { said, both } = layTogether(
+      roomAt(one, ['order', 'noBen']),
+      roomAt(two, ['join', ben], ['join', cy]),
+    );
+    for (const state of both) expect(idsIn(state)).toEqual([ana.id, cy.id].sort());
+    const message = { type: 'error', error: 'removed', order: orders.noBen };
+    expect(said[1]).toContainEqual({ to: `${two}.1`, message });
+  });
+
+  test('[T2] do not bring back a lock that a newer order has ended', () => {
+    const { both } = layTogether(roomAt(one, ['order', 'locked']), roomAt(two, ['order', 'open']));
+    for (const state of both) expect(state.order).toEqual(orders.open);
+  });
+
+  test('[T7] admit a guest who waited on one side and was let in on the other', () => {
+    const waited = roomAt(two, ['order', 'approval'], ['join', ben]);
+    const { both } = layTogether(roomAt(one, ['order', 'locked']), waited);
+    for (const state of both) expect(idsIn(state)).toContain(ben.id);
   });
 
   test('both choose the later of two connections of one member', () => {
@@ -96,29 +122,8 @@ describe('two copies that went on separately', () => {
     }
   });
 
-  test('choose the facilitator of the copy that was not made again', () => {
-    const anew = roomAt(two);
-    anew.facilitator = 'f'.repeat(32);
-    anew.madeAnew = true;
-    const { both } = layTogether(roomAt(one), anew);
-    for (const state of both) expect(state).toMatchObject({ facilitator: ana.id, madeAnew: false });
-  });
-
-  test('agree about who runs the room when it was taken over on both sides', () => {
-    const [leo, eva, dan] = [identity('Leo'), identity('Eva'), identity('Dan')];
-    const rooms = [eva, dan].map((next, i) => {
-      const room = roomAt(i === 0 ? one : two);
-      room.facilitator = leo.member.id;
-      room.succession = successionOf(code, leo, next);
-      return room;
-    }) as [Room, Room];
-    const { both } = layTogether(...rooms);
-    expect(both[0].succession).toHaveLength(2);
-    expect(both[0].succession).toEqual(both[1].succession);
-  });
-
   test('agree about who is in the room, whatever happened on each side', () => {
-    const people = [ana, ben, cy, stranger('Dee')];
+    const people = [ana, ben, cy, dee];
     const who = fc.constantFrom(...people);
     const act = fc.oneof(
       fc.tuple(
@@ -126,7 +131,7 @@ describe('two copies that went on separately', () => {
         who,
         fc.nat(9),
       ),
-      fc.tuple(fc.constantFrom('lock' as const, 'remove' as const), who),
+      fc.tuple(fc.constant('order'), fc.constantFrom(...Object.keys(orders))),
     );
     fc.assert(
       fc.property(
@@ -137,7 +142,7 @@ describe('two copies that went on separately', () => {
           const [here, there] = both.map((state) => ({
             ...state,
             known: [],
-            removed: [...state.removed].sort(),
+            waiting: state.waiting.map(({ connection }) => connection).sort(),
             present: [...state.present].sort((x, y) => (x.member.id < y.member.id ? -1 : 1)),
           }));
           expect(here).toEqual(there);
@@ -150,19 +155,19 @@ describe('two copies that went on separately', () => {
 
 describe('between processes', () => {
   test('a room comes out as it went in', () => {
-    const room = roomAt(one, ['join', ben], ['join', cy], ['leave', ben], ['lock', ana]);
-    const message = { type: 'state', to: two, state: stateOf(room) };
+    const room = roomAt(one, ['join', ben], ['join', cy], ['order', 'approval'], ['join', dee]);
+    const message = { type: 'state', to: two, rooms: [stateOf(room)] };
     const heard = parseRoomMessage(JSON.stringify(message));
     expect(heard).toEqual(message);
-    const state = heard?.type === 'state' ? heard.state : null;
+    const state = heard?.type === 'state' ? heard.rooms[0] : null;
     expect(state && roomOf(code, state, 0)).toEqual(room);
   });
 
   test('a parcel comes out as it went in', () => {
     const signal = { type: 'signal', from: ben.id, data: 'offer ü' } as const;
     const parcels: Parcel[] = [
-      { code, to: ana.id, signal },
-      { code, to: ana.id, frame: Buffer.of(0, 1, 255) },
+      { ...name, to: ana.id, signal },
+      { ...name, to: ana.id, frame: Buffer.of(0, 1, 255) },
     ];
     for (const parcel of parcels) expect(decodeParcel(encodeParcel(parcel))).toEqual(parcel);
   });

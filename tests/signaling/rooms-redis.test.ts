@@ -4,6 +4,8 @@ import { signalPath } from '#signaling/messages.ts';
 import { RedisBus } from '#signaling/cluster/redis-bus.ts';
 import { noRedis, RedisProcess } from '../setup/redis.ts';
 import { ServerProcess } from '../setup/server-process.ts';
+import { doorSuite } from './door-suite.ts';
+import { orderOf } from './identity.ts';
 import { codeIn, Tab } from './live.ts';
 import {
   ana,
@@ -19,7 +21,6 @@ import {
 } from './rooms-suite.ts';
 
 const log = { info: () => undefined, warn: () => undefined, error: () => undefined };
-const lockedNews = { type: 'locked', locked: true };
 
 describe.skipIf(noRedis !== '')(`over Redis${noRedis && ` (needs ${noRedis})`}`, () => {
   let redis: RedisProcess;
@@ -29,6 +30,7 @@ describe.skipIf(noRedis !== '')(`over Redis${noRedis && ` (needs ${noRedis})`}`,
   });
   afterAll(() => redis.kill());
   suite(newBus);
+  doorSuite(newBus);
 
   test('without Redis a room goes on inside each process, and is merged when Redis is back', async () => {
     const { one, two, anasTab, bensTab, code } = await meet(newBus);
@@ -45,8 +47,9 @@ describe.skipIf(noRedis !== '')(`over Redis${noRedis && ` (needs ${noRedis})`}`,
     expect(await deesTab.join(code, dee)).toMatchObject({ members: [ben.member, dee.member] });
     expect(await anasTab.next()).toEqual(arrived(cy));
     expect(await bensTab.next()).toEqual(arrived(dee));
-    anasTab.send({ type: 'lock', locked: true });
-    for (const tab of [anasTab, cysTab]) expect(await tab.next()).toEqual(lockedNews);
+    const order = orderOf(code, ana, { entry: 'locked', admitted: [cy, dee], removed: [ben] });
+    anasTab.carry(order);
+    await anasTab.settle();
     expect(await (await connect(one)).create(dee)).toMatchObject({ type: 'joined' });
 
     await redis.restart();
@@ -55,13 +58,10 @@ describe.skipIf(noRedis !== '')(`over Redis${noRedis && ` (needs ${noRedis})`}`,
       while (heard.length < count) heard.push(await tab.next());
       return heard;
     };
-    for (const tab of [anasTab, cysTab]) {
-      expect(await news(tab, 2)).toEqual([arrived(ben), arrived(dee)]);
-    }
-    for (const tab of [bensTab, deesTab]) {
-      const all = [lockedNews, arrived(ana), arrived(cy)];
-      expect(await news(tab, 3)).toEqual(expect.arrayContaining(all));
-    }
+    // Ben was removed on the other side, so that side never hears of him.
+    for (const tab of [anasTab, cysTab]) expect(await tab.next()).toEqual(arrived(dee));
+    expect(await bensTab.next()).toEqual({ ...error('removed'), order });
+    expect(await news(deesTab, 3)).toEqual([departed(ben), arrived(ana), arrived(cy)]);
     deesTab.send({ type: 'signal', to: cy.member.id, data: 'x' });
     expect(await cysTab.next()).toMatchObject({ from: dee.member.id });
   });
@@ -91,7 +91,7 @@ describe.skipIf(noRedis !== '')(`over Redis${noRedis && ` (needs ${noRedis})`}`,
       await one.kill();
       await bensTab.ended();
       const again = await connectTo(two);
-      const room = { code, facilitator: ana.member.id };
+      const room = { code, founder: ana.member.id };
       expect(codeIn(await again.resume(room, ben))).toBe(code);
       expect(await anasTab.next()).toEqual(arrived(ben));
       again.send({ type: 'signal', to: ana.member.id, data: 'x' });

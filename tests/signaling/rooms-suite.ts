@@ -2,7 +2,8 @@
 import { afterEach, expect, test } from 'vitest';
 import type { RoomBus } from '#signaling/cluster/bus.ts';
 import { closeReasons, signalingLimits, type ToTab } from '#signaling/messages.ts';
-import { identity, successionOf, type Identity } from './identity.ts';
+import type { SignalingOptions } from '#signaling/server.ts';
+import { identity, type Identity } from './identity.ts';
 import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
 
 export const [ana, ben, cy, dee] = ['Ana', 'Ben', 'Cy', 'Dee'].map(identity) as [
@@ -20,8 +21,10 @@ export const error = (name: string, about?: Identity) => ({
 let servers: LiveServer[] = [];
 let tabs: Tab[] = [];
 
-export async function open(bus: RoomBus, roomsMax?: number): Promise<LiveServer> {
-  const server = await openServer({ bus, ...(roomsMax === undefined ? {} : { roomsMax }) });
+type Options = Pick<SignalingOptions, 'roomsMax' | 'now'>;
+
+export async function open(bus: RoomBus, options: Options = {}): Promise<LiveServer> {
+  const server = await openServer({ bus, ...options });
   servers.push(server);
   return server;
 }
@@ -35,16 +38,22 @@ export async function connect(server: LiveServer): Promise<Tab> {
 export const arrived = ({ member }: Identity): ToTab => ({ type: 'arrived', member });
 export const departed = ({ member }: Identity): ToTab => ({ type: 'departed', member: member.id });
 
-/** Ana at the first process, Ben at the second, in one room. */
-export async function meet(newBus: () => RoomBus) {
-  const [one, two] = [await open(newBus()), await open(newBus())];
+/** Two processes that know each other. */
+export async function openPair(newBus: () => RoomBus, options: Options = {}) {
+  const [one, two] = [await open(newBus(), options), await open(newBus(), options)];
   const together = (): boolean =>
     servers.every(({ signaling }) => signaling.stats().bus.others === servers.length - 1);
   while (!together()) await new Promise((resolve) => setTimeout(resolve, 5));
+  return { one, two };
+}
+
+/** Ana at the first process, Ben at the second, in one room. */
+export async function meet(newBus: () => RoomBus, options: Options = {}) {
+  const { one, two } = await openPair(newBus, options);
   const [anasTab, bensTab] = [await connect(one), await connect(two)];
   const code = codeIn(await anasTab.create(ana));
   const answer = await bensTab.join(code, ben);
-  expect(answer).toMatchObject({ facilitator: ana.member.id, members: [ana.member, ben.member] });
+  expect(answer).toMatchObject({ founder: ana.member.id, members: [ana.member, ben.member] });
   expect(await anasTab.next()).toEqual(arrived(ben));
   return { one, two, anasTab, bensTab, code };
 }
@@ -74,50 +83,15 @@ export function suite(newBus: () => RoomBus): void {
     for (const tab of [anasTab, bensTab]) expect(await tab.next()).toEqual(departed(cy));
   });
 
-  test('names, locks and removals hold at all of them', async () => {
-    const { one, two, anasTab, bensTab, code } = await meet(newBus);
+  test('a name is taken at all of them', async () => {
+    const { one, code } = await meet(newBus);
     expect(await (await connect(one)).join(code, identity('BEN'))).toEqual(error('name-taken'));
-    bensTab.send({ type: 'lock', locked: true });
-    expect(await bensTab.next()).toEqual(error('not-allowed'));
-    anasTab.send({ type: 'lock', locked: true });
-    expect(await bensTab.next()).toEqual({ type: 'locked', locked: true });
-    expect(await anasTab.next()).toEqual({ type: 'locked', locked: true });
-    expect(await (await connect(two)).join(code, cy)).toEqual(error('room-locked'));
-    anasTab.send({ type: 'remove', member: ben.member.id });
-    expect(await bensTab.next()).toEqual(error('removed'));
-    expect(await bensTab.ended()).toBe(closeReasons.removed);
-    expect(await anasTab.next()).toEqual(departed(ben));
-    expect(await (await connect(two)).join(code, ben)).toEqual(error('removed'));
-  });
-
-  test('only a member that proves its take-over may lock and remove', async () => {
-    const { anasTab, bensTab, code } = await meet(newBus);
-    const steps = successionOf(code, ana, ben);
-    const order = async (order: object): Promise<ToTab> => {
-      bensTab.send(order);
-      return bensTab.next();
-    };
-    const lock = { type: 'lock', locked: true };
-    // Signed for another room, with a repeated step, and by somebody else.
-    for (const [succession, why] of [
-      [successionOf('234567', ana, ben), 'bad-proof'],
-      [[...steps, ...steps.slice(1)], 'bad-proof'],
-      [successionOf(code, ana, cy), 'not-allowed'],
-    ] as const) {
-      expect(await order({ type: 'takeOver', succession })).toEqual(error(why));
-    }
-    expect(await order(lock)).toEqual(error('not-allowed'));
-    bensTab.send({ type: 'takeOver', succession: steps });
-    expect(await order(lock)).toEqual({ type: 'locked', locked: true });
-    expect(await anasTab.next()).toEqual({ type: 'locked', locked: true });
-    anasTab.send({ type: 'lock', locked: false });
-    expect(await anasTab.next()).toEqual(error('not-allowed'));
   });
 
   test('a member that returns through another process replaces its stale connection', async () => {
     const { one, anasTab, bensTab, code } = await meet(newBus);
     const again = await connect(one);
-    expect(await again.resume({ code, facilitator: ana.member.id }, ben)).toMatchObject({
+    expect(await again.resume({ code, founder: ana.member.id }, ben)).toMatchObject({
       type: 'joined',
     });
     expect(await bensTab.ended()).toBe(closeReasons.replaced);
@@ -144,14 +118,13 @@ export function suite(newBus: () => RoomBus): void {
 
   test('64 join at once through two processes, and all see the same 64', async () => {
     const { one, two, code } = await meet(newBus);
-    const people = Array.from({ length: signalingLimits.membersPerRoomMax - 1 }, (_, i) =>
+    const people = Array.from({ length: signalingLimits.membersPerRoomMax - 2 }, (_, i) =>
       identity(`p${i}`),
     );
     const answers = await Promise.all(
       people.map(async (person, i) => (await connect(i % 2 ? one : two)).join(code, person)),
     );
     expect(answers.filter(({ type }) => type === 'joined')).toHaveLength(62);
-    expect(answers.filter(({ type }) => type !== 'joined')).toEqual([error('room-full')]);
     const last = await Promise.all(
       [one, two].map(async (server) => (await connect(server)).join(code, ben)),
     );

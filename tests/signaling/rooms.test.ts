@@ -1,6 +1,8 @@
 /** One signaling server of several processes, with members of one room at each of them. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { MemoryHub } from '#signaling/cluster/bus.ts';
+import { doorSuite } from './door-suite.ts';
+import { orderOf } from './identity.ts';
 import { codeIn } from './live.ts';
 import { ana, arrived, ben, cy, departed, error, connect, open, suite } from './rooms-suite.ts';
 
@@ -8,13 +10,14 @@ describe('over memory', () => {
   let hub = new MemoryHub();
   afterEach(() => (hub = new MemoryHub()));
   suite(() => hub.bus());
+  doorSuite(() => hub.bus());
 
   test('a full server also refuses rooms of other processes, and gives up an empty one', async () => {
-    const server = await open(hub.bus(), 1);
+    const server = await open(hub.bus(), { roomsMax: 1 });
     const [one, two] = [await connect(server), await connect(server)];
     await one.create(ana);
     expect(await two.create(ben)).toEqual(error('server-full'));
-    const room = { code: '765432', facilitator: ben.member.id };
+    const room = { code: '765432', founder: ben.member.id };
     expect(await two.resume(room, ben)).toEqual(error('server-full'));
     one.send({ type: 'leave' });
     expect(codeIn(await two.resume(room, ben))).toBe(room.code);
@@ -29,13 +32,11 @@ describe('over memory', () => {
     await gone.join(code, cy);
     gone.socket.terminate();
     for (const news of [arrived(cy), departed(cy)]) expect(await anasTab.next()).toEqual(news);
-    anasTab.send({ type: 'lock', locked: true });
-    await anasTab.next();
+    anasTab.carry(orderOf(code, ana, { entry: 'locked', admitted: [cy] }));
+    await anasTab.settle();
     expect(await (await connect(two)).join(code, ben)).toEqual(error('room-locked'));
-    // It knows who was in.
     expect(await (await connect(two)).join(code, cy)).toMatchObject({
       members: [ana.member, cy.member],
-      locked: true,
     });
   });
 });

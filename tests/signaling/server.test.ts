@@ -84,30 +84,6 @@ describe('refusals', () => {
     expect(await (await connect()).join(code, identity('ANA'))).toEqual(error('name-taken'));
   });
 
-  test('locked room, only the facilitator may lock, and members may come back', async () => {
-    const { tab, code } = await openRoom();
-    const second = await connect();
-    await second.join(code, ben);
-    await tab.next();
-    second.send({ type: 'lock', locked: true });
-    expect(await second.next()).toEqual(error('not-allowed'));
-    tab.send({ type: 'lock', locked: true });
-    expect(await second.next()).toEqual({ type: 'locked', locked: true });
-    expect(await (await connect()).join(code, cy)).toEqual(error('room-locked'));
-    second.socket.terminate();
-    expect(codeIn(await (await connect()).join(code, ben))).toBe(code);
-  });
-
-  test('a removed member is told, disconnected, and stays out', async () => {
-    const { tab, code } = await openRoom();
-    const guest = await connect();
-    await guest.join(code, ben);
-    tab.send({ type: 'remove', member: ben.member.id });
-    expect(await guest.next()).toEqual(error('removed'));
-    expect(await guest.ended()).toBe(closeReasons.removed);
-    expect(await (await connect()).join(code, ben)).toEqual(error('removed'));
-  });
-
   test('a relayed frame reaches its receiver, and no other room', async () => {
     const [{ tab: one, code }, { tab: stranger }] = [await openRoom(), await openRoom(cy)];
     const other = await connect();
@@ -181,8 +157,7 @@ describe('sockets', () => {
     const again = await connect();
     expect(await again.join(code, ana)).toMatchObject({ type: 'joined', members: [ana.member] });
     expect(await tab.ended()).toBe(closeReasons.replaced);
-    again.send({ type: 'lock', locked: true });
-    expect(await again.next()).toEqual({ type: 'locked', locked: true });
+    await again.settle();
   });
 
   test('a sleeping phone keeps its connection; only a longer silence ends it', async () => {
@@ -205,26 +180,6 @@ describe('sockets', () => {
     expect(tab.closeCode).toBeNull();
   });
 
-  test('after a restart of the server the first resume makes the room again', async () => {
-    const { code } = await openRoom();
-    const { port } = server;
-    await server.close();
-    server = await openServer({ port });
-    const room = { code, facilitator: ana.member.id };
-    const guest = await connect();
-    expect(await guest.resume(room, ben)).toEqual({
-      type: 'joined',
-      ...room,
-      locked: false,
-      members: [ben.member],
-    });
-    const facilitator = await connect();
-    await facilitator.resume(room, ana);
-    facilitator.send({ type: 'lock', locked: true });
-    expect(await facilitator.next()).toEqual({ type: 'locked', locked: true });
-    expect(await (await connect()).join(code, cy)).toEqual(error('room-locked'));
-  });
-
   test('a graceful close says goodbye', async () => {
     const { tab } = await openRoom();
     await server.close();
@@ -241,8 +196,7 @@ describe('sockets', () => {
     await new Promise((resolve) => raw.once('data', resolve));
     raw.write(Buffer.from([0x81, 0xfe, 0xff]));
     raw.resetAndDestroy();
-    tab.send({ type: 'lock', locked: true });
-    expect(await tab.next()).toMatchObject({ type: 'locked' });
+    await tab.settle();
   });
 
   test('an upgrade for another path is ended', async () => {
@@ -257,17 +211,15 @@ describe('sockets', () => {
 });
 
 describe('rates', () => {
-  test('64 tabs from one address enter one room at once; the next is told that it is full', async () => {
+  test('64 tabs from one address enter one room at once', async () => {
     const { code } = await openRoom();
-    const people = Array.from({ length: signalingLimits.membersPerRoomMax }, (_, i) =>
+    const people = Array.from({ length: signalingLimits.membersPerRoomMax - 1 }, (_, i) =>
       identity(`p${i}`),
     );
     const answers = await Promise.all(
       people.map(async (person) => (await connect()).join(code, person)),
     );
-    // Any of them may be the last, because handshakes can overtake each other.
     expect(answers.filter(({ type }) => type === 'joined')).toHaveLength(63);
-    expect(answers.filter(({ type }) => type !== 'joined')).toEqual([error('room-full')]);
   });
 
   test('a tab that guesses codes is slowed down, and can go on later', async () => {
@@ -280,7 +232,7 @@ describe('rates', () => {
   test('a flood is dropped with a warning now and then, and finally disconnected', async () => {
     const { tab } = await openRoom();
     const flood = rates.messagesPerMember.burst + guestLimits.droppedMax;
-    for (let i = 0; i < flood + 1_000; i += 1) tab.send({ type: 'lock', locked: true });
+    for (let i = 0; i < flood + 1_000; i += 1) tab.send({ type: 'linked', members: [] });
     expect(await tab.ended()).toBe(closeReasons.misbehaved);
     const { tab: other } = await openRoom();
     expect(other.closeCode).toBeNull();

@@ -4,6 +4,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { LoopbackHub } from '#lib/mesh/loopback.ts';
 import { Bots } from '#lib/room/seats/bots.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
+import { DoorKeeper } from '#lib/room/entry/door-keeper.ts';
 import { Facilitator } from '#lib/room/facilitator.ts';
 import { openMember, type Member } from '#lib/room/member.ts';
 import { createSeat, forgetAll, offers, type Seat } from '#lib/room/seats/seats.ts';
@@ -54,14 +55,13 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
     facts: null,
   });
   const { session, mesh } = member;
+  const facilitator = new Facilitator(session, () => '');
+  const noServer = { connected: false, on: () => () => {}, carry() {}, reportLinked() {} };
   const visit: Visit = {
     code,
     session,
-    facilitator: new Facilitator(session, {
-      lock() {},
-      remove() {},
-      codeFor: () => '',
-    }),
+    facilitator,
+    door: new DoorKeeper(session, facilitator, noServer),
     group: null,
     home: null,
     bots,

@@ -17,6 +17,7 @@ function member(n: number, over: Partial<LobbyMember> = {}): LobbyMember {
     facilitator: n === 0,
     bot: '',
     wantsSeat: true,
+    hasLinked: true,
     linkedWith: [],
     link: null,
     device: null,

@@ -37,6 +37,7 @@ function member(n: number, links: readonly Told[], over: Partial<DeviceFacts> = 
     facilitator: n === 0,
     bot: '',
     wantsSeat: true,
+    hasLinked: true,
     linkedWith: links.map(({ to }) => idOf(to)),
     link: null,
     device: {

@@ -8,6 +8,7 @@ import type { Invitation } from '../room/invitations.ts';
 import type { SaveOptions } from '../room/recording/saved-run.ts';
 import type { HandStep } from '../tab/replica/waiting.ts';
 import type { Orders } from '../view/controls/orders.ts';
+import type { RoomLink } from '../view/page/addresses.ts';
 import type { FindStep } from '../view/space-time/recorded-steps.ts';
 import type { ClientCommand, LeverId, LinkFaultView } from '../view/types.ts';
 
@@ -43,7 +44,7 @@ export interface LobbyActions extends Orders, MoveActions {
   takeSeat(): void;
   beScreen(): void;
   /** The link to join (`r`) or to watch the room of a group. */
-  hrefOf(code: string, route: 'r' | 'watch'): string;
+  hrefOf(link: RoomLink, route: 'r' | 'watch'): string;
   leave(): void;
 }
 

@@ -20,13 +20,8 @@ import { linkedMax, roomNow } from './relays/relays.ts';
 import type { RoomSession } from './session.ts';
 import type { Drawn } from './epoch/split.ts';
 
-/** The facilitator's orders to the signaling server. */
-export interface SignalingOrders {
-  lock(locked: boolean): void;
-  remove(member: MemberId): void;
-  /** The code of a room that `runner` will run, and that is not open yet. */
-  codeFor(runner: MemberId): string;
-}
+/** The code of a room that `runner` will run, and that is not open yet. */
+export type CodeFor = (runner: MemberId) => string;
 
 export interface EpochPlan {
   readonly protocol: ProtocolName;
@@ -50,15 +45,15 @@ const stopMsMin = 10_000;
 
 export class Facilitator {
   readonly #session: RoomSession;
-  readonly #signaling: SignalingOrders;
+  readonly #codeFor: CodeFor;
   /** Whether this tab has ordered relays. */
   #relays = false;
   /** Whether an order that draws names is being written. */
   #isDrawing = false;
 
-  constructor(session: RoomSession, signaling: SignalingOrders) {
+  constructor(session: RoomSession, codeFor: CodeFor) {
     this.#session = session;
-    this.#signaling = signaling;
+    this.#codeFor = codeFor;
     session.listen(() => {
       if (!session.isFacilitator) return;
       this.#relayWhenMany();
@@ -143,20 +138,6 @@ export class Facilitator {
     return this.#order(({ heals }) => ({ heals: countAfter(heals), partition: null }));
   }
 
-  async lock(locked: boolean): Promise<void> {
-    this.#signaling.lock(locked);
-    const admitted = this.#session.gossip.members.all().map(({ id }) => id);
-    await this.changeDoor((door) => ({ ...door, entry: locked ? 'locked' : 'open', admitted }));
-  }
-
-  async remove(member: MemberId): Promise<void> {
-    this.#signaling.remove(member);
-    await this.changeDoor((door) => ({
-      ...door,
-      removed: [...new Set([...door.removed, member])],
-    }));
-  }
-
   /** Gives or takes back names, hides values, or blanks the wall. */
   moderate(change: Moderate): Promise<void> {
     return this.#order(({ moderation }) => ({
@@ -167,9 +148,7 @@ export class Facilitator {
   /** Sends all drawn members to the rooms of their groups. The first member of each group runs its room. */
   async split(groups: readonly (readonly Drawn[])[]): Promise<void> {
     const drawn = groups.flatMap((members) =>
-      members[0]
-        ? [{ code: this.#signaling.codeFor(members[0].id as MemberId), members: [...members] }]
-        : [],
+      members[0] ? [{ code: this.#codeFor(members[0].id as MemberId), members: [...members] }] : [],
     );
     await this.#order(() => ({ split: { groups: drawn } }));
   }

@@ -48,6 +48,10 @@ export class Members {
     return this.all().filter(({ present }) => present);
   }
 
+  forget(id: MemberId): void {
+    if (this.#members.delete(id)) this.#version++;
+  }
+
   /** Updates a member; `true` if anything has changed. The first name stays: it is bound to the key. */
   note(id: MemberId, news: Partial<Omit<MemberInfo, 'id'>>): boolean {
     const before = this.#members.get(id) ?? { id, ...unknown };

@@ -8,10 +8,10 @@ import type { GroupPlace } from '../room/epoch/split.ts';
 import type { EpochRun } from '../room/epoch/epoch-run.ts';
 import { rosterProblem } from '../room/epoch/genesis.ts';
 import type { MemberInfo } from '../room/members.ts';
+import { hasLinked } from '../room/entry/guest-list.ts';
 import type { RoomSession } from '../room/session.ts';
 import { botWords } from './controls/bots.ts';
 import { leadingOf, type FacilitationView } from './controls/facilitation.ts';
-import { list } from '#protocols/contract/words.ts';
 import { type SeatFold, type SeatFolds, staleMs } from './seat-fold.ts';
 import { slownessOf } from './links/slowness.ts';
 import { groupView } from './controls/split.ts';
@@ -204,14 +204,21 @@ export function lobbyMembersOf(session: RoomSession): readonly LobbyMember[] {
     linkedWith,
     device,
     link: links.get(id) ?? null,
+    hasLinked: hasLinked(session, id),
   }));
 }
 
-/** Who gets a seat in the first epoch. If there are too many, people come before bots, then the earliest first. */
-export function firstSeats({ gossip, charter }: RoomSession): readonly MemberInfo[] {
+/**
+ * Who gets a seat in the first epoch. Nobody without a link does, or one silent socket could block the start. If there
+ * are too many, people come before bots, then the earliest first.
+ */
+export function firstSeats(session: RoomSession): readonly MemberInfo[] {
+  const { gossip, charter } = session;
   const { votersMax } = protocols[charter?.protocol ?? defaultProtocol];
   const bots = new Set(charter?.bots.map(({ id }) => id));
-  const willing = gossip.members.present().filter(({ wantsSeat }) => wantsSeat);
+  const willing = gossip.members
+    .present()
+    .filter(({ id, wantsSeat }) => wantsSeat && hasLinked(session, id));
   const first = [
     ...willing.filter(({ id }) => !bots.has(id)),
     ...willing.filter(({ id }) => bots.has(id)),
@@ -221,12 +228,8 @@ export function firstSeats({ gossip, charter }: RoomSession): readonly MemberInf
 
 /** Why the first epoch cannot start now, in words; `null` if it can. */
 export function whyNotStart(session: RoomSession): string | null {
-  const { charter, id } = session;
+  const { charter } = session;
   const seats = firstSeats(session);
-  const unlinked = seats.filter((seat) => seat.id !== id && !session.relays.keyOf(seat.id));
-  if (unlinked.length > 0) {
-    return `Waiting for a link to ${list(unlinked.map(({ name }) => name))}.`;
-  }
   return rosterProblem(charter?.protocol ?? defaultProtocol, seats.length, charter?.switches);
 }
 

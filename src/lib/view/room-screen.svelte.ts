@@ -16,6 +16,7 @@ import { CausalOrder, patienceOf } from './story/causal-order.ts';
 import { ClusterFold } from './cluster-fold.ts';
 import { forensicsIn } from './forensics.ts';
 import { EventBook } from './story/event-book.ts';
+import { doorOf } from './controls/door.ts';
 import { facilitationOf } from './controls/facilitation.ts';
 import { handOf } from './controls/hand.ts';
 import { RoomLessons } from './lesson/room-lessons.svelte.ts';
@@ -73,6 +74,7 @@ export class RoomScreen {
     this.#eventWriter = new EventWriter(this.#book, (id) => this.#name(id));
     this.#order = new CausalOrder(this.session.id, 0);
     this.#stop.push(this.session.listen((news) => this.#take(news)));
+    this.#stop.push(visit.door.onChange(() => this.#redraw.soon()));
     this.#redraw = new Redraw(
       () => flushSync(() => this.#publish()),
       () => this.#picture(),
@@ -245,7 +247,7 @@ export class RoomScreen {
     const context = { signaling, problem, mayOrder, group, facilitation };
     const known = headerOf(session, seats, context);
     const inviteUrl = invitationBy(this.#inviteUrl, known.facilitatorName);
-    const header = { ...known, inviteUrl, tabUrl: `#/r/${session.options.code}` };
+    const header = { ...known, inviteUrl, tabUrl: this.#inviteUrl.replace(/^[^#]*/, '') };
     const view = {
       header,
       seats,
@@ -266,6 +268,7 @@ export class RoomScreen {
       forensics: forensicsIn(session, this.#cluster?.proposals),
       vitals: vitalsOf(session, folds, this.#storage),
       startDisabledBecause: whyNotStart(session),
+      door: doorOf(this.#visit),
       split: splitOf(session, this.#signaling),
       ...botsOf(session, seats, mayOrder ? bots : null),
     };

@@ -19,6 +19,7 @@ import type { FlightView } from './flights.ts';
 import type { HandView } from './controls/hand.ts';
 import type { Silence } from './seat-fold.ts';
 import type { Slowness } from './links/slowness.ts';
+import type { DoorView } from './controls/door.ts';
 import type { FacilitationView } from './controls/facilitation.ts';
 import type { PeopleView } from './controls/people.ts';
 import type { GroupView, SplitView } from './controls/split.ts';
@@ -163,6 +164,8 @@ export interface LobbyMember {
   /** The last report of its device; `null` before the first. */
   readonly device: DeviceReport | null;
   readonly link: LinkStatus | null;
+  /** Whether it has ever proved its key to this page. Until then it gets no seat. */
+  readonly hasLinked: boolean;
 }
 
 export interface SignalingView {
@@ -280,6 +283,8 @@ export interface RoomView {
   readonly forensics: ForensicsView | null;
   /** Why the first epoch cannot start now, in words; `null` if it can. */
   readonly startDisabledBecause: string | null;
+  /** `null` on the screens of guests. */
+  readonly door: DoorView | null;
   readonly split: SplitView;
   readonly bots: BotsView;
   /** Bots' seats for latecomers; empty on the screens of guests. */

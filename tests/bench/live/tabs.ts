@@ -38,7 +38,10 @@ export async function openTabs(
   await first.waitForFunction(
     (seats) => {
       const view = synod.screen?.view;
-      return view?.members.length === seats && view.startDisabledBecause === null;
+      return (
+        view?.members.filter(({ hasLinked }) => hasLinked).length === seats &&
+        view.startDisabledBecause === null
+      );
     },
     n,
     { timeout: 60_000 },

@@ -3,6 +3,9 @@ import { noData } from '../../view/page/preflight-words.ts';
 
 export type NoticeKind =
   | 'unknownRoom'
+  | 'tooManyCodes'
+  | 'ambiguousCode'
+  | 'waiting'
   | 'roomFull'
   | 'roomLocked'
   | 'nameTaken'
@@ -47,6 +50,21 @@ export const notices: Readonly<Record<NoticeKind, NoticeText>> = {
     text: 'Check the code with the person who gave it to you. Rooms close when everybody has left.',
     choices: [home],
   },
+  tooManyCodes: {
+    title: 'Scan the QR code to enter',
+    text: 'Too many wrong codes came from this network, so the server takes typed codes only slowly. The QR code and the link on the facilitator’s screen always work.',
+    choices: [retry, home],
+  },
+  ambiguousCode: {
+    title: 'Scan the QR code to enter',
+    text: 'More than one room has this code. The QR code and the link on the facilitator’s screen lead to the right one.',
+    choices: [home],
+  },
+  waiting: {
+    title: 'Wait until the facilitator lets you in',
+    text: 'The facilitator sees your name and your number. Keep this page open: it enters the room by itself.',
+    choices: [{ ...home, label: 'Stop waiting' }],
+  },
   roomFull: {
     title: 'This room is full',
     text: 'Ask the facilitator to open another one, or to remove somebody who has left.',
@@ -54,7 +72,7 @@ export const notices: Readonly<Record<NoticeKind, NoticeText>> = {
   },
   roomLocked: {
     title: 'This room is locked',
-    text: 'Ask the facilitator to unlock it, then try again. If you were in this room before, you can always come back.',
+    text: 'Only the people on the facilitator’s list can enter. Ask the facilitator to let you in, then try again.',
     choices: [retry, home],
   },
   nameTaken: {
@@ -102,8 +120,8 @@ export const notices: Readonly<Record<NoticeKind, NoticeText>> = {
   },
   removed: {
     title: 'The facilitator removed you from this room',
-    text: 'The others continue without you. If this was a mistake, speak with the facilitator.',
-    choices: [home],
+    text: 'The others continue without you. If this was a mistake, ask the facilitator to undo it, then try again.',
+    choices: [home, retry],
   },
   ended: {
     title: 'This room has ended',

@@ -43,11 +43,11 @@
       <div class="head">
         <h3>Group {group.number}</h3>
         <span class="mono soft">{group.code}</span>
-        <a class="button" href={actions.hrefOf(group.code, 'watch')} target="_blank" rel="noopener">
+        <a class="button" href={actions.hrefOf(group, 'watch')} target="_blank" rel="noopener">
           <Icon name="screen" size={16} />Watch<span class="unseen">group {group.number}</span>
         </a>
         {#if !facilitator}
-          <a class="button" href={actions.hrefOf(group.code, 'r')}>
+          <a class="button" href={actions.hrefOf(group, 'r')}>
             <Icon name="right" size={16} />Join<span class="unseen">group {group.number}</span>
           </a>
         {/if}

@@ -10,7 +10,7 @@
   import ProfilePicker from './ProfilePicker.svelte';
   import ProtocolPicker from './ProtocolPicker.svelte';
   import SplitSheet from './SplitSheet.svelte';
-  import { groupWords } from './lobby-words.ts';
+  import { fewNames, groupWords } from './lobby-words.ts';
 
   /** The choice of a seat, the protocol and the pace, and the button that starts the first epoch. */
   interface Props {
@@ -23,7 +23,8 @@
   }
   const { header, members, actions, startDisabledBecause, split, bots }: Props = $props();
 
-  const willing = $derived(members.filter((member) => member.wantsSeat).length);
+  const willing = $derived(members.filter((one) => one.wantsSeat && one.hasLinked).length);
+  const leftOut = $derived(members.filter((one) => one.wantsSeat && !one.hasLinked));
   const seats = $derived(Math.min(willing, limits.votersMax));
   let splitting = $state(false);
   const me = $derived(members.find((member) => member.mine));
@@ -78,10 +79,15 @@
       aria-describedby="start-note"
       onclick={actions.start}
     >
-      Start {header.protocolTitle}
+      Start {leftOut.length > 0 ? `without ${fewNames(leftOut)}` : header.protocolTitle}
     </button>
     {#if startDisabledBecause !== null}
       <p id="start-note" class="number">{startDisabledBecause}</p>
+    {:else if leftOut.length > 0}
+      <p id="start-note">
+        There is no link to {fewNames(leftOut)} yet. People without a link get no seat; they can watch
+        when it is there.
+      </p>
     {:else if willing > seats}
       <p id="start-note" class="number">
         The first {seats} of {willing} get a seat. The others watch and send commands.

@@ -50,7 +50,7 @@
   <p class="soft small">
     Every group gets its own room, and everybody moves there automatically. You stay here. You can
     watch each group and call everybody back to this room.
-    {#if split.undrawn.length > 0}Not in the draw (no seat): {list(split.undrawn)}.{/if}
+    {#if split.undrawn.length > 0}Not in the draw (no seat, or no link): {list(split.undrawn)}.{/if}
   </p>
 
   <fieldset>

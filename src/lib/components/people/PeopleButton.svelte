@@ -9,21 +9,22 @@
   }
   const { tight = false }: Props = $props();
   const opener = getPeopleOpener();
-  const open = $derived(opener());
+  const people = $derived(opener());
 </script>
 
-{#if open}
+{#if people}
   <button
     class="quiet"
     class:tight
     type="button"
-    aria-label="People"
+    aria-label={people.waiting > 0 ? `People, ${people.waiting} waiting` : 'People'}
     aria-haspopup="dialog"
     aria-keyshortcuts="p"
     title="Rename, remove, hide a value, blank the wall (p)"
-    onclick={open}
+    onclick={people.open}
   >
     <Icon name="groups" /><span>People</span>
+    {#if people.waiting > 0}<b class="number">{people.waiting}<span>&nbsp;waiting</span></b>{/if}
   </button>
 {/if}
 
@@ -31,6 +32,14 @@
   button {
     flex: none;
     padding-inline: var(--s2);
+  }
+
+  b {
+    padding-inline: var(--s2);
+    color: var(--surface);
+    background: var(--ink);
+    border-radius: var(--radius-l);
+    font-size: var(--t-s);
   }
 
   @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {

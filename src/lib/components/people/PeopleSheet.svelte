@@ -5,6 +5,7 @@
   import Icon from '../parts/Icon.svelte';
   import Sheet from '../parts/Sheet.svelte';
   import { covered } from './covered.ts';
+  import DoorControls from './DoorControls.svelte';
   import PersonRow from './PersonRow.svelte';
 
   /** Everything about people, for a facilitator. One press opens it from every screen, and the second press acts. */
@@ -62,6 +63,9 @@
       </button>
     </section>
     <div class="more">
+      {#if view.door}
+        <DoorControls door={view.door} {actions} isCovered={isCovered && !isDrawn} />
+      {/if}
       <Facilitators
         {view}
         {actions}
@@ -125,6 +129,10 @@
     .columns {
       grid-template-columns: minmax(0, 1fr);
       gap: var(--s5);
+    }
+
+    .more {
+      display: contents;
     }
   }
 </style>

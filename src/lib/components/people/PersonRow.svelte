@@ -55,7 +55,15 @@
     <bdi>{name}</bdi>
     <span class="small soft">{tags.join(', ')}{@render children?.()}</span>
   </div>
-  {#if !isRemoved}
+  {#if isRemoved}
+    <button
+      type="button"
+      aria-label="Undo the removal of {name}"
+      onclick={() => actions.admit([id])}
+    >
+      Undo
+    </button>
+  {:else}
     {#if bot === ''}
       <button type="button" aria-label="Rename {name}" onclick={draw}>Rename</button>
     {/if}

@@ -1,8 +1,14 @@
 /** Lets every screen of a room open the sheet *People*. */
 import { getContext, setContext } from 'svelte';
 
-/** Opens the sheet; `null` on the screens of guests. */
-type Opener = () => (() => void) | null;
+interface PeopleOpener {
+  readonly open: () => void;
+  /** How many guests wait for approval. */
+  readonly waiting: number;
+}
+
+/** `null` on the screens of guests. */
+type Opener = () => PeopleOpener | null;
 
 const key = Symbol('people');
 

@@ -50,11 +50,6 @@
 
 <div class="row">
   <button type="button" onclick={actions.healAll}><Icon name="heal" />Heal all links</button>
-  <button type="button" onclick={() => actions.lock(!header.locked)}>
-    <Icon name={header.locked ? 'unlock' : 'lock'} />{header.locked
-      ? 'Unlock the room'
-      : 'Lock the room'}
-  </button>
   <button type="button" aria-haspopup="dialog" onclick={() => (planning = true)}>
     <Icon name="epoch" />New epoch
   </button>

@@ -14,8 +14,8 @@ import type { SignalingClient, SignalingEvent } from './signaling-client.ts';
 
 export interface Connector {
   readonly open: OpenSignalingLine;
-  /** Whether `member` can be the facilitator of the room with this code, as the signaling server says. */
-  isFacilitator(member: MemberId, code: string): boolean;
+  /** Whether `member` can be the founder of the room with this code, as the signaling server says. */
+  mayBeFounder(member: MemberId, code: string): boolean;
   /** The code of a room that `runner` will run, and that is not open yet. */
   codeFor(runner: MemberId): string;
   /** Handles what the signaling server says about members. */
@@ -41,7 +41,7 @@ export function connectorFor(
     return new PeerServerConnector({ ...rendezvous, seat, clock, patience });
   return {
     open: overWebSocket((query) => new WebSocket(rendezvous.url + query)),
-    isFacilitator: () => true,
+    mayBeFounder: () => true,
     codeFor: () => drawRoomCode(randomBelow),
     heed: () => undefined,
     source: (signaling) =>

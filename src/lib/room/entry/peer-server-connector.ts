@@ -78,7 +78,7 @@ export class PeerServerConnector implements Connector, Exchange {
     return attempt;
   };
 
-  isFacilitator(member: MemberId, code: string): boolean {
+  mayBeFounder(member: MemberId, code: string): boolean {
     return roomCodeOf(member) === code;
   }
 
@@ -129,7 +129,8 @@ export class PeerServerConnector implements Connector, Exchange {
     if (!stands.ok) return stands.taken ? attempt.refuse('room-full') : attempt.end(stands.why);
     if (entry.type !== 'join' && !this.#keeper?.isOpen) {
       const claimed = await this.#claim(0);
-      if (claimed.ok) this.#keep(claimed.line);
+      const founder = entry.type === 'create' ? this.#options.seat.id : entry.founder;
+      if (claimed.ok) this.#keep(claimed.line, founder);
       if (attempt.isOver) return;
       if (!claimed.ok && !claimed.taken) return attempt.end(claimed.why);
       if (!claimed.ok && entry.type === 'create') return attempt.refuse('code-taken');
@@ -192,9 +193,10 @@ export class PeerServerConnector implements Connector, Exchange {
     return { ok: false, taken: false, why: '' };
   }
 
-  #keep(line: PeerLine): void {
+  #keep(line: PeerLine, founder: MemberId): void {
     const { iceServers, clock } = this.#options;
-    this.#keeper = new SignalingHost({ line, code: this.#code, iceServers, clock });
+    const room = { code: this.#code, founder };
+    this.#keeper = new SignalingHost({ line, room, iceServers, clock });
   }
 
   #dial(line: PeerLine, entry: Entry, attempt: Attempt): void {

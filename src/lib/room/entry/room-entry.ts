@@ -1,7 +1,8 @@
 /** Takes a seat into a room: connects to signaling, makes the links and starts the session. */
 import { isMemberId, type MemberId } from '#protocols/contract/ids.ts';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { admissionOf } from '#signaling/authority.ts';
+import { admissionOf, type Order } from '#signaling/authority.ts';
+import { signalingErrors, signalingLimits } from '#signaling/messages.ts';
 import type { PresentMember, ToTab } from '#signaling/messages.ts';
 import type { Mesh } from '../../mesh/mesh.ts';
 import { PlainClock, WorkerClock } from '../../tab/clock.ts';
@@ -10,14 +11,16 @@ import type { TabState } from '../../tab/lifecycle.ts';
 import { PaceMeter } from '../../tab/pace.ts';
 import { Bots } from '../seats/bots.ts';
 import { deviceFacts } from './device.ts';
+import { DoorKeeper } from './door-keeper.ts';
 import { roomRecordOf, keepRoomRecord, type RoomRecord } from './room-record.ts';
+import type { Adopted } from '../charter-keeper.ts';
 import { Facilitator } from '../facilitator.ts';
 import type { Rendezvous } from './rendezvous.ts';
 import { openMember } from '../member.ts';
 import type { TabPace } from '../messages.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
-import { SignalingClient, type Entry, type SignalingState } from './signaling-client.ts';
+import { SignalingClient, type SignalingState } from './signaling-client.ts';
 import { runnerOf, type GroupPlace } from '../epoch/split.ts';
 import { connectorFor, type Connector } from './connector.ts';
 import type { Farewell } from '../../mesh/farewells.ts';
@@ -31,6 +34,8 @@ export interface EnterOptions {
   readonly seat: Seat;
   /** `null`: opens a new room. */
   readonly code: string | null;
+  /** The room's founder as its link names it; `null` if the code was typed. */
+  readonly founder: MemberId | null;
   readonly rendezvous: Rendezvous;
   readonly wantsSeat: boolean;
   /** The disk of an earlier seat was wiped: this is a new member with the old name. */
@@ -44,8 +49,9 @@ export type EnterNews =
   /** The session runs. Sent once; the state of signaling may still change later. */
   | { readonly type: 'inside'; readonly visit: Visit }
   | { readonly type: 'signaling'; readonly state: SignalingState }
-  | { readonly type: 'removed' }
-  /** An order to the signaling server failed; `why` is a sentence. */
+  /** A signed order keeps this member out. */
+  | { readonly type: 'removed' | 'locked' }
+  /** A request to the signaling server failed; `why` is a sentence. */
   | { readonly type: 'failed'; readonly why: string }
   /** The tab was frozen for this long, and runs again. */
   | { readonly type: 'slept'; readonly ms: number };
@@ -55,6 +61,7 @@ export interface Visit {
   readonly code: string;
   readonly session: RoomSession;
   readonly facilitator: Facilitator;
+  readonly door: DoorKeeper;
   /** The group that this room belongs to; `null` for any other room. */
   readonly group: GroupPlace | null;
   /** For a visit in the room of a group: the visit in the big room, which goes on. Otherwise `null`. */
@@ -103,15 +110,19 @@ export class RoomEntry {
     const isMeant = (other: MemberId): boolean => this.#isWanted(other);
     const pace = (): TabPace => this.#pace();
     this.#bots = new Bots({ seat, clock, pace, isMeant });
-    this.#signaling = new SignalingClient({ open, member, signer, clock: patience });
+    const order = (): Order | null => this.#visit?.session.order ?? null;
+    this.#signaling = new SignalingClient({ open, member, signer, clock: patience, order });
     this.#signaling.on((event) => {
       this.#connector.heed(event);
       switch (event.type) {
         case 'state':
           return this.#tell({ type: 'signaling', state: event.state });
-        case 'removed':
+        case 'keptOut':
+          return void this.#keptOut(event.order);
         case 'failed':
           return this.#tell(event);
+        case 'waiting':
+          return;
         default:
           void this.#onSignaling(event);
       }
@@ -120,14 +131,19 @@ export class RoomEntry {
 
   /** Enters the room. A seat that was in it before comes back, even if the server no longer knows the room. */
   async go(): Promise<void> {
-    const { code } = this.#options;
+    const { code, founder, cameBackWiped } = this.#options;
     if (code === null) return this.#signaling.enter({ type: 'create' });
     const known = await this.#known(code);
-    if (!known) return this.#signaling.enter({ type: 'join', code });
-    const { facilitator, wantsSeat } = known;
-    await this.#goInside(code, facilitator, wantsSeat);
-    const locked = this.#visit?.session.door.entry === 'locked';
-    this.#signaling.enter({ type: 'resume', code, facilitator, locked } satisfies Entry);
+    if (known) {
+      await this.#goInside(code, known.facilitator, known.wantsSeat);
+      return this.#signaling.enter({ type: 'resume', code, founder: known.facilitator });
+    }
+    this.#signaling.enter({
+      type: 'join',
+      code,
+      ...(founder && { founder }),
+      ...(cameBackWiped && { wiped: true }),
+    });
   }
 
   /** What this tab knows of the room before signaling answers: from an earlier visit, or from the draw of groups. */
@@ -204,14 +220,17 @@ export class RoomEntry {
   }
 
   async #onSignaling(
-    event: Extract<ToTab, { type: 'joined' | 'arrived' | 'departed' | 'locked' }>,
+    event: Extract<ToTab, { type: 'joined' | 'arrived' | 'departed' }>,
   ): Promise<void> {
     switch (event.type) {
       case 'joined': {
-        const { code, facilitator, members } = event;
-        if (!isMemberId(facilitator)) return;
-        if (!this.#connector.isFacilitator(facilitator, code)) return this.#distrust();
-        if (!this.#visit) await this.#goInside(code, facilitator, this.#options.wantsSeat);
+        const { code, founder, members } = event;
+        if (!isMemberId(founder)) return;
+        if (!this.#connector.mayBeFounder(founder, code)) return this.#distrust();
+        if (!this.#visit) await this.#goInside(code, founder, this.#options.wantsSeat);
+        // Those who went while this tab had no server.
+        const gone = [...this.#present].filter((id) => !members.some((one) => one.id === id));
+        for (const id of gone) this.#visit?.session.noteMember(id, { present: false });
         this.#present.clear();
         // Note all of them first: their number decides which links are made.
         for (const member of members) this.#note(member);
@@ -229,34 +248,56 @@ export class RoomEntry {
         this.#present.delete(event.member);
         this.#mesh?.withdraw(event.member);
         return this.#visit?.session.noteMember(event.member, { present: false });
-      case 'locked':
-        return;
     }
   }
 
-  /** The tab that hosts signaling names a facilitator that does not match the room code. */
+  /** The tab that hosts signaling names a founder that does not match the room code. */
   #distrust(): void {
     this.#signaling.leave();
-    const why =
-      'The tab that introduces newcomers names a facilitator that does not match the room code.';
-    this.#tell({ type: 'signaling', state: { state: 'refused', error: 'not-allowed', why } });
+    const error = 'wrong-founder';
+    this.#tell({
+      type: 'signaling',
+      state: { state: 'refused', error, why: signalingErrors[error] },
+    });
+  }
+
+  /** The server keeps this member out. That counts only with a signed order that is no older than this tab's. */
+  async #keptOut(order: Order): Promise<void> {
+    if (!(await this.#visit?.session.gossip.keeper.believes(order))) return;
+    const type = admissionOf(order, this.#options.seat.id);
+    if (type === 'removed' || type === 'locked') this.#tell({ type });
+  }
+
+  #onOrder({ order, orderBefore }: Adopted): void {
+    // The server may announce a newcomer before the order that admits it has come here.
+    for (const id of this.#present) {
+      if (admissionOf(orderBefore, id) !== 'admitted') this.#meet(id);
+    }
+    // A removal that the seat had stored may have been undone since. Only the server's answer tells.
+    const { id } = this.#options.seat;
+    const wasIn = orderBefore !== null && admissionOf(orderBefore, id) !== 'removed';
+    if (wasIn && admissionOf(order, id) === 'removed') this.#tell({ type: 'removed' });
   }
 
   #note({ id, name }: PresentMember): void {
-    if (!isMemberId(id)) return;
+    // A server that announces more than a room holds would fill this tab with connections.
+    const fits = this.#present.size < signalingLimits.membersPerRoomMax;
+    if (!isMemberId(id) || !(fits || this.#present.has(id))) return;
     this.#visit?.session.noteMember(id, { name, present: true });
     this.#present.add(id);
   }
 
   #meet(id: MemberId): void {
-    if (this.#isWanted(id)) this.#mesh?.announce(id);
+    // A call shows this device's addresses, so the server's word is not enough for one.
+    const isAdmitted = admissionOf(this.#visit?.session.order ?? null, id) === 'admitted';
+    if (this.#present.has(id) && isAdmitted && this.#isWanted(id)) this.#mesh?.announce(id);
   }
 
-  async #goInside(code: string, facilitatorId: MemberId, wantsSeat: boolean): Promise<void> {
+  async #goInside(code: string, founder: MemberId, wantsSeat: boolean): Promise<void> {
     const { seat, rendezvous } = this.#options;
     if (seat.room === '') await seat.setRoom(code);
     const peers = rendezvous.via === 'peers' ? { peers: rendezvous.place } : {};
-    await keepRoomRecord(seat, code, { facilitator: facilitatorId, wantsSeat, ...peers });
+    await keepRoomRecord(seat, code, { facilitator: founder, wantsSeat, ...peers });
     if (this.#visit) return;
     const member = openMember({
       source: this.#bots.source(this.#connector.source(this.#signaling)),
@@ -264,7 +305,7 @@ export class RoomEntry {
       clock: this.#clock,
       patience: this.#patience,
       code,
-      founder: facilitatorId,
+      founder,
       wantsSeat,
       cameBackWiped: this.#options.cameBackWiped,
       pace: () => this.#pace(),
@@ -275,28 +316,23 @@ export class RoomEntry {
     });
     this.#mesh = member.mesh;
     const { session } = member;
-    const facilitator = new Facilitator(session, {
-      lock: (locked) => this.#signaling.lock(locked),
-      remove: (member) => this.#signaling.remove(member),
-      codeFor: (runner) => this.#connector.codeFor(runner),
-    });
+    const facilitator = new Facilitator(session, (runner) => this.#connector.codeFor(runner));
+    const door = new DoorKeeper(session, facilitator, this.#signaling);
     const visit: Visit = {
       code,
       session,
       facilitator,
+      door,
       group: this.#options.group,
       home: null,
       bots: this.#bots,
       leave: (reason) => this.leave(reason),
     };
     this.#visit = visit;
-    // The server may announce a newcomer before the order that admits it has come here.
     session.listen((news) => {
-      if (news.type !== 'charter') return;
-      for (const id of this.#present) {
-        if (admissionOf(news.orderBefore, id) !== 'admitted') this.#meet(id);
-      }
+      if (news.type === 'charter') this.#onOrder(news);
     });
+    await door.begin();
     await session.begin();
     this.#tell({ type: 'inside', visit });
     await this.#bots.begin(member, visit);

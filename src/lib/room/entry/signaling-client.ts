@@ -1,7 +1,11 @@
-/** The tab's line to the signaling server: enters a room, proves this member's key, and reconnects. Newcomers need it. */
+/**
+ * The tab's line to the signaling server: enters a room, proves this member's key, and reconnects. Newcomers need it.
+ * The server is not believed about authority: it cannot change the founder, and its refusals put nobody out of a room.
+ */
 import type { Signer } from '../../mesh/hello.ts';
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import type { Order } from '#signaling/authority.ts';
 import {
   closeReasons,
   signalingErrors,
@@ -10,7 +14,6 @@ import {
   relayHeaderBytes,
   type SignalingError,
   type PresentMember,
-  type Succession,
   type ToServer,
   type ToTab,
 } from '#signaling/messages.ts';
@@ -33,6 +36,8 @@ export interface SignalingOptions {
   readonly member: PresentMember;
   readonly signer: Signer;
   readonly clock: Clock;
+  /** The newest order that this tab knows. A restarted server makes the room again from it. */
+  readonly order: () => Order | null;
   /** In [0, 1): spreads the return of a whole room to a restarted server. */
   readonly random?: () => number;
 }
@@ -45,15 +50,25 @@ const answerMs = 10_000;
 const earlySignalsMax = 512;
 /** Errors after which it helps to try again. After all others the answer would be the same. */
 const passing: readonly SignalingError[] = ['too-fast', 'server-full'];
+/** More of them for a member that was in the room: the server may know less than its tab, or a script may have its place. */
+const passingForMembers: readonly SignalingError[] = [
+  'no-such-room',
+  'room-full',
+  'name-taken',
+  'room-locked',
+  'removed',
+  'wrong-founder',
+];
+/** The server's own reason may be false, so a member does not read it. */
+const notLetIn = 'The server does not let this tab in.';
 
-type Order = Exclude<ToServer, { type: Entry['type'] }>;
+type Request = Exclude<ToServer, { type: Entry['type'] }>;
 
 export class SignalingClient implements Signaling, Relay {
   #entry: Entry | null = null;
   #state: SignalingState = { state: 'closed' };
   #line: SignalingLine | null = null;
   #inside = false;
-  #succession: Succession | null = null;
   #failures = 0;
   #timer: TimerHandle | null = null;
   #iceServers: readonly RTCIceServer[] = [];
@@ -97,23 +112,18 @@ export class SignalingClient implements Signaling, Relay {
     if (this.#entry?.type === 'resume' && this.#state.state !== 'refused') this.enter(this.#entry);
   }
 
-  /** Proves to the signaling server that this member now runs the room, and again after each reconnect. */
-  takeOver(succession: Succession): void {
-    this.#succession = succession;
-    this.#order({ type: 'takeOver', succession });
+  /** Shows the server an order. It is dropped while there is no connection. */
+  carry(order: Order): void {
+    this.#request({ type: 'order', order });
   }
 
-  /** Facilitator only, like {@link remove}; refused orders come back as `failed`. */
-  lock(locked: boolean): void {
-    this.#order({ type: 'lock', locked });
-  }
-
-  remove(member: MemberId): void {
-    this.#order({ type: 'remove', member });
+  /** Facilitators only: tells the server who has made a link. */
+  reportLinked(members: readonly MemberId[]): void {
+    this.#request({ type: 'linked', members: [...members] });
   }
 
   leave(): void {
-    this.#order({ type: 'leave' });
+    this.#request({ type: 'leave' });
     this.#hangUp();
     this.#entry = null;
     this.#become({ state: 'closed' });
@@ -121,7 +131,7 @@ export class SignalingClient implements Signaling, Relay {
 
   send(to: MemberId, data: string): void {
     if (data.length <= signalingLimits.signalCharactersMax)
-      this.#order({ type: 'signal', to, data });
+      this.#request({ type: 'signal', to, data });
   }
 
   relay(to: MemberId, bytes: Bytes): void {
@@ -178,7 +188,8 @@ export class SignalingClient implements Signaling, Relay {
       void this.#prove(line, message.nonce);
     } else if (message.type === 'turn') this.#turnServers = message.iceServers.map(plainServer);
     else if (message.type === 'joined') this.#onJoined(message);
-    else if (message.type === 'error') this.#onError(message.error, message.about);
+    else if (message.type === 'error') this.#onError(message);
+    else if (message.type === 'wait') this.#onWait();
     // The signaling server sends news of a room only to its members.
     else if (!this.#inside) this.badMessages++;
     else this.#onNews(message);
@@ -191,28 +202,42 @@ export class SignalingClient implements Signaling, Relay {
     const code = entry.type === 'create' ? '' : entry.code;
     const signature = await signer.sign(utf8ToBytes(proofText(nonce, code, member.id)));
     if (line !== this.#line || entry !== this.#entry) return;
-    const message: ToServer = { ...entry, member, proof: bytesToHex(signature) };
+    const asked = entry.type === 'resume' ? { ...entry, order: this.options.order() } : entry;
+    const message: ToServer = { ...asked, member, proof: bytesToHex(signature) };
     line.send(JSON.stringify(message));
     this.#expectAnswer();
   }
 
   #onJoined(message: Extract<ToTab, { type: 'joined' }>): void {
+    if (!this.#isAskedFor(message)) return this.#onRefusal('wrong-founder');
     this.#cancelTimer();
     this.#failures = 0;
     this.#inside = true;
     // From now on it reconnects with `resume`: the server may have forgotten the room.
-    const { code, locked } = message;
-    this.#entry = { type: 'resume', code, facilitator: message.facilitator as MemberId, locked };
-    if (this.#succession) this.takeOver(this.#succession);
+    this.#entry = { type: 'resume', code: message.code, founder: message.founder as MemberId };
     this.#become({ state: 'connected' });
     this.#emit(message);
   }
 
-  #onNews(message: Exclude<ToTab, { type: 'welcome' | 'turn' | 'joined' | 'error' }>): void {
+  #isAskedFor({ code, founder }: Extract<ToTab, { type: 'joined' }>): boolean {
+    const entry = this.#entry;
+    if (entry === null) return false;
+    if (entry.type === 'create') return founder === this.options.member.id;
+    return code === entry.code && founder === (entry.founder ?? founder);
+  }
+
+  #onWait(): void {
+    if (this.#inside) return void this.badMessages++;
+    this.#cancelTimer();
+    // If others push it off the list of those who wait, it asks again at once.
+    this.#failures = 0;
+    this.#become({ state: 'waiting' });
+  }
+
+  #onNews(
+    message: Exclude<ToTab, { type: 'welcome' | 'turn' | 'joined' | 'wait' | 'error' }>,
+  ): void {
     if (message.type === 'signal') return this.#onSignal(message.from as MemberId, message.data);
-    if (message.type === 'locked' && this.#entry?.type === 'resume') {
-      this.#entry = { ...this.#entry, locked: message.locked };
-    }
     this.#emit(message);
   }
 
@@ -229,20 +254,24 @@ export class SignalingClient implements Signaling, Relay {
     for (const receive of this.#relayed) receive(from, frame.subarray(relayHeaderBytes));
   }
 
-  #onError(error: SignalingError, about: string | undefined): void {
-    const why = signalingErrors[error];
-    if (error === 'removed') {
-      this.#refuse(error);
-      return this.#emit({ type: 'removed' });
-    }
-    if (error === 'replaced') return this.#refuse(error);
+  #onError({ error, about, order }: Extract<ToTab, { type: 'error' }>): void {
     if (this.#inside && error === 'not-there' && about !== undefined) {
       for (const failed of this.#undelivered) failed(about as MemberId);
       return;
     }
-    if (this.#inside) return this.#emit({ type: 'failed', error, why });
-    if (passing.includes(error)) this.#retry(why);
-    else this.#refuse(error);
+    const endsPlace = ['replaced', 'removed', 'room-locked', 'room-full'].includes(error);
+    if (this.#inside && !endsPlace) {
+      return this.#emit({ type: 'failed', error, why: signalingErrors[error] });
+    }
+    this.#onRefusal(error);
+    if (order) this.#emit({ type: 'keptOut', order });
+  }
+
+  #onRefusal(error: SignalingError): void {
+    if (passing.includes(error)) this.#retry(signalingErrors[error]);
+    else if (this.#entry?.type === 'resume' && passingForMembers.includes(error)) {
+      this.#retry(notLetIn);
+    } else this.#refuse(error);
   }
 
   #refuse(error: SignalingError): void {
@@ -275,8 +304,8 @@ export class SignalingClient implements Signaling, Relay {
     if (wasInside) for (const lost of this.#lost) lost();
   }
 
-  #order(order: Order): void {
-    const text = JSON.stringify(order);
+  #request(request: Request): void {
+    const text = JSON.stringify(request);
     if (this.#inside && text.length <= signalingLimits.messageBytesMax) this.#line?.send(text);
   }
 

@@ -1,6 +1,7 @@
 /** Events of the signaling client, and the parser for messages of the server. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import type { Order } from '#signaling/authority.ts';
 import {
   signalingLimits,
   toTabSchema,
@@ -10,6 +11,8 @@ import {
 
 export type SignalingState =
   | { readonly state: 'connecting' }
+  /** A facilitator has to approve this member first. */
+  | { readonly state: 'waiting' }
   | { readonly state: 'connected' }
   /** It tries again by itself. `why` is empty if the server cannot be reached. */
   | { readonly state: 'reconnecting'; readonly why: string }
@@ -19,22 +22,23 @@ export type SignalingState =
 
 /** What the signaling server reports. */
 export type SignalingEvent =
-  | Extract<ToTab, { type: 'joined' | 'arrived' | 'departed' | 'locked' }>
+  | Extract<ToTab, { type: 'joined' | 'arrived' | 'departed' | 'waiting' }>
   | { readonly type: 'state'; readonly state: SignalingState }
-  /** The facilitator removed this member. */
-  | { readonly type: 'removed' }
-  /** An order failed; `why` is a sentence for the person. */
+  /** The server keeps this member out, and shows this order for it. Nobody has checked it yet. */
+  | { readonly type: 'keptOut'; readonly order: Order }
+  /** A request failed; `why` is a sentence for the person. */
   | { readonly type: 'failed'; readonly error: SignalingError; readonly why: string };
 
 export type Entry =
   | { readonly type: 'create' }
-  | { readonly type: 'join'; readonly code: string }
+  /** `founder`: from the link, absent for a typed code. `wiped`: this member replaces one whose disk was wiped. */
   | {
-      readonly type: 'resume';
+      readonly type: 'join';
       readonly code: string;
-      readonly facilitator: MemberId;
-      readonly locked: boolean;
-    };
+      readonly founder?: MemberId;
+      readonly wiped?: true;
+    }
+  | { readonly type: 'resume'; readonly code: string; readonly founder: MemberId };
 
 /** `null` when it is not a message of the signaling server. */
 export function parseToTab(data: unknown): ToTab | null {

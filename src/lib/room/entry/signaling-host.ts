@@ -1,10 +1,12 @@
 /**
  * Signaling for a room without a server of ours. One of the tabs hosts it, at place 0 of the room at a PeerServer, with
  * the rules and messages of our own server. It stores nothing. When its tab goes, another one takes over and rebuilds
- * the room from what the others say, like a restarted server.
+ * the room from what the others say, like a restarted server. The hosting tab may be any guest's, so the others believe
+ * it no more than a server.
  */
 import { bytesToHex, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import { createDirectory, step } from '#signaling/directory.ts';
+import { outranks, type Order, type RoomName } from '#signaling/authority.ts';
+import { createDirectory, roomAt, step, type DirectoryEvent } from '#signaling/directory.ts';
 import { parseToServer } from '#signaling/inbound.ts';
 import {
   closeReasons,
@@ -16,9 +18,9 @@ import {
   type ToServer,
   type ToTab,
 } from '#signaling/messages.ts';
-import { isProved, isSigned } from '#signaling/proof.ts';
+import { isProved, isSigned, verifyInScript } from '#signaling/proof.ts';
 import { createBucket, messageCost, rates, take, type Bucket } from '#signaling/rate.ts';
-import type { ConnectionId } from '#signaling/room.ts';
+import type { ConnectionId, Room } from '#signaling/room.ts';
 import { meshLimits } from '../../mesh/limits.ts';
 import type { PeerCall } from '../../mesh/webrtc/peerjs-call.ts';
 import type { PeerLine } from '../../mesh/webrtc/peerjs-line.ts';
@@ -28,7 +30,8 @@ import type { SignalingLine, SignalingLineEvents } from './signaling-line.ts';
 export interface KeeperOptions {
   /** The line at place 0 of the room. The host closes it. */
   readonly line: PeerLine;
-  readonly code: string;
+  /** The one room that it serves. */
+  readonly room: RoomName;
   readonly iceServers: IceServers;
   readonly clock: Clock;
 }
@@ -50,8 +53,9 @@ interface Guest {
 }
 
 type Entry = Extract<ToServer, { type: 'create' | 'join' | 'resume' }>;
-/** An event without its time and connection. */
-type Said = Exclude<ToServer, { type: 'signal' }> | { readonly type: 'disconnect' };
+type Apart<E, Keys extends PropertyKey> = E extends unknown ? Omit<E, Keys> : never;
+/** An event without its room, time and connection. */
+type Said = Apart<DirectoryEvent, keyof RoomName | 'at' | 'connection'>;
 
 export class SignalingHost {
   readonly #options: KeeperOptions;
@@ -151,31 +155,54 @@ export class SignalingHost {
     if (message.type === 'create' || message.type === 'join' || message.type === 'resume') {
       this.#admit(id, guest, message);
     } else if (message.type === 'signal') this.#passOn(id, message);
-    else if (message.type === 'takeOver' && !isSigned(message.succession, this.#options.code)) {
-      this.#refuse(id, 'bad-proof');
-    } else this.#step(id, message);
+    else if (message.type === 'order') this.#carry(id, guest, message.order);
+    else this.#step(id, message);
   }
 
   #admit(id: ConnectionId, guest: Guest, message: Entry): void {
-    const { clock, code } = this.#options;
-    const { member, proof } = message;
+    const { clock, room } = this.#options;
+    const { type, member, proof } = message;
     if (!take(guest.entries, rates.entriesPerSocket, clock.now())) {
       return this.#refuse(id, 'too-fast');
     }
-    const meant = message.type === 'create' ? '' : message.code;
-    if (!isProved(guest.nonce, { member, code: meant, proof })) {
+    const code = type === 'create' ? '' : message.code;
+    if (!isProved(guest.nonce, { member, code, proof }, verifyInScript)) {
       return this.#refuse(id, 'bad-proof');
     }
+    const isMeant =
+      type === 'create'
+        ? member.id === room.founder
+        : code === room.code && (message.founder ?? room.founder) === room.founder;
+    if (!isMeant) return this.#refuse(id, 'no-such-room');
+    const order =
+      type === 'resume' && message.order && this.#isNews(message.order) ? message.order : null;
+    if (order && !isSigned(order, room, verifyInScript)) return this.#refuse(id, 'bad-proof');
     const placed = { ...member, slot: guest.slot };
-    // Only the hosting tab can open the room: it does so before anybody can call.
-    const isFirst = message.type === 'create' && !this.#signaling.rooms.has(code);
-    if (meant === code || isFirst) this.#step(id, { ...message, member: placed });
-    else this.#refuse(id, 'no-such-room');
+    this.#step(id, { type, member: placed, wiped: 'wiped' in message, order });
+  }
+
+  #carry(id: ConnectionId, guest: Guest, order: Order): void {
+    const { clock, room } = this.#options;
+    if (!this.#room?.seats.has(id)) return this.#refuse(id, 'not-allowed');
+    if (!take(guest.entries, rates.entriesPerSocket, clock.now())) {
+      return this.#refuse(id, 'too-fast');
+    }
+    if (!this.#isNews(order)) return;
+    if (isSigned(order, room, verifyInScript)) this.#step(id, { type: 'order', order });
+    else this.#refuse(id, 'bad-proof');
+  }
+
+  get #room(): Room | undefined {
+    return roomAt(this.#signaling, this.#options.room);
+  }
+
+  #isNews(order: Order): boolean {
+    return outranks(order, this.#room?.order ?? null);
   }
 
   /** Passes a signal from one member to another, for example a request to dial. */
   #passOn(id: ConnectionId, { to, data }: Extract<ToServer, { type: 'signal' }>): void {
-    const room = this.#signaling.rooms.get(this.#options.code);
+    const room = this.#room;
     const from = room?.seats.get(id);
     const receiver = room?.present.get(to);
     if (from !== undefined && receiver)
@@ -185,7 +212,7 @@ export class SignalingHost {
 
   #step(connection: ConnectionId, said: Said): void {
     const at = this.#options.clock.now();
-    const event = { ...said, connection, code: this.#options.code, at };
+    const event = { ...said, ...this.#options.room, connection, at };
     for (const item of step(this.#signaling, event, at)) {
       if (!('close' in item)) this.#tell(item.to, item.message);
       else {

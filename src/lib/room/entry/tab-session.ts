@@ -27,7 +27,7 @@ export class TabSession {
   #visit: Visit | null = null;
   #signaling: SignalingState = { state: 'closed' };
   #chosen: string | null = null;
-  /** The code of a group whose runner has removed this member. That gives the runner no right in the big room. */
+  /** The code of a group whose runner keeps this member out. That gives the runner no right in the big room. */
   #removedFrom: string | null = null;
   #group: { readonly code: string; readonly entrance: RoomEntry } | null = null;
   #shown: Visit | null = null;
@@ -135,7 +135,7 @@ export class TabSession {
     const entrance = new RoomEntry({ ...this.#options, code, group: place }, (news) => {
       if (this.#group?.entrance !== entrance) return;
       if (news.type === 'inside') this.#onGroup(news.visit, place);
-      else if (news.type === 'removed') this.#leaveGroup(code);
+      else if (news.type === 'removed' || news.type === 'locked') this.#leaveGroup(code);
       else if (news.type !== 'slept') this.#tell(news);
     });
     this.#group = { code, entrance };

@@ -3,6 +3,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { PaceChoice } from '#protocols/contract/timing.ts';
 import { defaultProtocol, type ProtocolName } from '#protocols/registry.ts';
+import type { Door } from '#signaling/authority.ts';
 import type { Sides } from '../../room/charter.ts';
 import type { Visit } from '../../room/entry/room-entry.ts';
 import type { RoomSession } from '../../room/session.ts';
@@ -32,7 +33,11 @@ export interface Orders extends Moderating {
   /** Cuts all links between the two sides. */
   partition(sides: Sides): Promise<void>;
   healAll(): Promise<void>;
-  lock(locked: boolean): Promise<void>;
+  setEntry(entry: Door['entry']): Promise<void>;
+  /** Approves guests who wait, or undoes their removal. */
+  admit(guests: readonly MemberId[]): Promise<void>;
+  /** Removes many guests. Newcomers then need approval. */
+  removeAll(guests: readonly MemberId[]): Promise<void>;
   /** Whether people may have their own replicas lie. */
   allowLies(allowed: boolean): Promise<void>;
   /** Whether the room is recorded. */
@@ -57,7 +62,7 @@ export interface Orders extends Moderating {
 
 /** @param say shows a sentence to the person; an empty one clears it. */
 export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
-  const { facilitator, session } = visit;
+  const { facilitator, door, session } = visit;
   const { pairing } = session.gossip;
 
   let botsAdded: Promise<unknown> = Promise.resolve();
@@ -82,7 +87,9 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
     playByHand: () => facilitator.playByHand(),
     partition: (sides) => facilitator.partition(sides),
     healAll: () => facilitator.healAll(),
-    lock: (locked) => facilitator.lock(locked),
+    setEntry: (entry) => door.setEntry(entry),
+    admit: (guests) => door.admit(guests),
+    removeAll: (guests) => door.removeAll(guests),
     allowLies: (allowed) => facilitator.allowLies(allowed),
     record: (recorded) => facilitator.record(recorded),
     delegate: (member) => facilitator.delegate(member),
@@ -103,7 +110,7 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
       });
     },
     async remove(member) {
-      if (!(await visit.bots.remove(member))) await facilitator.remove(member);
+      if (!(await visit.bots.remove(member))) await door.remove(member);
     },
     async addBots(more) {
       const added = visit.bots.add(more);

@@ -1,8 +1,7 @@
 /** What a screen shows of a room that is or can be split into groups, and of a group's room. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { RoomSession } from '../../room/session.ts';
-import type { Drawn, GroupPlace } from '../../room/epoch/split.ts';
-import { list } from '#protocols/contract/words.ts';
+import { runnerOf, type Drawn, type GroupPlace } from '../../room/epoch/split.ts';
 import type { SignalingView } from '../types.ts';
 
 /** What the room of a group shows about itself. */
@@ -17,12 +16,13 @@ export interface GroupView {
 export interface GroupLine {
   readonly number: number;
   readonly code: string;
+  readonly founder: MemberId;
   /** The first runs its room. `here`: still linked with the big room. */
   readonly members: readonly { readonly name: string; readonly here: boolean }[];
 }
 
 export interface SplitView {
-  /** Members with a seat: they can be drawn into a group. */
+  /** Members with a seat and a link: they can be drawn into a group. */
   readonly drawable: readonly Drawn[];
   /** Names of the others who are here. */
   readonly undrawn: readonly string[];
@@ -41,41 +41,38 @@ export function splitOf(session: RoomSession, signaling: SignalingView): SplitVi
   const { facilitators, gossip, charter, mesh, relays } = session;
   const stay = new Set([...facilitators, ...(charter?.bots.map(({ id }) => id) ?? [])]);
   const others = gossip.members.present().filter(({ id }) => !stay.has(id));
-  const drawable = others.filter(({ wantsSeat }) => wantsSeat);
   const groups = charter?.split?.groups ?? null;
   const drawn = new Set<MemberId>(groups?.flatMap(({ members }) => members.map(({ id }) => id)));
   const up = new Set(mesh.links().flatMap(({ peer, state }) => (state === 'up' ? [peer] : [])));
   // In a room too large for all links, members whose relayed messages arrive here hear of the draw, too.
   const isReached = (id: MemberId): boolean =>
     up.has(id) || (charter?.relayed === true && relays.keyOf(id) !== null);
+  // One silent socket must not block the draw, or be the one who runs a group.
+  const drawable = others.filter(({ id, wantsSeat }) => wantsSeat && isReached(id));
   const names = (members: typeof others): string[] => members.map(({ name }) => name);
   return {
     drawable: drawable.map(({ id, name }) => ({ id, name })),
-    undrawn: names(others.filter(({ wantsSeat }) => !wantsSeat)),
-    disabledBecause: whyNotSplit(signaling, drawable, isReached),
+    undrawn: names(others.filter((member) => !drawable.includes(member))),
+    disabledBecause: whyNotSplit(signaling, drawable.length),
     groups:
-      groups?.map(({ code, members }, i) => ({
+      groups?.map((group, i) => ({
         number: i + 1,
-        code,
-        members: members.map(({ id, name }) => ({ name, here: up.has(id) })),
+        code: group.code,
+        founder: runnerOf(group).id,
+        members: group.members.map(({ id, name }) => ({ name, here: up.has(id) })),
       })) ?? null,
     left: names(others.filter(({ id }) => !drawn.has(id))),
   };
 }
 
-function whyNotSplit(
-  signaling: SignalingView,
-  drawable: readonly { readonly id: MemberId; readonly name: string }[],
-  isReached: (id: MemberId) => boolean,
-): string | null {
+function whyNotSplit(signaling: SignalingView, drawable: number): string | null {
   if (signaling.state !== 'connected') {
     return 'The signaling server does not answer, so the members of a group could not find each other. Wait until it is back.';
   }
-  if (drawable.length < drawnMin) {
-    return `At least ${drawnMin} people besides you must have a seat: two groups of two.`;
+  if (drawable < drawnMin) {
+    return `At least ${drawnMin} people besides you must have a seat and a link: two groups of two.`;
   }
-  const unlinked = drawable.filter(({ id }) => !isReached(id)).map(({ name }) => name);
-  return unlinked.length > 0 ? `Waiting for a link to ${list(unlinked)}.` : null;
+  return null;
 }
 
 export function groupView(place: GroupPlace | null): GroupView | null {

@@ -11,6 +11,8 @@ export function signalingView(state: SignalingState): SignalingView {
       return { state: 'connected', text: '' };
     case 'refused':
       return { state: 'refused', text: state.why };
+    case 'waiting':
+      return { state: 'refused', text: 'Wait until the facilitator lets you in.' };
     case 'closed':
       return { state: 'none', text: '' };
     default:
@@ -20,3 +22,7 @@ export function signalingView(state: SignalingState): SignalingView {
       };
   }
 }
+
+/** Four digits from a member's id. They tell apart guests who wait with the same name. */
+export const waitingNumber = (id: string): string =>
+  String(Number.parseInt(id.slice(0, 8), 16) % 10_000).padStart(4, '0');

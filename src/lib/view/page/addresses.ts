@@ -6,8 +6,25 @@ import {
   type PeerPlace,
   peerPlaceSchema,
 } from '../../room/entry/rendezvous.ts';
+import type { Visit } from '../../room/entry/room-entry.ts';
 import * as v from 'valibot';
 import { parseCode } from '#signaling/messages.ts';
+import { isMemberId, type MemberId } from '#protocols/contract/ids.ts';
+
+/** The room that a link leads to. */
+export interface RoomLink {
+  readonly code: string;
+  /** The founder's id: the tab enters no other founder's room, and the server never slows it. `null`: as if typed. */
+  readonly founder: MemberId | null;
+}
+
+export const linkTo = ({ code, session }: Visit): RoomLink => ({
+  code,
+  founder: session.options.founder,
+});
+
+/** Short, because it makes the QR code denser. */
+const founderParameter = 'f';
 
 /** Query parameters of an invitation to a room with a PeerServer. */
 const serverParameter = 'peers';
@@ -31,33 +48,44 @@ export function rendezvousFor(
 
 /** The part of the page's address after `#` that leads into a room, or to a screen that watches it. */
 export function roomHash(
-  code: string,
+  { code, founder }: RoomLink,
   place: PeerPlace | null,
   route: 'r' | 'watch' = 'r',
 ): string {
-  if (place === null) return `#/${route}/${code}`;
-  const query = new URLSearchParams({ [serverParameter]: place.server });
-  if (place.ice !== '') query.set(iceParameter, place.ice);
-  return `#/${route}/${code}?${query}`;
+  const query = new URLSearchParams();
+  if (founder !== null) query.set(founderParameter, founder);
+  if (place !== null) query.set(serverParameter, place.server);
+  if (place !== null && place.ice !== '') query.set(iceParameter, place.ice);
+  return `#/${route}/${code}?${query}`.replace(/\?$/, '');
+}
+
+const queryOf = (invitation: string): URLSearchParams =>
+  new URLSearchParams(/#[^?\s]*\?(\S*)/.exec(invitation)?.[1] ?? '');
+
+/** The founder's id in an invitation, or in its part after `#`; `null` if it has none. */
+export function founderIn(invitation: string): MemberId | null {
+  // A sentence around a pasted link may put a full stop after it.
+  const [founder = ''] = /^\w*/.exec(queryOf(invitation).get(founderParameter) ?? '') ?? [];
+  return isMemberId(founder) ? founder : null;
 }
 
 /** The PeerServer in an invitation, or in its part after `#`; `null` for the page's own server. */
 export function placeIn(invitation: string): PeerPlace | null {
-  const query = new URLSearchParams(/\?(\S*)/.exec(invitation)?.[1] ?? '');
+  const query = queryOf(invitation);
   const named = { server: query.get(serverParameter), ice: query.get(iceParameter) ?? '' };
   const place = v.safeParse(peerPlaceSchema, named);
   return place.success ? place.output : null;
 }
 
 /** The invitation link. If the page was opened as `localhost`, it has the server's address on the network. */
-export function inviteUrl(code: string, place: PeerPlace | null): string {
+export function inviteUrl(link: RoomLink, place: PeerPlace | null): string {
   const url = new URL(pageUrl());
   if (lanOrigin) {
     const lan = new URL(lanOrigin);
     url.protocol = lan.protocol;
     url.host = lan.host;
   }
-  url.hash = roomHash(code, place);
+  url.hash = roomHash(link, place);
   return url.href;
 }
 
@@ -75,7 +103,7 @@ export const withoutDeviceCode = (link: string): string =>
 /** The invitation in `pasted`, if it leads to another address than this page's. */
 export function invitationElsewhere(pasted: string): string | null {
   const [link = null] = /https?:\/\/\S+?#\/r\/\S+/i.exec(pasted) ?? [];
-  const own = [pageUrl(), inviteUrl('', null).replace(/#.*/, '')];
+  const own = [pageUrl(), inviteUrl({ code: '', founder: null }, null).replace(/#.*/, '')];
   return link === null || own.some((url) => link.startsWith(`${url}#`)) ? null : link;
 }
 

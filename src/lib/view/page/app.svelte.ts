@@ -1,7 +1,7 @@
 /** What this tab shows: the home page, an entry under way, a room, or a sentence that says what to do. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { parseCode, type SignalingError } from '#signaling/messages.ts';
-import { peersOf } from '../../room/entry/room-record.ts';
+import { peersOf, roomRecordOf } from '../../room/entry/room-record.ts';
 import type { EnterNews, Visit } from '../../room/entry/room-entry.ts';
 import type { PeerPlace } from '../../room/entry/rendezvous.ts';
 import type { Invitation } from '../../room/invitations.ts';
@@ -14,7 +14,8 @@ import { TabSession, chooseGroup } from '../../room/entry/tab-session.ts';
 import type { TabState } from '../../tab/lifecycle.ts';
 import { fetchPrograms } from '../../tab/programs.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '../../tab/storage/seat-index.ts';
-import { invitationElsewhere, inviteUrl, rendezvousFor, placeIn, roomHash } from './addresses.ts';
+import { founderIn, invitationElsewhere, inviteUrl, linkTo, placeIn } from './addresses.ts';
+import { rendezvousFor, roomHash, type RoomLink } from './addresses.ts';
 import { forgetEverything, seatNamed, seatOffers, seatToWatch } from './browser-seats.ts';
 import { keepName, lastName } from './last-name.ts';
 import { RendezvousChoice } from './rendezvous-choice.svelte.ts';
@@ -22,7 +23,7 @@ import { troubleOf, troubleOfSeat, whyNoSeats, type Place, type Trouble } from '
 import type { RoomScreen } from '../room-screen.svelte.ts';
 import { TabLife } from './tab-life.svelte.ts';
 import { TabScreens } from './tab-screens.svelte.ts';
-import { signalingView } from '../links/signaling-words.ts';
+import { signalingView, waitingNumber } from '../links/signaling-words.ts';
 import type { SeatOffer } from '../types.ts';
 import type { Farewell } from '../../mesh/farewells.ts';
 
@@ -31,7 +32,7 @@ const invitingMs = 2_000;
 
 export class App {
   place = $state.raw<Place>({ at: 'home' });
-  readonly screens = new TabScreens((code) => inviteUrl(code, this.rendezvous.place));
+  readonly screens = new TabScreens((link) => inviteUrl(link, this.rendezvous.place));
   seatOffers = $state.raw<readonly SeatOffer[]>([]);
   problem = $state('');
   busy = $state(false);
@@ -46,6 +47,8 @@ export class App {
   #visit: Visit | null = null;
   /** The room that this tab is leaving for a new one of its own. */
   #former: { readonly session: TabSession; readonly visit: Visit } | null = null;
+  /** The last link that this tab followed. It still counts after the page has asked for a name. */
+  #link: RoomLink | null = null;
   #stopListening: () => void = () => undefined;
 
   /** The lifecycle of this tab. */
@@ -68,6 +71,7 @@ export class App {
   async goHome(): Promise<void> {
     this.#leave('it left the room');
     this.place = { at: 'home' };
+    this.#link = null;
     this.rendezvous.reset();
     this.seatOffers = await seatOffers();
     this.problem = (await whyNoSeats()) || this.problem;
@@ -91,6 +95,8 @@ export class App {
       return;
     }
     if (!this.#canMeet()) return;
+    const founder = founderIn(typed);
+    if (founder) this.#link = { code, founder };
     this.busy = true;
     await this.#sit(await seatNamed(code, name));
   }
@@ -99,9 +105,11 @@ export class App {
    * Enters a room by its link: with this tab's seat, else one of this browser's, else after asking for a name.
    * `meets`: the PeerServer in the link; `null`: the one the seat used before, or the page's own server.
    */
-  async arrive(code: string, meets: PeerPlace | null): Promise<void> {
-    if (this.#visit?.code === code) return;
-    if (await this.#session?.choose(code)) return;
+  async arrive(link: RoomLink, meets: PeerPlace | null): Promise<void> {
+    const { code } = link;
+    if (this.#isIn(link)) return;
+    if (this.#visit?.code !== code && (await this.#session?.choose(code))) return;
+    this.#link = link;
     this.rendezvous.place = meets;
     if (this.rendezvous.problem !== null) return this.#trouble('problem', this.rendezvous.problem);
     this.#leave('it went to another room');
@@ -125,13 +133,13 @@ export class App {
   }
 
   /** Moves the seat here from the tab that this one was duplicated from. */
-  async takeOver(code: string): Promise<void> {
+  async takeOver(link: RoomLink): Promise<void> {
     this.place = { at: 'entering' };
     if (this.#copied) {
       await askHolder(this.#copied, 'let go');
-      setSeatOfTab(code, this.#copied);
+      setSeatOfTab(link.code, this.#copied);
     }
-    await this.arrive(code, this.rendezvous.place);
+    await this.arrive(link, this.rendezvous.place);
   }
 
   /** Two replicas with one key. Both run in the tab that holds the seat, since a link has one member at each end. */
@@ -146,12 +154,13 @@ export class App {
   }
 
   /** Enters a room as a screen for everybody, without asking anything. */
-  async watch(code: string, meets: PeerPlace | null): Promise<void> {
-    if (this.#visit?.code === code) return;
+  async watch(link: RoomLink, meets: PeerPlace | null): Promise<void> {
+    if (this.#isIn(link)) return;
+    this.#link = link;
     this.rendezvous.place = meets;
     this.#leave('it went to another room');
     this.place = { at: 'entering' };
-    await this.#sit(await seatToWatch(code), 'to watch');
+    await this.#sit(await seatToWatch(link.code), 'to watch');
   }
 
   /** Leaves a room whose facilitators are gone for a new one, and invites its people. */
@@ -171,6 +180,7 @@ export class App {
     if (!session) return;
     this.#leave('it went to another room');
     this.place = { at: 'entering' };
+    this.#link = invitation;
     const seat = await seatNamed(invitation.code, session.options.seat.name);
     await this.#sit(seat, session.gossip.wantsSeat ? 'as usual' : 'to watch');
   }
@@ -178,10 +188,12 @@ export class App {
   /** Wipes the disk of the crashed replica. Its owner comes back as a new member. */
   async wipe(): Promise<void> {
     const seat = this.#seat;
-    const code = this.#visit?.code;
+    const visit = this.#visit;
     // The founder's key runs the room. Otherwise a deputy could destroy it with a lesson.
-    if (!seat || !code || this.#visit?.session.founder === seat.id) return;
-    await this.#visit?.session.forensics.loseDisk();
+    if (!seat || !visit || visit.session.founder === seat.id) return;
+    const { code } = visit;
+    this.#link = linkTo(visit.home ?? visit);
+    await visit.session.forensics.loseDisk();
     this.#leave('its disk was wiped');
     this.place = { at: 'entering' };
     const wiped = await wipe(seat);
@@ -198,6 +210,18 @@ export class App {
     this.seatOffers = await seatOffers();
   }
 
+  #isIn({ code, founder }: RoomLink): boolean {
+    const here = this.#visit && linkTo(this.#visit);
+    return here?.code === code && (founder ?? here.founder) === here.founder;
+  }
+
+  /** Whether `seat` was in another founder's room with the code of the link. Such a seat does not fit this room. */
+  async #isOfOtherFounder(seat: Seat): Promise<boolean> {
+    const link = this.#link;
+    const record = link?.founder ? await roomRecordOf(seat, link.code) : null;
+    return record !== null && record.facilitator !== link?.founder;
+  }
+
   #canMeet(): boolean {
     this.problem = this.rendezvous.problem ?? '';
     return this.problem === '';
@@ -209,6 +233,11 @@ export class App {
   ): Promise<void> {
     this.problem = '';
     if (!outcome.ok) return this.#trouble(...(await troubleOfSeat(outcome)));
+    if (this.#link && (await this.#isOfOtherFounder(outcome.seat))) {
+      const { name } = outcome.seat;
+      outcome.seat.close();
+      return this.#sit(await createSeat({ room: this.#link.code, name, role: 'member' }), how);
+    }
     this.#seat = outcome.seat;
     if (how !== 'to watch') keepName(outcome.seat.name);
     outcome.seat.onGone(() => void this.#enterAgain());
@@ -226,7 +255,8 @@ export class App {
     const { rendezvous } = meets;
     const tab = (): TabState => this.life.tab;
     const [wantsSeat, cameBackWiped] = [how !== 'to watch', how === 'came back wiped'];
-    const options = { seat, rendezvous, wantsSeat, cameBackWiped, tab };
+    const founder = this.#link?.code === seat.room ? this.#link.founder : null;
+    const options = { seat, founder, rendezvous, wantsSeat, cameBackWiped, tab };
     const session: TabSession = new TabSession(options, (news) => {
       if (session === this.#session) this.#take(news);
     });
@@ -239,7 +269,11 @@ export class App {
       case 'inside':
         this.#show(news.visit);
         this.#inviteFormerRoom(news.visit);
-        return this.onEntered(news.visit.code, roomHash(news.visit.code, this.rendezvous.place));
+        // The seat has stored the founder, so the address stays short enough to read out.
+        return this.onEntered(
+          news.visit.code,
+          roomHash({ code: news.visit.code, founder: null }, this.rendezvous.place),
+        );
       case 'signaling':
         return this.#onSignaling(news.state);
       case 'removed':
@@ -247,6 +281,9 @@ export class App {
         void this.#seat?.setRole('removed');
         this.#leave('the facilitator removed it');
         return this.#trouble('removed');
+      case 'locked':
+        this.#leave('it could not enter');
+        return this.#trouble('roomLocked');
       case 'failed':
         return this.screen?.setProblem(news.why);
       case 'slept':
@@ -264,7 +301,13 @@ export class App {
 
   #onSignaling(state: SignalingState): void {
     this.screens.setSignaling(signalingView(state));
+    const seat = this.#seat;
+    // Its removal was undone.
+    if (state.state === 'connected' && seat?.role === 'removed') void seat.setRole('member');
     if (this.screen) return;
+    if (state.state === 'waiting' && seat) {
+      this.#trouble('waiting', `You are ${seat.name}, number ${waitingNumber(seat.id)}.`);
+    }
     if (state.state === 'reconnecting') {
       this.problem = `${state.why || 'The server does not answer yet.'} Trying again.`;
     }
@@ -308,10 +351,10 @@ export class App {
    */
   async #enterAgain(): Promise<void> {
     if (!this.#session) return;
-    const code = this.#visit?.code;
-    if (code === undefined) return location.reload();
+    const visit = this.#visit;
+    if (!visit) return location.reload();
     this.#leave('it comes back');
-    await this.arrive(code, this.rendezvous.place);
+    await this.arrive(linkTo(visit), this.rendezvous.place);
   }
 
   #trouble(trouble: Trouble, detail = ''): void {

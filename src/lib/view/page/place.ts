@@ -7,6 +7,9 @@ import { noData } from './preflight-words.ts';
 /** Problems that have a full page. */
 export type Trouble =
   | 'unknownRoom'
+  | 'tooManyCodes'
+  | 'ambiguousCode'
+  | 'waiting'
   | 'roomFull'
   | 'roomLocked'
   | 'nameTaken'
@@ -30,6 +33,8 @@ export type Place =
 /** Refusals of the signaling server that have a page of their own. The others are shown in the server's words. */
 export const troubleOf: Partial<Record<SignalingError, Trouble>> = {
   'no-such-room': 'unknownRoom',
+  'too-many-codes': 'tooManyCodes',
+  'ambiguous-code': 'ambiguousCode',
   'room-full': 'roomFull',
   'room-locked': 'roomLocked',
   'name-taken': 'nameTaken',

@@ -2,17 +2,18 @@
 import type { Visit } from '../../room/entry/room-entry.ts';
 import { RoomScreen } from '../room-screen.svelte.ts';
 import type { SignalingView } from '../types.ts';
+import { linkTo, type RoomLink } from './addresses.ts';
 
 export class TabScreens {
   all = $state.raw<readonly RoomScreen[]>([]);
   /** The index of the visible screen. */
   chosen = $state(0);
-  readonly #inviteUrl: (code: string) => string;
+  readonly #inviteUrl: (link: RoomLink) => string;
   #signaling: SignalingView = { state: 'none', text: '' };
   #storage = '';
 
-  /** @param inviteUrl what a phone scans to get into the room with this code. */
-  constructor(inviteUrl: (code: string) => string) {
+  /** @param inviteUrl what a phone scans to get into a room. */
+  constructor(inviteUrl: (link: RoomLink) => string) {
     this.#inviteUrl = inviteUrl;
   }
 
@@ -54,7 +55,7 @@ export class TabScreens {
   }
 
   #open(visit: Visit): RoomScreen {
-    const screen = new RoomScreen(visit, this.#inviteUrl(visit.code));
+    const screen = new RoomScreen(visit, this.#inviteUrl(linkTo(visit)));
     screen.setSignaling(this.#signaling);
     screen.setStorage(this.#storage);
     return screen;

@@ -5,7 +5,8 @@
   import { parseCode } from '#signaling/messages.ts';
   import Notice from '#lib/components/home/Notice.svelte';
   import type { ChoiceId } from '#lib/components/home/notices.ts';
-  import { deviceCodeIn, placeIn, withoutDeviceCode } from '#lib/view/page/addresses.ts';
+  import { deviceCodeIn, founderIn, placeIn, withoutDeviceCode } from '#lib/view/page/addresses.ts';
+  import type { RoomLink } from '#lib/view/page/addresses.ts';
   import { getApp } from '#lib/view/page/context.ts';
   import RoomPage from '../../RoomPage.svelte';
   import TabMembers from '../../TabMembers.svelte';
@@ -14,8 +15,9 @@
   const app = getApp();
   const typed = $derived(page.params.code ?? '');
   const code = $derived(parseCode(typed) ?? typed);
+  const founder = $derived(founderIn(page.url.hash));
   $effect(() => {
-    const to = code;
+    const to = { code, founder };
     // Only a new address may run this again, not a change in the room.
     untrack(() => arrive(to));
   });
@@ -30,14 +32,14 @@
     });
   });
 
-  function arrive(to: string): void {
+  function arrive(to: RoomLink): void {
     void app.arrive(to, placeIn(page.url.hash));
   }
 
   function choose(choice: ChoiceId): void {
     if (choice === 'newSeat') app.askName(code);
-    else if (choice === 'retry') arrive(code);
-    else if (choice === 'takeOver') void app.takeOver(code);
+    else if (choice === 'retry') arrive({ code, founder });
+    else if (choice === 'takeOver') void app.takeOver({ code, founder });
     else if (choice === 'twin') void app.beTwin();
     else void goto('#/');
   }

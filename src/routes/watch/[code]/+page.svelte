@@ -3,12 +3,15 @@
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
   import Notice from '#lib/components/home/Notice.svelte';
-  import { placeIn } from '#lib/view/page/addresses.ts';
+  import { founderIn, placeIn } from '#lib/view/page/addresses.ts';
   import { getApp } from '#lib/view/page/context.ts';
   import RoomPage from '../../RoomPage.svelte';
 
   const app = getApp();
-  const watch = () => void app.watch(page.params.code ?? '', placeIn(page.url.hash));
+  function watch(): void {
+    const link = { code: page.params.code ?? '', founder: founderIn(page.url.hash) };
+    void app.watch(link, placeIn(page.url.hash));
+  }
   onMount(watch);
 </script>
 

@@ -36,7 +36,7 @@ export async function connectPage({ url, name, code }: EnterOptions): Promise<Co
   const clock = new PlainClock();
   const open = overWebSocket(() => new WebSocket(url));
   const member = { id: identity.id, name, publicKey: bytesToHex(identity.publicKey) };
-  const signaling = new SignalingClient({ open, member, signer, clock });
+  const signaling = new SignalingClient({ open, member, signer, clock, order: () => null });
   signaling.enter(code === null ? { type: 'create' } : { type: 'join', code });
   return { signaling, identity, signer, clock };
 }

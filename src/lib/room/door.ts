@@ -1,0 +1,46 @@
+/** How a facilitator's presses change the door (signaling/authority.ts). Pure. */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { authorityLimits, type Door } from '#signaling/authority.ts';
+
+const without = (ids: readonly MemberId[], others: readonly MemberId[]): MemberId[] =>
+  ids.filter((id) => !others.includes(id));
+
+/** An open door that closes admits `listed`: the people on the facilitator's list, absent ones too. */
+export function withEntry(door: Door, entry: Door['entry'], listed: readonly MemberId[]): Door {
+  if (entry === 'open') return { ...door, entry, admitted: [] };
+  if (door.entry !== 'open') return { ...door, entry };
+  return { ...door, entry, admitted: without(listed, door.removed) };
+}
+
+/** Approves `ids`, or undoes their removal. If the list gets too long, it loses people who are not `present` first. */
+export function withAdmitted(
+  door: Door,
+  ids: readonly MemberId[],
+  present: readonly MemberId[],
+): Door {
+  const removed = without(door.removed, ids);
+  if (door.entry === 'open') return { ...door, removed };
+  const before = without(door.admitted, ids);
+  const absent = without(before, present);
+  const admitted = [...absent, ...without(before, absent), ...ids];
+  return { ...door, removed, admitted: admitted.slice(-authorityLimits.admittedMax) };
+}
+
+/**
+ * Removes `ids`. If the list of removed keys gets too long, it loses its oldest. An open door then changes to
+ * approval, so that these keys do not come back unseen.
+ */
+export function withRemoved(
+  door: Door,
+  ids: readonly MemberId[],
+  listed: readonly MemberId[],
+): Door {
+  const removed = [...without(door.removed, ids), ...ids];
+  const mustClose = door.entry === 'open' && removed.length > authorityLimits.removedMax;
+  const { entry, admitted } = mustClose ? withEntry(door, 'approval', listed) : door;
+  return {
+    entry,
+    admitted: without(admitted, ids),
+    removed: removed.slice(-authorityLimits.removedMax),
+  };
+}

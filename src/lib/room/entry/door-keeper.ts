@@ -1,0 +1,150 @@
+/**
+ * The door as a facilitator's tab keeps it: the list of guests, who waits, and the orders about them. It also shows the
+ * signaling server each order that changes the door or the deputies, and tells it who has made a link.
+ */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { authorityLimits, type Door, type Order } from '#signaling/authority.ts';
+import { signalingLimits, type Applicant } from '#signaling/messages.ts';
+import { createBucket, rates, take, type Bucket } from '#signaling/rate.ts';
+import { withAdmitted, withEntry, withRemoved } from '../door.ts';
+import type { Facilitator } from '../facilitator.ts';
+import type { RoomSession } from '../session.ts';
+import { GuestList, type ListedGuest } from './guest-list.ts';
+import type { SignalingClient, SignalingEvent } from './signaling-client.ts';
+
+export type DoorLine = Pick<SignalingClient, 'connected' | 'on' | 'carry' | 'reportLinked'>;
+
+/** How often the list and the server are brought up to date, in ms. */
+const lookMs = 1_000;
+/** Below the server's limit, so that it drops no order. Orders that come faster are shown as one: the newest. */
+const carryRate = {
+  burst: rates.entriesPerSocket.burst - 4,
+  perSecond: rates.entriesPerSocket.perSecond * 0.8,
+};
+
+/** The part of an order that matters to the server. */
+const termsOf = ({ delegation, door }: Order): string => JSON.stringify([delegation.edition, door]);
+
+export class DoorKeeper {
+  readonly #session: RoomSession;
+  readonly #facilitator: Facilitator;
+  readonly #line: DoorLine;
+  readonly #list: GuestList;
+  readonly #waiting = new Map<string, Applicant>();
+  readonly #carries: Bucket;
+  /** What the server has been told over this connection. */
+  #told = { terms: '', linked: '' };
+  #lastRemoved: readonly MemberId[] = [];
+  readonly #listeners = new Set<() => void>();
+
+  constructor(session: RoomSession, facilitator: Facilitator, line: DoorLine) {
+    this.#session = session;
+    this.#facilitator = facilitator;
+    this.#line = line;
+    this.#list = new GuestList(session);
+    this.#carries = createBucket(carryRate, session.options.clock.now());
+  }
+
+  /** Before the session begins. Runs until the session's clock is closed. */
+  async begin(): Promise<void> {
+    this.#line.on((event) => this.#hear(event));
+    this.#session.listen((news) => {
+      if (news.type === 'charter') this.#carry();
+      if (news.type === 'link' && news.status.state === 'up') this.#list.update();
+    });
+    await this.#list.load();
+    this.#lookLater();
+  }
+
+  /** Calls `changed` when somebody begins or ceases to wait. Returns a function that stops this. */
+  onChange(changed: () => void): () => void {
+    this.#listeners.add(changed);
+    return () => this.#listeners.delete(changed);
+  }
+
+  /** The guests that a lock would admit, earliest first. */
+  get guests(): readonly ListedGuest[] {
+    const { door, facilitators } = this.#session;
+    const others = new Set([...door.removed, ...facilitators]);
+    return this.#list.all.filter(({ id }) => !others.has(id));
+  }
+
+  /** As the server says, earliest first. */
+  get waiting(): readonly Applicant[] {
+    return [...this.#waiting.values()];
+  }
+
+  /** Those whom {@link removeAll} removed last, and who are still removed. */
+  get lastRemoved(): readonly MemberId[] {
+    return this.#lastRemoved.filter((id) => this.#session.door.removed.includes(id));
+  }
+
+  setEntry(entry: Door['entry']): Promise<void> {
+    return this.#change((door, listed) => withEntry(door, entry, listed));
+  }
+
+  /** Approves guests who wait, or undoes removals. */
+  admit(ids: readonly MemberId[]): Promise<void> {
+    const present = this.#session.gossip.members.present().map(({ id }) => id);
+    return this.#change((door) => withAdmitted(door, ids, present));
+  }
+
+  remove(id: MemberId): Promise<void> {
+    return this.#change((door, listed) => withRemoved(door, [id], listed));
+  }
+
+  /** Removes many at once. An open door changes to approval, or their script would be back within seconds. */
+  removeAll(ids: readonly MemberId[]): Promise<void> {
+    this.#lastRemoved = ids;
+    return this.#change((door, listed) => {
+      const closed = door.entry === 'open' ? withEntry(door, 'approval', listed) : door;
+      return withRemoved(closed, ids, listed);
+    });
+  }
+
+  #change(change: (door: Door, listed: readonly MemberId[]) => Door): Promise<void> {
+    this.#list.update();
+    const listed = this.guests.map(({ id }) => id);
+    return this.#facilitator.changeDoor((door) => change(door, listed));
+  }
+
+  #hear(event: SignalingEvent): void {
+    if (event.type === 'state') {
+      this.#told = { terms: '', linked: '' };
+      this.#waiting.clear();
+    } else if (event.type === 'waiting') {
+      for (const id of event.left) this.#waiting.delete(id);
+      for (const guest of event.came) {
+        const fits = this.#waiting.size < signalingLimits.waitingPerRoomMax;
+        if (fits) this.#waiting.set(guest.id, guest);
+      }
+    } else return;
+    for (const changed of this.#listeners) changed();
+  }
+
+  #lookLater(): void {
+    this.#session.options.clock.setTimeout(() => {
+      this.#list.update();
+      this.#carry();
+      this.#reportLinked();
+      this.#lookLater();
+    }, lookMs);
+  }
+
+  #carry(): void {
+    const { order, isFacilitator, options } = this.#session;
+    if (!order || !isFacilitator || !this.#line.connected) return;
+    const terms = termsOf(order);
+    if (terms === this.#told.terms || !take(this.#carries, carryRate, options.clock.now())) return;
+    this.#told.terms = terms;
+    this.#line.carry(order);
+  }
+
+  #reportLinked(): void {
+    if (!this.#session.isFacilitator || !this.#line.connected) return;
+    const linked = this.guests.filter(({ hasLinked }) => hasLinked).map(({ id }) => id);
+    if (linked.join() === this.#told.linked) return;
+    this.#told.linked = linked.join();
+    this.#line.reportLinked(linked.slice(0, authorityLimits.admittedMax));
+  }
+}

@@ -4,7 +4,11 @@ import { lightLaunch } from './tests/setup/chromium.ts';
 
 const browserTests = 'tests/**/*.browser.test.ts';
 /** Tests that need Vite: they import components or documents. */
-const withVite = ['tests/view/rule-text.test.ts', 'tests/components/words.test.ts'];
+const withVite = [
+  'tests/view/rule-text.test.ts',
+  'tests/view/false-traces.test.ts',
+  'tests/components/words.test.ts',
+];
 
 export default defineConfig({
   test: {

@@ -59,6 +59,8 @@ interface Options<F> {
   /** The event is a step of something, such as `election {term}`. A list shows it until another event sums that up. */
   readonly stepOf?: ByValue;
   readonly sumsUp?: string;
+  /** The replica says that it leads the term or view in this field. Screens check that against the other replicas. */
+  readonly leads?: F;
 }
 
 interface Kind<F extends Fields> extends Options<string> {
@@ -97,10 +99,18 @@ export function replicas(none = 'nobody'): Field<readonly ReplicaId[]> {
   };
 }
 
-/** Text written by our own code. It still needs a limit, because traces cross the network. */
+/**
+ * Free text. Another tab may have written it, so a sentence must put it into quotation marks, which it cannot close.
+ */
 export const text: Field<string> = {
   schema: v.pipe(v.string(), v.maxLength(256)),
-  say: (value) => value,
+  say: (value) => value.replace(/[“”]/g, '"').replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' '),
+};
+
+/** A command in short, such as `put x=1 and 3 more`. It needs no quotation marks: it says no more than a write could. */
+export const commandText: Field<string> = {
+  ...text,
+  schema: v.pipe(v.string(), v.maxLength(80), v.regex(/^(a no-op$|(put|get|cas|delete|stop) )/)),
 };
 
 /** One of the keys of `words`; each value is the text for its key. */
@@ -195,6 +205,10 @@ export interface Told {
   /** The rule of the protocol's README that decided; `null`: none is named. */
   readonly rule: string | null;
   readonly why: Why | null;
+  /** Whether the sentence does not name its replica. One replica's word is then not enough for a screen. */
+  readonly isOfCluster: boolean;
+  /** The term or view that the replica says it leads; `null` for other events. */
+  readonly leads: number | null;
   readonly folding: Folding;
 }
 
@@ -259,6 +273,8 @@ export function eventTable<K extends Kinds>(
       decision: decision?.map(valueOf).join(' ') ?? null,
       rule: chosen(kind.rule),
       why: reasons[`${note.note} ${String(valueOf('reason'))}`] ?? reasons[note.note] ?? null,
+      isOfCluster: !sentence.includes('{who}'),
+      leads: kind.leads === undefined ? null : Number(valueOf(kind.leads)),
       folding: {
         who: scene.nameOf(scene.who),
         action: filled(action, wordsOf(note, { ...scene, waited: '' }).fill),

@@ -27,7 +27,7 @@ const tallySchema = v.strictObject({
   /** The name of the message that is counted. */
   name: v.pipe(v.string(), v.maxLength(40)),
   /** How many votes the replica waits for. */
-  needed: integerSchema,
+  needed: v.pipe(integerSchema, v.maxValue(limits.votersMax)),
   /** `value` is `null` in a vote for neither value, or for both. */
   votes: upToVoters(v.strictObject({ from: replicaIdSchema, value: v.nullable(bitSchema) })),
 });

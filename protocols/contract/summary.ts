@@ -26,6 +26,10 @@ export const placesSchema = v.pipe(v.array(integerSchema), v.maxLength(limits.vo
 /** Replica ids, at most both halves of a joint configuration. */
 export const idsSchema = v.pipe(v.array(replicaIdSchema), v.maxLength(2 * limits.votersMax));
 
+/** A value for some replicas, at most both halves of a joint configuration. */
+export const byReplicaSchema = <T>(value: v.GenericSchema<unknown, T>) =>
+  v.pipe(v.record(textSchema(32), value), v.maxEntries(2 * limits.votersMax));
+
 /** The members of a cluster. `votersOld` is empty except during a joint change. */
 export const configurationSchema = v.strictObject({
   voters: idsSchema,
@@ -59,7 +63,7 @@ const common = {
   /** The newest entries, oldest first. */
   log: v.pipe(v.array(entrySchema), v.maxLength(logTailMax)),
   /** A leader's match index for each other member; empty for other roles. */
-  match: v.record(textSchema(32), integerSchema),
+  match: byReplicaSchema(integerSchema),
   /** The last index that the snapshot covers; 0 before the first snapshot. */
   snapshotIndex: integerSchema,
   /** The configuration known to this replica. */

@@ -1,6 +1,6 @@
 /** What a Paxos replica reports to the screens. */
 import { count, event, eventTable, number, oneOf } from '../contract/events.ts';
-import { operation, optional, replica, text, type NoteOf } from '../contract/events.ts';
+import { commandText, operation, optional, replica, type NoteOf } from '../contract/events.ts';
 import { logEvents } from '../log/events.ts';
 import { reasons } from './reasons.ts';
 
@@ -16,19 +16,19 @@ const kinds = {
   truncated: { ...shared.truncated, sentence: null },
   prepared: event(
     'election',
-    { ...ballot, wanted: text },
+    { ...ballot, wanted: commandText },
     '{who} wants {wanted} in slot {slot}, and asks for promises for ballot {ballot}',
     { ...routine, rule: 'SP1' },
   ),
   proposed: event(
     'plain',
-    { ...ballot, value: text },
+    { ...ballot, value: commandText },
     '{who} has a majority of promises, and proposes {value} in ballot {ballot}',
     { ...routine, rule: 'SP4' },
   ),
   inherited: event(
     'warning',
-    { ...ballot, wanted: text, value: text, acceptedIn: number },
+    { ...ballot, wanted: commandText, value: commandText, acceptedIn: number },
     '{who} wanted {wanted}, but must propose {value}: an acceptor accepted it in ballot {acceptedIn}',
     { ...routine, rule: 'SP4' },
   ),
@@ -43,7 +43,7 @@ const kinds = {
   ),
   chosen: event(
     'commit',
-    { ...ballot, value: text },
+    { ...ballot, value: commandText },
     '{who} learns that a majority accepted ballot {ballot}: {value} is chosen for slot {slot}',
     { ...routine, rule: 'SP6' },
   ),
@@ -64,7 +64,7 @@ const kinds = {
   ),
   slotLost: event(
     'plain',
-    { slot: number, wanted: text, value: text },
+    { slot: number, wanted: commandText, value: commandText },
     '{who} learns that slot {slot} has {value}, and tries {wanted} in a later slot',
     { ...routine, rule: 'SP9' },
   ),
@@ -88,7 +88,7 @@ const kinds = {
       gaps: count('one gap with a no-op', '# gaps with no-ops', ''),
     },
     '{who} leads ballot {ballot}[, proposes {kept} again][, and fills {gaps}]',
-    { rule: 'MP4' },
+    { rule: 'MP4', leads: 'ballot' },
   ),
   steppedDown: event(
     'election',

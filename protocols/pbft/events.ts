@@ -129,7 +129,7 @@ const events = {
     'election',
     { view: number, slots: count('one slot', '# slots', '') },
     '{who} begins view {view} as its primary: a quorum asks for it[. It re-proposes {slots} that may be committed]',
-    { rule: 'P17' },
+    { rule: 'P17', leads: 'view' },
   ),
   /** `leads`: the replica is the primary itself; `newViewSaid` has told so. */
   viewEntered: event(

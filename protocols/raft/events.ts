@@ -67,7 +67,7 @@ const events = {
     'election',
     { term: number, votes: replicas() },
     '{who} leads term {term}, elected by {votes}',
-    { rule: 'R8', sumsUp: election },
+    { rule: 'R8', sumsUp: election, leads: 'term' },
   ),
   /** `term`: the term in which it is now a follower. */
   steppedDown: event(

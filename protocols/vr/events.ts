@@ -59,7 +59,7 @@ const events = {
     'election',
     { view: number, offered: replicas(), winner: replica, op: operations },
     '{who} starts view {view}. It compared the logs of {offered}, and chose that of {winner}, with {op}',
-    { rule: 'VR9', sumsUp: change },
+    { rule: 'VR9', sumsUp: change, leads: 'view' },
   ),
   viewJoined: event(
     'plain',

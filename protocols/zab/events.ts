@@ -71,7 +71,7 @@ const kinds = {
     'election',
     { epoch, last },
     '{who} leads epoch {epoch}: a majority holds its history of {last}',
-    { rule: 'ZB5', sumsUp: step.stepOf },
+    { rule: 'ZB5', sumsUp: step.stepOf, leads: 'epoch' },
   ),
   ...logEvents('leader'),
 };

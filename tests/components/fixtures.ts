@@ -30,6 +30,7 @@ export function seatOf(n: number, over: Partial<SeatView> = {}): SeatView {
     index: n,
     membership: 'voter',
     mine: false,
+    witnessesNeeded: 1,
     bot: '',
     condition: 'running',
     stale: false,

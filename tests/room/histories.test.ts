@@ -30,11 +30,15 @@ function tab(n: number, count: number, ahead: number, executed: readonly number[
 }
 
 /** The room as Ana sees it. Its links take 20 ms each way. */
-function room(others: ReadonlyMap<MemberId, (first: number) => HistoryReport>) {
+function room(
+  others: ReadonlyMap<MemberId, (first: number) => HistoryReport>,
+  witnessesNeeded = 1,
+) {
   const own = tab(1, 3, 0);
   const histories: Histories = new Histories({
     self: ana,
     own: (first) => Promise.resolve(own(first)),
+    witness: () => ({ witnessesNeeded }),
     ask: (from, first) => {
       const report = others.get(from);
       if (!report) return;
@@ -52,7 +56,7 @@ describe('gathering', () => {
     const gathered = room(new Map([[ben, tab(2, 600, 7_000_000)]])).gather([ben], () => undefined);
     await vi.runAllTimersAsync();
     const { histories, silent, lost, full } = await gathered;
-    expect([silent, lost, full]).toEqual([[], [], false]);
+    expect([silent, lost, full]).toEqual([[], [], []]);
     const [own, bens] = histories;
     expect(own?.sighting).toBeNull();
     expect(own?.operations).toHaveLength(3);
@@ -109,5 +113,32 @@ describe('a report from outside', () => {
   test('that is too long for one part is refused', () => {
     const operations = Array(257).fill(operation);
     expect(v.is(historySchema, { ...honest, operations })).toBe(false);
+  });
+});
+
+describe('a false history', () => {
+  async function gathered(report: (first: number) => HistoryReport) {
+    const all = room(new Map([[eva, report]]), 2).gather([eva], () => undefined);
+    await vi.runAllTimersAsync();
+    return all;
+  }
+
+  test('[T4] cannot be filed under another person', async () => {
+    const { histories, silent } = await gathered(tab(2, 1, 0));
+    expect(histories.map((history) => history.client)).toEqual([client(1)]);
+    expect(silent).toEqual([eva]);
+  });
+
+  test('[T4] cannot say alone that another person has lost a record', async () => {
+    expect((await gathered(tab(3, 1, 0, [2, 3]))).lost).toEqual([]);
+  });
+
+  test('[T5] cannot keep the question open with tiny parts', async () => {
+    const whole = tab(3, 4_000, 0);
+    const tiny = (first: number) => {
+      const report = whole(first);
+      return { ...report, operations: report.operations.slice(0, 1) };
+    };
+    expect((await gathered(tiny)).silent).toEqual([eva]);
   });
 });

@@ -7,6 +7,7 @@ import type { Terms } from '#protocols/contract/terms.ts';
 import { pathWords } from '../view/links/path-words.ts';
 import { count } from './amounts.ts';
 import type { ProtocolScreen } from '../view/protocol-screen.ts';
+import { isLeaderOf, isOutdatedIn } from '../view/backed.ts';
 import { eraOf, instanceSentence } from '../view/instances.ts';
 import { isUnheard } from '../view/pictures.ts';
 import type { Slowness } from '../view/links/slowness.ts';
@@ -49,6 +50,7 @@ export const conditionWords: Readonly<Record<Condition, string>> = {
   frozen: 'frozen',
   starting: 'starting',
   wiped: 'disk wiped',
+  removed: 'removed',
   halted: 'halted',
   unknown: 'not heard yet',
 };
@@ -63,25 +65,31 @@ export function isLeading(seat: SeatView): boolean {
 
 /** Whether only the disk of a replica is left, or not even that. */
 export const isGone = ({ condition }: SeatView): boolean =>
-  condition === 'crashed' || condition === 'halted' || condition === 'wiped';
+  ['crashed', 'halted', 'wiped', 'removed'].includes(condition);
 
 /** A replica that is up and connected reports within this time, in ms. */
 const freshMs = 1_500;
 
-/** `Ana leads term 3.` It also names others that led or still believe they lead. */
+/** `Ana leads term 3.` It also names others that led, that still believe they lead, or that only say so. */
 export function leaderSentence(seats: readonly SeatView[], terms: Terms): string {
+  const { leads, led, stillLeads } = terms;
   const leading = seats
     .filter(isLeading)
     .sort((a, b) => (b.summary?.term ?? 0) - (a.summary?.term ?? 0));
   if (leading.length === 0) {
     return seats.some(isUnheard) ? 'Nobody has said yet who leads.' : terms.nobodyLeads;
   }
-  const { leads, led, stillLeads } = terms;
-  const claims = (stillLeads ? leading : leading.slice(0, 1)).map((seat, i) => {
+  const leader = leading.find((seat) => isLeaderOf(seats, seat));
+  const inOrder = leader ? [leader, ...leading.filter((seat) => seat !== leader)] : leading;
+  const claims = (stillLeads ? inOrder : inOrder.slice(0, 1)).map((seat) => {
     const [name, term, ago] = [seat.name, seat.summary?.term ?? 0, seat.heardAgoMs ?? 0];
-    const isPast = i === 0 ? seat.stale : ago > freshMs;
-    if (isPast) return `${led(name, term)} when last heard, ${duration(ago)} ago.`;
-    return `${i === 0 ? leads(name, term) : stillLeads?.(name, term)}.`;
+    const isOutdated = isOutdatedIn(seats, seat);
+    const isPast = seat === leader ? seat.stale : ago > freshMs;
+    const isKnown = seat === leader || isOutdated || isLeaderOf(seats, seat);
+    if (isPast && isKnown) return `${led(name, term)} when last heard, ${duration(ago)} ago.`;
+    if (seat === leader) return `${leads(name, term)}.`;
+    if (isKnown && stillLeads) return `${stillLeads(name, term)}.`;
+    return `${name} says that ${leads('it', term)}.`;
   });
   return claims.join(' ');
 }

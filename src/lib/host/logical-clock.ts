@@ -13,6 +13,9 @@ export type Moment = readonly [incarnation: number, lamport: number];
  */
 const intervalSteps = 4_096;
 
+/** As many as a trace may name: senders with many keys must not make an honest replica's trace invalid. */
+const heardMax = 2 * limits.votersMax;
+
 export class LogicalClock {
   lamport = 0;
   /** The latest moment of each other replica, from its own messages. */
@@ -37,6 +40,7 @@ export class LogicalClock {
     if (!before || isLater([incarnation, lamport], before)) {
       this.heard.set(from, [incarnation, lamport]);
     }
+    if (this.heard.size > heardMax) this.#forgetStranger();
     if (this.#isPossible(lamport)) this.lamport = Math.max(this.lamport, lamport);
     const sender = this.#voters.indexOf(from);
     for (let seat = 0; seat < this.#counts.length; seat++) {
@@ -66,6 +70,11 @@ export class LogicalClock {
   /** A copy: one count per seat, in the order of the roster. */
   vector(): readonly number[] {
     return this.#counts.slice();
+  }
+
+  #forgetStranger(): void {
+    const oldest = [...this.heard.keys()].find((id) => !this.#voters.includes(id));
+    if (oldest) this.heard.delete(oldest);
   }
 
   #isPossible(lamport: number): boolean {

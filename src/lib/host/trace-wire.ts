@@ -14,6 +14,7 @@ import {
 import { bitSchema } from '#protocols/contract/instances.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import {
+  byReplicaSchema,
   idsSchema,
   messageSummarySchema,
   summarySchema,
@@ -31,6 +32,11 @@ import type { TracedEffect, TraceEvent } from './trace.ts';
 
 /** Effects of one kind that a step shows; the rest is only counted. */
 const shownOfAKind = 12;
+
+/** More than fit into the frame of an honest batch. Each event costs every screen work. */
+const eventsPerBatchMax = 160;
+/** More kinds of messages than any protocol counts. */
+const kindsCountedMax = 32;
 
 const causeSchema = v.variant('type', [
   v.strictObject({
@@ -96,9 +102,9 @@ export function traceBatchSchema<N>({
     incarnation: integerSchema,
     at: integerSchema,
     lamport: integerSchema,
-    heard: v.record(textSchema(32), v.strictTuple([integerSchema, integerSchema])),
+    heard: byReplicaSchema(v.strictTuple([integerSchema, integerSchema])),
     summary: summarySchema(detail),
-    sent: v.record(textSchema(32), integerSchema),
+    sent: v.pipe(v.record(textSchema(32), integerSchema), v.maxEntries(kindsCountedMax)),
     events: v.pipe(
       v.array(
         v.strictObject({
@@ -111,7 +117,7 @@ export function traceBatchSchema<N>({
           elided: integerSchema,
         }),
       ),
-      v.maxLength(1_024),
+      v.maxLength(eventsPerBatchMax),
     ),
   });
 }

@@ -14,7 +14,7 @@ import {
   rosterProblem,
   type RosterSeat,
 } from './epoch/genesis.ts';
-import type { EndReport } from './epoch/base-state.ts';
+import { agreedEndOf, type EndReport } from './epoch/base-state.ts';
 import { drawNames, type Moderate, moderatedMax } from './moderation/orders.ts';
 import { linkedMax, roomNow } from './relays/relays.ts';
 import type { RoomSession } from './session.ts';
@@ -261,20 +261,9 @@ export class Facilitator {
     });
   }
 
-  /** The end that as many members report alike as a client needs replies; `null`: the epoch goes on. */
-  agreedEnd({ setting, membership }: EpochRun): EndReport | null {
-    const { cluster, protocol, switches } = setting;
-    const needed = protocols[protocol].repliesNeeded(membership.voters.length, switches);
-    // Members at the end, and those removed earlier: all of them executed the same log.
-    const voters = new Set<string>([...setting.voters, ...membership.members]);
-    const reports = this.#session.gossip.ends.filter(
-      (end) => end.cluster === cluster && voters.has(end.from),
-    );
-    for (const end of reports) {
-      const alike = reports.filter((e) => e.index === end.index && e.state === end.state);
-      if (alike.length >= needed) return end;
-    }
-    return null;
+  /** Where the epoch ended; `null`: it goes on. */
+  agreedEnd(run: EpochRun): EndReport | null {
+    return agreedEndOf(this.#session.gossip.ends, run, this.#session.id);
   }
 }
 

@@ -4,13 +4,15 @@
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
+import { isBacked } from '../room/witnesses.ts';
 import type { EpochSetting } from '../tab/worker-messages.ts';
 import type { ShownEvent } from '../host/trace-wire.ts';
 import type { Asked } from './story/asked.ts';
 import type { Cut, Heard, SeatNews } from './story/causal-order.ts';
 import { Flights } from './flights.ts';
 import { Chart, type IsTold, type StepsView } from './space-time/chart.ts';
-import { SeatFolds } from './seat-fold.ts';
+import { SeatFolds, staleMs, type SeatFold } from './seat-fold.ts';
+import { StoreCopies, type StoreCopy } from './store-copies.ts';
 import type { EventWriter } from './story/event-writer.ts';
 import { Proposals } from './story/proposals.ts';
 
@@ -24,25 +26,31 @@ interface Told {
 }
 
 export class ClusterFold {
-  readonly seats = new SeatFolds();
+  readonly seats: SeatFolds;
   readonly flights = new Flights();
-  /** A copy of the state: this tab's replica's, or without one the latest that arrived. */
-  store: Extract<SeatNews, { type: 'store' }> | null = null;
   readonly asked: Asked;
   readonly proposals: Proposals;
+  readonly #stores = new StoreCopies();
   readonly #chart: Chart;
   readonly #setting: Setting;
   readonly #eventWriter: EventWriter;
 
   constructor(setting: Setting, { eventWriter, asked, pointsMax }: Told) {
+    const { witness } = eventWriter.speakers;
     this.asked = asked;
-    this.proposals = new Proposals(setting.protocol);
+    this.seats = new SeatFolds(witness);
+    this.proposals = new Proposals(setting.protocol, witness);
     this.#setting = setting;
     this.#eventWriter = eventWriter;
     const { events } = protocolNamed(setting.protocol);
     const isTold: IsTold = ({ effects }) =>
       effects.some((effect) => effect.type === 'note' && !events.isRoutine(effect.note));
     this.#chart = new Chart(setting.voters, isTold, pointsMax);
+  }
+
+  /** A copy of the state: this tab's replica's, or without one that of a seat. */
+  get store(): StoreCopy | null {
+    return this.#stores.shown;
   }
 
   /** The space–time diagram so far. */
@@ -61,15 +69,36 @@ export class ClusterFold {
   take(cut: Cut, now: number): void {
     for (const heard of cut.heard) this.#take(heard, now);
     this.#chart.take(cut);
+    for (const { news } of cut.heard) if (!this.#isOwn(news.from)) this.#chart.limit(news.from);
     this.#eventWriter.tell(cut, this.#setting.protocol);
     this.asked.take(cut, protocolNamed(this.#setting.protocol));
+  }
+
+  /** Takes back everything that `id` has said. */
+  forget(id: MemberId): void {
+    this.seats.forget(id);
+    this.flights.forget(id);
+    this.#stores.forget(id);
+    this.#chart.clear(id);
+    this.#eventWriter.forget(id);
+  }
+
+  #isOwn(id: MemberId): boolean {
+    return isBacked([this.#eventWriter.speakers.witness(id)]);
+  }
+
+  #takeStore(copy: StoreCopy, now: number): void {
+    const holder = this.seats.of(copy.from);
+    const isHeard = ({ heardAt }: SeatFold): boolean => now - (heardAt ?? -Infinity) <= staleMs;
+    const isAlone = !this.seats.all().some((fold) => fold !== holder && isHeard(fold));
+    this.#stores.take(copy, isAlone || this.#isOwn(copy.from));
   }
 
   #take({ news, heardAt }: Heard, now: number): void {
     const { from } = news;
     const fold = this.seats.of(from);
     const { condition, pace, faults } = fold;
-    if (news.type === 'store') this.store = news;
+    if (news.type === 'store') this.#takeStore(news, heardAt);
     if (news.type === 'steps') this.#takeSteps(news, heardAt, now);
     if (news.type === 'machine') fold.takeReport(news.report, heardAt);
     if (news.type === 'faults') fold.takeFaults(news.faults);

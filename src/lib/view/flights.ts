@@ -39,6 +39,24 @@ export class Flights {
     return this.#flights;
   }
 
+  forget(sender: ReplicaId): void {
+    this.#flights = this.#flights.filter(({ from }) => from !== sender);
+  }
+
+  /** Whether `sender` gets a dot. If all are taken, it gets one of another replica that has more than half of them. */
+  #makeRoom(sender: ReplicaId): boolean {
+    if (this.#flights.length < flightsMax) return true;
+    const senders = this.#flights.map(({ from }) => from).sort();
+    const middle = senders[flightsMax / 2];
+    const isGreedy = senders.filter((from) => from === middle).length > flightsMax / 2;
+    if (!isGreedy || middle === sender) return false;
+    this.#flights = this.#flights.toSpliced(
+      this.#flights.findLastIndex(({ from }) => from === middle),
+      1,
+    );
+    return true;
+  }
+
   /** Whether a dot that starts at `now` would cover an equal one. */
   #covers({ from, to, message }: Pick<FlightView, 'from' | 'to' | 'message'>, now: number) {
     return this.#flights.some((one) => {
@@ -64,9 +82,9 @@ export class Flights {
       for (const effect of effects) {
         if (effect.type !== 'send' || !(showLight || effect.message.heavy)) continue;
         for (const to of effect.to) {
-          if (to === from || this.#flights.length >= flightsMax) continue;
+          if (to === from) continue;
           if (flightMs === 0 && this.#covers({ from, to, message: effect.message }, now)) continue;
-          if (room-- <= 0) continue;
+          if (room-- <= 0 || !this.#makeRoom(from)) return;
           this.#flights.push({
             id: this.#nextId++,
             from,

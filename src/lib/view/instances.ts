@@ -2,10 +2,14 @@
 import type { Instances } from '#protocols/contract/instances.ts';
 import type { InstanceSummary, ReplicaSummary } from '#protocols/contract/summary.ts';
 import { list } from '#protocols/contract/words.ts';
+import { horizon } from '../room/witnesses.ts';
 import type { Progress } from './protocol-screen.ts';
 import type { SeatView } from './types.ts';
 
-type Seat = Pick<SeatView, 'name' | 'summary' | 'liar'>;
+type Seat = Pick<SeatView, 'name' | 'summary' | 'liar' | 'witnessesNeeded'>;
+
+/** Instances that an honest replica may have begun before the others know of them. */
+const instancesAheadMax = 3;
 
 /** The instances in which a replica has done something, oldest first. */
 export function begunBy(summary: ReplicaSummary | null): readonly InstanceSummary[] {
@@ -25,6 +29,14 @@ export function botsOnlySentence(seats: readonly SeatView[], { inputs }: Instanc
   return `Bots do not begin by themselves: the facilitator gives an input on the screen of ${first.name}.`;
 }
 
+/** The newest instance that a picture of all seats may show. */
+export const instanceHorizon = (seats: readonly Omit<Seat, 'name' | 'liar'>[]): number =>
+  horizon(
+    seats,
+    ({ summary }) => (summary ? (begunBy(summary).at(-1)?.instance ?? 0) : undefined),
+    instancesAheadMax,
+  );
+
 export interface InstanceRow {
   readonly instance: number;
   /** By seat. */
@@ -35,7 +47,10 @@ export interface InstanceRow {
 
 /** The newest first. */
 export function instanceRows(seats: readonly Seat[], rowsMax: number): readonly InstanceRow[] {
-  const begun = seats.map(({ summary }) => begunBy(summary));
+  const last = instanceHorizon(seats);
+  const begun = seats.map(({ summary }) =>
+    begunBy(summary).filter(({ instance }) => instance <= last),
+  );
   const numbers = [...new Set(begun.flat().map(({ instance }) => instance))].sort((a, b) => b - a);
   return numbers.slice(0, rowsMax).map((instance) => {
     const cells = begun.map((own) => own.find((one) => one.instance === instance));

@@ -42,6 +42,7 @@ export function seatsOf(session: RoomSession, folds: SeatFolds, now: number): re
       index,
       membership: membership.standingOf(id),
       mine,
+      ...folds.witness(id),
       bot: botWords(session, id),
       condition: conditionOf(session, id, fold),
       liar: liarMark(id, forensics.declarationOf(id).behaviours, forensics.cases?.convictions),

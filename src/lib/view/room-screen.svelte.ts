@@ -9,11 +9,12 @@ import type { Visit } from '../room/entry/room-entry.ts';
 import type { EpochRun } from '../room/epoch/epoch-run.ts';
 import type { RoomSession } from '../room/session.ts';
 import type { SessionNews } from '../room/session-news.ts';
+import { ownReplica } from '../room/witnesses.ts';
 import { Asked } from './story/asked.ts';
 import { botsOf } from './controls/bots.ts';
 import { CommandBook, withoutWay } from './story/commands.ts';
-import { CausalOrder, patienceOf } from './story/causal-order.ts';
-import { ClusterFold } from './cluster-fold.ts';
+import type { ClusterFold } from './cluster-fold.ts';
+import { HeardCluster } from './heard-cluster.ts';
 import { forensicsIn } from './forensics.ts';
 import { EventBook } from './story/event-book.ts';
 import { doorOf } from './controls/door.ts';
@@ -56,9 +57,8 @@ export class RoomScreen {
   readonly #book = new EventBook();
   readonly #commands = new CommandBook();
   readonly #eventWriter: EventWriter;
-  #order: CausalOrder;
   /** `null` before the first epoch. */
-  #cluster: ClusterFold | null = null;
+  #heard: HeardCluster | null = null;
   readonly #measured = new Measured();
   readonly #stop: (() => void)[] = [];
   #signaling: SignalingView = { state: 'none', text: '' };
@@ -71,8 +71,11 @@ export class RoomScreen {
     this.session = visit.session;
     this.#inviteUrl = inviteUrl;
     this.orders = ordersOf(visit, (problem) => this.setProblem(problem));
-    this.#eventWriter = new EventWriter(this.#book, (id) => this.#name(id));
-    this.#order = new CausalOrder(this.session.id, 0);
+    this.#eventWriter = new EventWriter(
+      this.#book,
+      (id) => this.#name(id),
+      (id) => this.session.run?.witness(id) ?? ownReplica,
+    );
     this.#stop.push(this.session.listen((news) => this.#take(news)));
     this.#stop.push(visit.door.onChange(() => this.#redraw.soon()));
     this.#redraw = new Redraw(
@@ -171,9 +174,8 @@ export class RoomScreen {
       case 'faults':
       case 'store': {
         const now = performance.now();
-        this.#order.hear(news, now);
         // The next regular drawing shows a heartbeat, unless other news may have waited for it.
-        if (this.#order.waiting.every((one) => this.#cluster?.isRepeated(one))) return;
+        if (!this.#heard?.hear(news, now)) return;
         this.#advance(now);
         break;
       }
@@ -211,21 +213,33 @@ export class RoomScreen {
     this.#redraw.soon();
   }
 
-  #begin({ setting, genesis }: EpochRun): void {
-    this.#order = new CausalOrder(this.session.id, patienceOf(setting.voters.length));
+  #begin(run: EpochRun): void {
+    const { setting, genesis } = run;
     const isOurs = (id: MemberId): boolean =>
       [this.session, ...this.#visit.bots.sessions].some((session) => session.id === id);
     const asked = new Asked(isOurs, (id) => this.#name(id));
-    this.#cluster = new ClusterFold(setting, { eventWriter: this.#eventWriter, asked });
-    this.#cluster.proposals.keepIn(`synod-proposals/${this.session.id}/${genesis.epoch}`);
+    this.#heard = new HeardCluster(run, {
+      self: this.session.id,
+      eventWriter: this.#eventWriter,
+      asked,
+    });
+    this.#heard.fold.proposals.keepIn(`synod-proposals/${this.session.id}/${genesis.epoch}`);
     this.#measured.begin(setting);
     this.#eventWriter.newEpoch(genesis);
   }
 
   /** Takes everything that can be shown at `now`. */
   #advance(now: number): void {
-    this.#cluster?.take(this.#order.next(now), performance.now());
-    this.#commands.settle(this.#eventWriter.committed, now, this.#order.patienceMs);
+    this.#forgetRemoved();
+    this.#heard?.advance(now, performance.now());
+    this.#commands.settle(this.#eventWriter.committed, now, this.#heard?.patienceMs ?? 0);
+  }
+
+  /** Takes back what removed members have said, in the past too (T4). */
+  #forgetRemoved(): void {
+    for (const id of this.session.door.removed) {
+      if (this.#heard?.remove(id)) this.#history.forget(id);
+    }
   }
 
   #publish(): void {
@@ -274,6 +288,10 @@ export class RoomScreen {
     };
     this.#history.take(view, now, folds.sent);
     return view;
+  }
+
+  get #cluster(): ClusterFold | undefined {
+    return this.#heard?.fold;
   }
 
   get #folds(): SeatFolds {

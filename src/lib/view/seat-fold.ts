@@ -5,10 +5,14 @@ import { sumOf, type Totals } from '../host/tally.ts';
 import type { TraceBatch } from '../host/trace-wire.ts';
 import type { DeclaredFaults, MachineReport, TabPace } from '../room/messages.ts';
 import { reportMs } from '../room/reports.ts';
+import { ownReplica, type Witness } from '../room/witnesses.ts';
 import type { Condition, LinkFaultView, SeatView } from './types.ts';
 
 /** After this long without news, in ms, the picture of a seat is out of date. */
 export const staleMs = 3 * reportMs + 500;
+
+/** Messages that one honest replica may have sent while the others were down. */
+const sentAloneMax = 10_000;
 
 /** A time in which this screen heard nothing of a replica that ran. */
 export interface Silence {
@@ -120,7 +124,13 @@ export class SeatFold {
 
 /** The folds of one epoch's seats, made on first use. Screens read them when they publish. */
 export class SeatFolds {
+  /** The weight of a seat's word. */
+  readonly witness: (id: ReplicaId) => Witness;
   readonly #folds = new Map<ReplicaId, SeatFold>();
+
+  constructor(witness: SeatFolds['witness'] = () => ownReplica) {
+    this.witness = witness;
+  }
 
   /** The fold of `id`; an empty one if nothing is known yet. */
   of(id: ReplicaId): SeatFold {
@@ -131,9 +141,25 @@ export class SeatFolds {
     return fold;
   }
 
-  /** Messages that all replicas have sent. */
+  /** Messages that all replicas have sent. A count far above what a leader sends is false, and left out. */
   get sent(): Totals {
-    return sumOf(this.all().map(({ sent }) => sent));
+    const counts = this.all().map(({ sent }) => {
+      return { sent, all: Object.values(sent).reduce((sum, count) => sum + count, 0) };
+    });
+    const [, second] = counts.toSorted((one, other) => other.all - one.all);
+    const most = second ? sentAloneMax + 4 * counts.length * second.all : Infinity;
+    return sumOf(counts.filter(({ all }) => all <= most).map(({ sent }) => sent));
+  }
+
+  /** What each seat says of itself, and the weight of its word. */
+  get witnesses(): readonly (Witness & Pick<SeatFold, 'summary'>)[] {
+    return [...this.#folds].map(([id, { summary }]) => ({ summary, ...this.witness(id) }));
+  }
+
+  /** The person of `id` was removed from the room: its fold shows nothing else any more. */
+  forget(id: ReplicaId): void {
+    this.#folds.delete(id);
+    this.of(id).condition = 'removed';
   }
 
   all(): readonly SeatFold[] {

@@ -11,6 +11,7 @@ import type { ProtocolName } from '#protocols/registry.ts';
 import type { LinkStatus } from '../mesh/transport.ts';
 import type { DeviceReport } from '../room/entry/device.ts';
 import type { TabPace } from '../room/messages.ts';
+import type { Witness } from '../room/witnesses.ts';
 import type { BotsView, SeatGift } from './controls/bots.ts';
 import type { CountsView, InquiryView } from './measured/measured-types.ts';
 import type { ForensicsView } from './forensics-types.ts';
@@ -41,6 +42,8 @@ export type Condition =
   | 'wiped'
   /** It cannot continue, usually because its disk cannot be read or written. */
   | 'halted'
+  /** The facilitator removed its person from the room. */
+  | 'removed'
   /** This screen has no news of it yet. */
   | 'unknown';
 
@@ -50,7 +53,7 @@ export type CutDirection = 'both' | 'out' | 'in';
 export type Standing = 'voter' | 'learner' | 'leaving';
 
 /** One member of the cluster, as this screen knows it. Facts about other members come from their traces. */
-export interface SeatView {
+export interface SeatView extends Witness {
   readonly id: ReplicaId;
   readonly name: string;
   /** Position among the members, from 0: place on the ring, column in the log table. */
@@ -104,6 +107,8 @@ export interface EventLine extends Partial<Pick<Told, 'why' | 'folding'>> {
   /** The time when the screen showed it. If the news arrived late, the time when it happened. */
   readonly moment: number;
   readonly about: readonly ReplicaId[];
+  /** The member on whose word alone it rests, if there is one. */
+  readonly saidBy?: MemberId | null;
   readonly text: string;
   readonly tone: Tone;
 }

@@ -8,7 +8,12 @@ import { played } from '../world/played.ts';
 
 async function seatsAt(script: Script, at: number) {
   const { replicas } = (await played(script)).frameAt(at);
-  return replicas.map(({ id, summary }, i) => ({ id, summary, name: `S${i + 1}` }));
+  return replicas.map(({ id, summary }, i) => ({
+    id,
+    summary,
+    name: `S${i + 1}`,
+    witnessesNeeded: 1,
+  }));
 }
 const tableAt = async (script: Script, at: number) => tableOf(await seatsAt(script, at)) as Table;
 

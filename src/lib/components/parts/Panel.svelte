@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import Icon from './Icon.svelte';
   import Explained from './Explained.svelte';
+  import Guarded from './Guarded.svelte';
 
   /** A section of the room that closes to one line. That line shows the `summary`. */
   interface Props {
@@ -28,7 +29,7 @@
     {#if summary !== ''}<p class="small soft number"><Explained text={summary} /></p>{/if}
     {@render aside?.()}
   </header>
-  {#if open}<div class="content">{@render children()}</div>{/if}
+  {#if open}<div class="content"><Guarded>{@render children()}</Guarded></div>{/if}
 </section>
 
 <style>

@@ -56,7 +56,7 @@
   {#if seat.bot !== ''}<p>Nobody took this seat. It is held by {seat.bot}.</p>{/if}
   {#if summary?.assumptionBroken}<p class="tone-fail">
       <strong>Stopped voting.</strong>
-      {summary.assumptionBroken}
+      Its replica says: “{summary.assumptionBroken}”
     </p>{/if}
 
   <dl class="number">

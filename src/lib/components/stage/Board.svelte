@@ -7,6 +7,7 @@
   import LogNotes from './LogNotes.svelte';
   import DecisionTable from './DecisionTable.svelte';
   import Ring from './Ring.svelte';
+  import Guarded from '../parts/Guarded.svelte';
 
   /** The ring, and beside it what decides. A phone shows only one of them. */
   interface Props {
@@ -28,7 +29,9 @@
 
 <div class="board" class:beside={look} bind:clientWidth={width}>
   <section class="ring" aria-label="Cluster">
-    <Ring {seats} {flights} quorum={header.quorum} large={large && width > 900} />
+    <Guarded>
+      <Ring {seats} {flights} quorum={header.quorum} large={large && width > 900} />
+    </Guarded>
   </section>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a region that scrolls must be reachable by keyboard) -->
   <section class="decides" aria-label="What decides" tabindex="0" style:zoom>
@@ -37,8 +40,10 @@
     {:else if closeUp}
       <CloseUp load={closeUp} of={picture} />
     {:else}
-      <DecisionTable {seats} rowsMax={8} />
-      <LogNotes {seats} />
+      <Guarded>
+        <DecisionTable {seats} rowsMax={8} />
+        <LogNotes {seats} />
+      </Guarded>
     {/if}
   </section>
 </div>

@@ -3,6 +3,7 @@
   import type { Picture } from '../../view/time/run.ts';
   import Explained from '../parts/Explained.svelte';
   import { getLookBack } from '../time/context.ts';
+  import Guarded from '../parts/Guarded.svelte';
 
   /** The protocol's own picture. A room loads only the one that it shows. */
   interface Props {
@@ -16,7 +17,9 @@
 <!-- Without the key, the old picture would get the seats of the next protocol until that one is loaded. -->
 {#key load}
   {#await load() then { default: Shown }}
-    <Shown seats={of.seats} switches={of.header.switches} time={lookBack()} {Explained} />
+    <Guarded>
+      <Shown seats={of.seats} switches={of.header.switches} time={lookBack()} {Explained} />
+    </Guarded>
   {:catch}
     <p class="small soft">This protocol’s picture could not be loaded.</p>
   {/await}

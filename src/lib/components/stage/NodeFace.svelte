@@ -22,6 +22,7 @@
   const signs: Partial<Record<SeatView['condition'], string>> = {
     crashed: 'M-5-5 5 5M5-5-5 5',
     halted: 'M-5-6H3L6-3V6H-5ZM-2-6V-2H2V-6',
+    removed: 'M-6 0H6',
     paused: 'M-3-5V5M3-5V5',
     frozen: 'M0-7V7M-6-3.5 6 3.5M6-3.5-6 3.5',
     starting: 'M-5 0A5 5 0 1 1 0 5M-8-1-5 2-2-1',

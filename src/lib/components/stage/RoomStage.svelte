@@ -11,6 +11,8 @@
   import type { PastPicture, Picture } from '../../view/time/run.ts';
   import StorePanel from '../panels/StorePanel.svelte';
   import { storeSentence } from '../words.ts';
+  import { committedIn } from '../../view/backed.ts';
+  import Guarded from '../parts/Guarded.svelte';
 
   /** The pictures of the room: the ring with the events below it, and the logs with the state below them. */
   interface Props {
@@ -27,14 +29,14 @@
   const room = roomProtocol();
   const words = $derived(room.screen.terms);
   const closeUp = $derived(room.screen.closeUp);
-  const committed = $derived(
-    Math.max(0, ...shown.seats.map((seat) => seat.summary?.commitIndex ?? 0)),
-  );
+  const committed = $derived(committedIn(shown.seats));
 </script>
 
 <div class="stage" class:close={closeUp !== null} class:bare={room.screen.instances}>
   <section class="ring" aria-label="Cluster">
-    <Ring seats={shown.seats} flights={shown.flights} quorum={shown.header.quorum} {onOpen} />
+    <Guarded>
+      <Ring seats={shown.seats} flights={shown.flights} quorum={shown.header.quorum} {onOpen} />
+    </Guarded>
   </section>
   <div class="events" data-panel="events">
     <Panel title="Events" fill><EventList {events} /></Panel>

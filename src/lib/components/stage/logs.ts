@@ -1,5 +1,6 @@
 /** The rows of the log table, from the newest entries that each replica shows. */
 import type { EntrySummary } from '#protocols/contract/summary.ts';
+import { horizon, isBacked } from '../../room/witnesses.ts';
 import type { SeatView } from '../../view/types.ts';
 
 export type LogCell =
@@ -29,9 +30,11 @@ export function cellText(text: string): CellText {
 
 const none: LogCell = { kind: 'none' };
 
-/** At most `rowsMax` rows, oldest first: the end of the longest log. */
+/** At most `rowsMax` rows, oldest first: the end of the longest log. One log alone fills at most half of them. */
 export function logRows(seats: readonly SeatView[], rowsMax: number): readonly LogRow[] {
-  const last = Math.max(0, ...seats.map((seat) => seat.summary?.lastIndex ?? 0));
+  const lastOf = ({ summary }: SeatView): number | undefined => summary?.lastIndex;
+  const longest = Math.max(0, ...seats.flatMap((seat) => lastOf(seat) ?? []));
+  const last = Math.min(longest, horizon(seats, lastOf, rowsMax >> 1));
   const first = Math.max(1, last - rowsMax + 1);
   const entries = seats.map(
     (seat) => new Map((seat.summary?.log ?? []).map((entry) => [entry.index, entry])),
@@ -49,15 +52,16 @@ function cellOf(seat: SeatView, entry: EntrySummary | undefined, index: number):
   return entry === undefined ? { kind: 'older', committed } : { kind: 'entry', entry, committed };
 }
 
-/** The newest command whose words stand twice in one log; `null` if there is none. */
+/** The newest command whose words stand twice in the logs of enough seats; `null` if there is none. */
 export function twiceIn(seats: readonly SeatView[]): string | null {
-  for (const { summary } of seats) {
+  const twices = seats.map(({ summary }) => {
     // Shortened texts may be those of different commands.
     const texts = (summary?.log ?? []).flatMap(({ kind, text }) =>
       kind === 'command' && !text.includes('…') ? text : [],
     );
-    const twice = texts.findLast((text, i) => texts.indexOf(text) < i);
-    if (twice) return twice;
-  }
-  return null;
+    return texts.findLast((text, i) => texts.indexOf(text) < i);
+  });
+  const isShared = (twice?: string): boolean =>
+    isBacked(seats.filter((_, i) => twices[i] === twice));
+  return twices.find((twice) => twice && isShared(twice)) ?? null;
 }

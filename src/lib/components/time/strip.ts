@@ -4,6 +4,7 @@ import { eraColour } from '../../view/colours.ts';
 import { indexAt, termsAt, type Milestone, type Moment, type Run } from '../../view/time/run.ts';
 import type { EventLine } from '../../view/types.ts';
 import { isLeading, toneWord } from '../words.ts';
+import { isLeaderOf, isOutdatedIn } from '../../view/backed.ts';
 
 /** The part of a run that is drawn, and how wide, in px. */
 export interface Frame {
@@ -95,9 +96,10 @@ export function eraBands(run: Run, frame: Frame): readonly Band[] {
   const moments = within(run, frame);
   for (const [i, { at, picture }] of moments.entries()) {
     const terms = termsAt(run, at);
-    const leading = picture.seats.filter(
-      (seat) => isLeading(seat) && !seat.stale && !seat.summary?.instances,
-    );
+    const { seats } = picture;
+    const leading = seats
+      .filter((seat) => isLeading(seat) && !seat.stale && !seat.summary?.instances)
+      .filter((seat) => isLeaderOf(seats, seat) || isOutdatedIn(seats, seat));
     const eras = [...new Set(leading.map(({ summary }) => summary?.term ?? 0))]
       .sort((a, b) => b - a)
       .slice(0, terms.stillLeads ? 2 : 1);

@@ -11,6 +11,8 @@ import {
   type ServiceSnapshot,
 } from '#protocols/contract/service.ts';
 import type { Seat } from '../seats/seats.ts';
+import { isBacked, witnessesAmong } from '../witnesses.ts';
+import type { EpochRun } from './epoch-run.ts';
 
 /** A member's report that it has executed the `stop` of an epoch. */
 export interface EndReport {
@@ -23,13 +25,36 @@ export interface EndReport {
   readonly heardAt: number;
 }
 
-/** Reports of ended epochs that are kept: enough for the last epochs, and few enough for a page's memory. */
-const endsMax = 256;
+/** Reports of ended epochs that are kept, and of one member: a flood of invented epochs displaces only its own. */
+const endsMax = 1_024;
+const endsPerMemberMax = 4;
 
 /** `ends` with a new report, unless the same member has already reported this epoch. */
 export function withEnd(ends: readonly EndReport[], end: EndReport): readonly EndReport[] {
-  const isKnown = ends.some(({ from, cluster }) => from === end.from && cluster === end.cluster);
-  return isKnown ? ends : [...ends.slice(1 - endsMax), end];
+  const own = ends.filter(({ from }) => from === end.from);
+  if (own.some(({ cluster }) => cluster === end.cluster)) return ends;
+  const oldest = own.length < endsPerMemberMax ? null : own[0];
+  return [...ends.filter((one) => one !== oldest).slice(1 - endsMax), end];
+}
+
+/**
+ * Where the epoch ended, as the replica of `self` or enough seats say (T4); `null`: it goes on. The next epoch starts
+ * from that state, so one seat's word is not enough under any protocol.
+ */
+export function agreedEndOf(
+  ends: readonly EndReport[],
+  { setting, membership }: Pick<EpochRun, 'setting' | 'membership'>,
+  self: MemberId,
+): EndReport | null {
+  const needed = witnessesAmong(membership.voters.length, setting);
+  // Members at the end, and those removed earlier: all of them executed the same log.
+  const seats = new Set([...setting.voters, ...membership.members]);
+  const reports = ends
+    .filter(({ cluster, from }) => cluster === setting.cluster && seats.has(from))
+    .map((end) => ({ end, witnessesNeeded: end.from === self ? 1 : needed }));
+  const isAgreed = ({ index, state }: EndReport): boolean =>
+    isBacked(reports.filter(({ end }) => end.index === index && end.state === state));
+  return reports.find(({ end }) => isAgreed(end))?.end ?? null;
 }
 
 /** How often a member asks everybody again, in ms. */

@@ -25,6 +25,7 @@ import { textOf } from '../recording/text.ts';
 import type { Gossip } from '../relays/gossip.ts';
 import { TraceIntake } from '../relays/trace-intake.ts';
 import type { WorkerType } from '../guard/table.ts';
+import { ownReplica, witnessesAmong, type Witness } from '../witnesses.ts';
 
 /** What the workers of an epoch tell, unchanged. */
 export type EpochNews = MachineNews | ClientNews;
@@ -70,6 +71,12 @@ export class EpochRun {
   /** Whether this tab's replica is a member of the cluster, voter or learner. */
   get seated(): boolean {
     return this.membership.members.includes(this.#seat.id);
+  }
+
+  /** The weight of the word of `member` in this tab (T4). */
+  witness(member: ReplicaId): Witness {
+    if (member === this.#seat.id) return ownReplica;
+    return { witnessesNeeded: witnessesAmong(this.membership.voters.length, this.setting) };
   }
 
   /** Starts the replica, if this tab has one, once `base` has supplied the initial state. */

@@ -10,7 +10,7 @@ import {
   resultSchema,
   readModes,
 } from '#protocols/contract/client.ts';
-import type { ClientId, MemberId } from '#protocols/contract/ids.ts';
+import { ownerOf, type ClientId, type MemberId } from '#protocols/contract/ids.ts';
 import { clusterSchema } from '../../host/wire.ts';
 import {
   operationsMax,
@@ -18,10 +18,13 @@ import {
   type HistoryPage,
   type RecordedOperation,
 } from '../../tab/client/client-history.ts';
+import { isBacked, type Witness } from '../witnesses.ts';
 import type { Gathered, Sighting } from './joint-history.ts';
 
 /** How long to wait for one part, in ms. */
 const partMsMax = 5_000;
+/** How long to wait for all parts of one history, in ms: a false one must not keep the question open with tiny parts. */
+const wholeMsMax = 30_000;
 /** Maximum of client names in one answer: each load of a tab is a client. */
 export const clientsMax = 512;
 
@@ -67,8 +70,8 @@ export interface RoomHistory {
   /** `silent`: present members that did not answer. `uneven`: members whose clock stood still. */
   readonly silent: readonly MemberId[];
   readonly uneven: readonly MemberId[];
-  /** Whether some client ran more operations than are kept. */
-  readonly full: boolean;
+  /** Members that say they ran more operations than are kept. */
+  readonly full: readonly MemberId[];
   /** Clients whose commands were executed but whose history is lost: their tabs were closed or reloaded. */
   readonly lost: readonly ClientId[];
 }
@@ -78,6 +81,8 @@ export interface HistorySource {
   /** This tab's own report, from operation `first` on. */
   own(first: number): Promise<HistoryReport>;
   ask(member: MemberId, first: number): void;
+  /** The weight of the word of `member` on what was executed; `null` if it has no seat. */
+  witness(member: MemberId): Witness | null;
 }
 
 export class Histories {
@@ -88,9 +93,9 @@ export class Histories {
     this.#source = source;
   }
 
-  /** Handles a part that `from` sent. Parts that were not asked for are ignored. */
+  /** Handles a part that `from` sent. Parts that were not asked for, or name another's client, are ignored (T4). */
   take(from: MemberId, report: HistoryReport): void {
-    this.#waiting.get(from)?.(report);
+    if (ownerOf(report.client) === from) this.#waiting.get(from)?.(report);
   }
 
   /** @param told called with the number of members that have answered */
@@ -109,21 +114,33 @@ export class Histories {
     );
     const wholes = [own, ...others].flatMap((whole) => whole ?? []);
     const known = new Set(wholes.map(({ client }) => client));
-    const executed = new Set(wholes.flatMap(({ clients }) => clients));
+    const executed = new Map<ClientId, readonly Witness[]>();
+    for (const { member, clients } of wholes) {
+      const witness = this.#source.witness(member);
+      if (!witness) continue;
+      for (const client of new Set(clients)) {
+        executed.set(client, [...(executed.get(client) ?? []), witness]);
+      }
+    }
     return {
       histories: wholes,
       silent: members.filter((_, i) => !others[i]),
       uneven: wholes.flatMap(({ even, member }) => (even ? [] : member)),
-      full: wholes.some(({ full }) => full),
-      lost: [...executed].filter((client) => !known.has(client)),
+      full: wholes.flatMap(({ full, member }) => (full ? member : [])),
+      lost: [...executed].flatMap(([client, by]) =>
+        isBacked(by) && !known.has(client) ? client : [],
+      ),
     };
   }
 
   /** `null` if the member does not answer. */
   async #whole(member: MemberId, part: (first: number) => Promise<HistoryReport | null>) {
     const operations: RecordedOperation[] = [];
+    let beganAt: number | null = null;
     for (;;) {
       const askedAt = (await this.#source.own(operationsMax)).now;
+      beganAt ??= askedAt;
+      if (askedAt - beganAt > wholeMsMax) return null;
       const report = await part(operations.length);
       if (!report) return null;
       const heardAt = (await this.#source.own(operationsMax)).now + 1;

@@ -19,6 +19,8 @@ export type Progress =
 
 export interface Finding extends Omit<RoomHistory, 'histories'> {
   readonly verdict: Verdict;
+  /** The members that were asked for their histories. This tab cannot know whether those are true and complete. */
+  readonly asked: readonly MemberId[];
   /** Number of clients, and of operations that were checked. */
   readonly clients: number;
   readonly operations: number;
@@ -49,6 +51,7 @@ export class Inquiry {
       self,
       own: (first) => this.#own(first),
       ask: (member, first) => gossip.say(member, { type: 'historyWanted', cluster, first }),
+      witness: (member) => (run.membership.members.includes(member) ? run.witness(member) : null),
     });
   }
 
@@ -79,7 +82,7 @@ export class Inquiry {
       sighting ? sighting.heardAt - sighting.askedAt : 0,
     );
     const size = { clients: histories.length, operations: operations.length, keys };
-    return { ...gathered, ...size, verdict, errorMs: Math.max(...errors) };
+    return { ...gathered, ...size, verdict, asked: members, errorMs: Math.max(...errors) };
   }
 
   /** The clock of the client's worker began later than that of the page, which the time bar shows. */

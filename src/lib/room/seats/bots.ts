@@ -215,7 +215,9 @@ export class Bots {
     const instances = news.type === 'steps' ? news.batch.summary.instances : undefined;
     if (instances) {
       const last = [...instances.past, instances.open].findLast(({ input }) => input !== null);
-      this.#begun = Math.max(this.#begun, last?.instance ?? 0);
+      // A false trace must not make the bots run through all instances to come.
+      const next = 1 + Math.max(this.#begun, ...this.#bots.map(({ wants }) => (wants ?? 0) - 1));
+      this.#begun = Math.max(this.#begun, Math.min(next, last?.instance ?? 0));
       this.#giveInputs();
     }
     if (news.type === 'charter') {

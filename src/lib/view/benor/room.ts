@@ -47,13 +47,18 @@ export function histogramOf(
 ): Histogram {
   const [n, model] = [summaries.length, modelOf(switches)];
   const thresholds = thresholdsOf(n, faultsOf(n, model), model);
-  const results: BenOrDetail['results'] = summaries.flatMap(
-    (summary) => (summary && detailOf(summary)?.results) ?? [],
-  );
+  const results: BenOrDetail['results'] = summaries.flatMap((summary) => {
+    const own = (summary && detailOf(summary)?.results) ?? [];
+    // Each replica counts once in an instance.
+    return [...new Map(own.map((result) => [result[0], result])).values()];
+  });
   const all = [...new Set(results.map(([instance]) => instance))].flatMap((instance) => {
     const own = results.filter(([number]) => number === instance);
     const [zeros = 0, ones = 0] = [0, 1].map((bit) => own.filter(([, one]) => one === bit).length);
-    const last = Math.max(...own.map(([, , phase]) => phase));
+    // When one honest replica has decided, all do so in the next phase at the latest.
+    const phases = own.map(([, , phase]) => phase).sort((a, b) => b - a);
+    const [latest = 0, second = 0] = phases;
+    const last = second > 0 ? Math.min(latest, second + 1) : Math.min(latest, phasesCalculated);
     // The others have not reported this instance yet, or have forgotten it.
     if (zeros + ones < thresholds.wait || last === 0) return [];
     const key = `${n} ${model} ${zeros} ${ones}`;

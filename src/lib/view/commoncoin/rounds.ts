@@ -5,9 +5,14 @@ import type { Bit } from '#protocols/contract/instances.ts';
 import { list } from '#protocols/contract/words.ts';
 import { decides, nextEstimate } from '#protocols/kit/agreement/rules.ts';
 import { sharesNeeded } from '#protocols/kit/threshold.ts';
+import { horizon, isBacked } from '../../room/witnesses.ts';
+import { instanceHorizon } from '../instances.ts';
 import type { SeatView } from '../types.ts';
 
-type Seat = Pick<SeatView, 'id' | 'name' | 'mine' | 'liar' | 'summary'>;
+type Seat = Pick<SeatView, 'id' | 'name' | 'mine' | 'liar' | 'summary' | 'witnessesNeeded'>;
+
+/** Rounds that an honest replica may be ahead of the others. */
+const roundsAheadMax = 1;
 
 export const wordFor = (value: Bit): string => instances.values[value];
 
@@ -86,21 +91,41 @@ function bindingOf(honest: readonly RoundSummary[], { isFixed }: EnvelopeView): 
   return { stage: 'bound', text: `Bound: ${what}.` };
 }
 
+/** What the seats say of one round, without the coins and the shares of others that too few of them have seen. */
+function confirmedOf(
+  seats: readonly Seat[],
+  cells: readonly (RoundSummary | undefined)[],
+): readonly RoundSummary[] {
+  const isSeen = (has: (cell: RoundSummary) => boolean): boolean =>
+    isBacked(seats.filter((_, i) => cells[i] && has(cells[i])));
+  return cells.flatMap((cell, i) => {
+    if (!cell) return [];
+    const isGiven = (id: Seat['id']) =>
+      id === seats[i]?.id || isSeen(({ shares }) => shares.includes(id));
+    return {
+      ...cell,
+      coin: isSeen(({ coin }) => coin === cell.coin) ? cell.coin : null,
+      shares: cell.shares.filter(isGiven),
+      falseShares: cell.falseShares.filter((id) => isSeen((one) => one.falseShares.includes(id))),
+    };
+  });
+}
+
 /** `null` before the first round. */
 export function roundsOf(seats: readonly Seat[]) {
   const details = seats.map(({ summary }) => detailOf(summary));
-  const instance = Math.max(
-    0,
-    ...details.map((one, i) => (seats[i]?.liar ? 0 : (one?.instance ?? 0))),
-  );
+  const newest = instanceHorizon(seats);
+  const claimed = details.map((one, i) => (seats[i]?.liar ? 0 : (one?.instance ?? 0)));
+  const instance = Math.max(0, ...claimed.filter((number) => number <= newest));
   const own = details.map((one) => (one?.instance === instance ? one.rounds : []));
-  const numbers = [...new Set(own.flat().map(({ round }) => round))].sort((a, b) => b - a);
+  const roundOf = (seat: Seat) => own[seats.indexOf(seat)]?.at(-1)?.round ?? 0;
+  const last = horizon(seats, roundOf, roundsAheadMax);
+  const numbers = [...new Set(own.flat().map(({ round }) => round))]
+    .filter((round) => round <= last)
+    .sort((a, b) => b - a);
   const rows = numbers.map((round) => {
     const cells = own.map((rounds) => rounds.find((one) => one.round === round));
-    const envelope = envelopeOf(
-      seats,
-      cells.filter((cell) => cell !== undefined),
-    );
+    const envelope = envelopeOf(seats, confirmedOf(seats, cells));
     const honest = cells.flatMap((cell, i) => (cell && !seats[i]?.liar ? cell : []));
     return { round, cells, envelope, binding: bindingOf(honest, envelope) };
   });

@@ -3,7 +3,8 @@
   import { settingOf } from '#protocols/generals/setting.ts';
   import { detailOf } from '#protocols/generals/summary.ts';
   import { eraColour } from '../colours.ts';
-  import { begunBy } from '../instances.ts';
+  import { reached } from '../../room/witnesses.ts';
+  import { begunBy, instanceHorizon } from '../instances.ts';
   import type { CloseUpProps } from '../protocol-screen.ts';
   import Paths from './Paths.svelte';
   import { assumption, orderWord } from './words.ts';
@@ -13,8 +14,11 @@
   const { isSigned, m } = $derived(settingOf(switches));
   const names = $derived(seats.map(({ name }) => name));
   const details = $derived(seats.map(({ summary }) => detailOf(summary)));
-  const instance = $derived(Math.max(...details.map((one) => one.instance)));
-  const delayTicks = $derived(Math.max(...details.map((one) => one.delayTicks)));
+  const last = $derived(instanceHorizon(seats));
+  const instance = $derived(
+    Math.max(0, ...details.map((one) => one.instance).filter((number) => number <= last)),
+  );
+  const delayTicks = $derived(reached(seats, ({ summary }) => detailOf(summary).delayTicks) ?? 0);
   const rows = $derived(
     seats.slice(1).map((seat) => ({
       seat,
@@ -49,7 +53,7 @@
             )}
             {@const deeper = heard.filter((one) => one.path.slice(0, -1) === path)}
             <td class:own={i === seat.index}>
-              {#each through as one (one.order)}
+              {#each through as one, at (at)}
                 <span
                   class="order {orderWord(one)}"
                   class:hearsay={i > 0}

@@ -3,15 +3,14 @@
   import { eraColour } from '../colours.ts';
   import type { CloseUpProps } from '../protocol-screen.ts';
   import { cellsOf, sentenceOf, stages } from './batches.ts';
+  import { typicalOf } from '../backed.ts';
 
   /** The newest slot as one replica sees it: a row for each batch, from its broadcast to its content. */
   const { seats, Explained }: CloseUpProps = $props();
 
   let chosen = $state<string | null>(null);
   const witnesses = $derived(seats.filter(({ summary }) => summary?.detail));
-  const witness = $derived(
-    witnesses.find(({ id }) => id === chosen) ?? witnesses.find(({ mine }) => mine) ?? witnesses[0],
-  );
+  const witness = $derived(witnesses.find(({ id }) => id === chosen) ?? typicalOf(witnesses));
   const slot = $derived(witness?.summary ? detailOf(witness.summary) : null);
   const names = $derived(seats.map(({ name }) => name));
 </script>

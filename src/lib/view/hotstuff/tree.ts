@@ -4,6 +4,7 @@
  */
 import { treeOf, type BlockSummary, type TreeSummary } from '#protocols/hotstuff/summary.ts';
 import { list } from '#protocols/contract/words.ts';
+import { commonest, horizon, isBacked, reached } from '../../room/witnesses.ts';
 import type { SeatView } from '../types.ts';
 
 /** A seat whose tree is known. */
@@ -15,7 +16,7 @@ export interface Witness {
 /**
  * - `proposed`: no certificate is known
  * - `certified`: a quorum voted for it
- * - `committed`: by one replica at least
+ * - `committed`: by this tab's replica or by f + 1; a block without commands, by one replica
  * - `abandoned`: not committed, and the chain goes on without it
  */
 export type Standing = 'proposed' | 'certified' | 'committed' | 'abandoned';
@@ -42,11 +43,17 @@ export interface DrawnTree {
   readonly chain: readonly TreeBlock[];
 }
 
+/** An honest leader enters its view before the others. A tree that is further ahead is not drawn. */
+const viewsAheadMax = 2;
+
 /** `null` while no tree is known. */
 export function drawTree(seats: readonly SeatView[]): DrawnTree | null {
+  const treeIn = ({ summary }: SeatView) => summary && treeOf(summary);
+  const lastView = horizon(seats, (seat) => treeIn(seat)?.view, viewsAheadMax);
   const witnesses = seats.flatMap((seat) => {
-    const tree = seat.summary && treeOf(seat.summary);
-    return tree ? [{ seat, tree }] : [];
+    const tree = treeIn(seat);
+    if (!tree || tree.view > lastView) return [];
+    return { seat, tree: { ...tree, blocks: tree.blocks.filter(({ view }) => view <= lastView) } };
   });
   const foremost = foremostOf(witnesses);
   if (!foremost) return null;
@@ -85,38 +92,82 @@ export const listAt = (places: readonly number[], { names }: Pick<DrawnTree, 'na
 const isHeard = ({ seat }: Witness): boolean =>
   !seat.stale && (seat.condition === 'running' || seat.condition === 'frozen');
 
-/** The reachable replica in the highest view; of several, this tab's. */
+/** A reachable replica in the highest view that enough have reached, or the leader of the next one if it is there. */
 function foremostOf(witnesses: readonly Witness[]): Witness | null {
   const heard = witnesses.filter(isHeard);
-  const order = (heard.length > 0 ? heard : witnesses).toSorted(
-    (a, b) => b.tree.view - a.tree.view || Number(b.seat.mine) - Number(a.seat.mine),
-  );
-  return order[0] ?? null;
+  const candidates = heard.length > 0 ? heard : witnesses;
+  const usual = usualOf(candidates, witnesses);
+  if (!usual) return null;
+  const { view, quorum, leaders } = usual.tree;
+  const [, ...following] = leaders;
+  // The votes go to the next leader, so it enters its view alone. In a resting chain it stays alone.
+  const isNextLeader = ({ seat, tree }: Witness): boolean =>
+    seat.index === following[0] &&
+    tree.view === view + 1 &&
+    tree.quorum === quorum &&
+    following.every((place, i) => tree.leaders[i] === place);
+  return candidates.find(isNextLeader) ?? usual;
 }
 
-/** All blocks, each with everything that any replica knows about it. */
+/** Of the `candidates` in the highest view that enough `witnesses` have reached: this tab's, or one that agrees with most. */
+function usualOf(candidates: readonly Witness[], witnesses: readonly Witness[]): Witness | null {
+  const views = witnesses.map(({ seat, tree }) => ({ ...seat, view: tree.view }));
+  const last = reached(views, ({ view }) => view) ?? Infinity;
+  const inStep = candidates.filter(({ tree }) => tree.view <= last);
+  const near = inStep.length > 0 ? inStep : candidates;
+  const highest = Math.max(...near.map(({ tree }) => tree.view));
+  const there = near.filter(({ tree }) => tree.view === highest);
+  const outlookOf = ({ tree }: Witness): string => `${tree.quorum} ${tree.leaders.join()}`;
+  const usual = commonest(there.map(outlookOf));
+  return (
+    there.find(({ seat }) => seat.mine) ?? there.find((one) => outlookOf(one) === usual) ?? null
+  );
+}
+
+/**
+ * All blocks, each with everything that the replicas know about it. A block that too few of them hold is drawn only if
+ * its proposer shows it or is known to lie. It has no certificate: the voters of a real one would hold it.
+ */
 function mergedBlocks(witnesses: readonly Witness[]): BlockSummary[] {
-  const known = new Map<string, BlockSummary>();
-  for (const block of witnesses.flatMap(({ tree }) => tree.blocks)) {
-    const other = known.get(block.digest);
-    known.set(block.digest, other ? joined(block, other) : block);
+  const copies = new Map<string, Map<SeatView, BlockSummary>>();
+  for (const { seat, tree } of witnesses) {
+    for (const block of tree.blocks) {
+      copies.set(block.digest, (copies.get(block.digest) ?? new Map()).set(seat, block));
+    }
   }
   const certified = new Map(witnesses.map(({ tree: { highQC } }) => [highQC.block, highQC]));
-  return [...known.values()]
-    .map((block) => ({
-      ...block,
-      certificate: block.certificate ?? certified.get(block.digest) ?? null,
-    }))
+  const liars = witnesses.flatMap(({ seat }) => (seat.liar ? seat.index : []));
+  return [...copies]
+    .flatMap(([digest, held]) => joined(held, certified.get(digest) ?? null, liars))
     .toSorted((a, b) => a.view - b.view || (a.digest < b.digest ? -1 : 1));
 }
 
-function joined(a: BlockSummary, b: BlockSummary): BlockSummary {
-  const decides = b.certificate?.phase === 'commit';
-  return {
-    ...a,
-    certificate: decides ? b.certificate : (a.certificate ?? b.certificate),
-    committed: a.committed || b.committed,
-  };
+/** What a digest stands for: honest replicas agree on it. */
+const contentOf = ({ parent, view, height, proposer }: BlockSummary): string =>
+  [parent, view, height, proposer].join();
+
+function joined(
+  held: ReadonlyMap<SeatView, BlockSummary>,
+  highQC: BlockSummary['certificate'],
+  liars: readonly number[],
+): BlockSummary[] {
+  const content = commonest([...held.values()].map(contentOf));
+  const alike = [...held].filter(([, block]) => contentOf(block) === content);
+  const blocks = alike.map(([, block]) => block);
+  const text = commonest(blocks.map((block) => block.text));
+  const block = blocks.find((one) => one.text === text) as BlockSummary;
+  if (!isBacked(alike.map(([seat]) => seat))) {
+    const isOwn = alike.some(([seat]) => seat.index === block.proposer);
+    return isOwn || liars.includes(block.proposer)
+      ? [{ ...block, certificate: null, committed: false }]
+      : [];
+  }
+  const certificates = blocks.flatMap(({ certificate }) => certificate ?? []);
+  const certificate = certificates.find(({ phase }) => phase === 'commit') ?? certificates.at(-1);
+  const committers = alike.flatMap(([seat, one]) => (one.committed ? seat : []));
+  // In a resting chain, only the next leader has committed the last empty block.
+  const committed = text === '' ? committers.length > 0 : isBacked(committers);
+  return [{ ...block, certificate: certificate ?? highQC, committed }];
 }
 
 /** The branch of the highest certificate, from its lowest known block to its newest. */

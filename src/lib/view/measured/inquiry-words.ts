@@ -1,5 +1,6 @@
 /** Sentences on what a verdict about clients' histories is based on. */
-import { ownerOf, type MemberId } from '#protocols/contract/ids.ts';
+import { isClientId, ownerOf, type MemberId } from '#protocols/contract/ids.ts';
+import { list } from '#protocols/contract/words.ts';
 import type { Finding } from '../../room/epoch/inquiry.ts';
 
 const listed = (ids: readonly MemberId[], name: (id: MemberId) => string) =>
@@ -23,10 +24,25 @@ export function doubtsOf(
   return doubts;
 }
 
+/** Names the other people on whose histories a violation rests (T4); empty if nobody else was asked. */
+export function relianceOf(
+  { verdict, asked }: Pick<Finding, 'verdict' | 'asked'>,
+  name: (id: MemberId) => string,
+): string {
+  if (verdict.verdict !== 'violation' || asked.length === 0) return '';
+  const owners = verdict.witness.flatMap(({ client }) =>
+    isClientId(client) ? ownerOf(client) : [],
+  );
+  const others = [...new Set(owners)].filter((id) => asked.includes(id));
+  const word = others.length === 0 ? '' : ` This rests on the word of ${list(others.map(name))}.`;
+  return `${word} A tab that invents or hides operations can cause this too.`;
+}
+
 /** What was checked. */
 export function scopeOf(
   { clients, operations, keys, full, errorMs }: Omit<Finding, 'verdict'>,
   local: boolean,
+  name: (id: MemberId) => string,
 ): string[] {
   const reads = local
     ? 'Reads by “local” were judged as if they promised the newest value.'
@@ -39,7 +55,9 @@ export function scopeOf(
       `The tabs’ clocks were compared just now, to within ${Math.ceil(errorMs)} ms. Before that they are assumed to run evenly, to 0.02 %. Every operation was given that much extra time: this can hide a violation, but never create one.`,
     );
   }
-  if (full)
-    scope.push('Somebody sent more commands than are recorded: later ones were not judged.');
+  if (full.length > 0) {
+    const who = listed(full, name);
+    scope.push(`${who} sent more commands than are recorded: later ones were not judged.`);
+  }
   return scope;
 }

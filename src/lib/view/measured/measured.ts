@@ -11,10 +11,11 @@ import {
   type ProtocolName,
 } from '#protocols/registry.ts';
 import type { Finding, Inquiry, Progress } from '../../room/epoch/inquiry.ts';
+import { reached } from '../../room/witnesses.ts';
 import type { EpochSetting } from '../../tab/worker-messages.ts';
-import { doubtsOf, scopeOf } from './inquiry-words.ts';
+import { doubtsOf, relianceOf, scopeOf } from './inquiry-words.ts';
 import { Meter } from './meter.ts';
-import type { SeatFold, SeatFolds } from '../seat-fold.ts';
+import type { SeatFolds } from '../seat-fold.ts';
 import type { CountsView, InquiryView, WitnessView } from './measured-types.ts';
 
 /** Reads that promise the newest value. */
@@ -46,15 +47,12 @@ export class Measured {
   }
 
   /** For `n` members; `null` if the protocol counts nothing. */
-  counts(
-    seats: { all(): readonly Pick<SeatFold, 'summary'>[]; readonly sent: SeatFolds['sent'] },
-    n: number,
-    now: number,
-  ): CountsView | null {
+  counts(seats: Pick<SeatFolds, 'witnesses' | 'sent'>, n: number, now: number): CountsView | null {
     if (!this.#meter) return null;
-    const folds = seats.all();
-    const decisions = folds.map(({ summary }) => (summary ? this.#decided(summary) : 0));
-    this.#meter.take(now, Math.max(0, ...decisions), seats.sent);
+    const decided = reached(seats.witnesses, ({ summary }) =>
+      summary ? this.#decided(summary) : undefined,
+    );
+    this.#meter.take(now, decided ?? 0, seats.sent);
     return { ...this.#meter.view(n), elsewhere: elsewhere(this.#protocol, n) };
   }
 
@@ -114,7 +112,7 @@ function done(
   const others = verdict.verdict === 'violation' ? verdict.others : 0;
   const more =
     others > 0 ? [`The violation involves ${others} more operations, not shown here.`] : [];
-  const notes = [...more, ...doubts, ...scopeOf(finding, local)];
+  const notes = [...more, ...doubts, ...scopeOf(finding, local, name)];
   const nameOf = (client: string) => (isClientId(client) ? name(ownerOf(client)) : client);
   const witness = witnessOf(verdict, nameOf);
   if (verdict.verdict === 'ok') {
@@ -127,7 +125,7 @@ function done(
   }
   const certain = doubts.length === 0;
   const title = certain
-    ? `${tellViolation(verdict)}.`
+    ? `${tellViolation(verdict)}.${relianceOf(finding, name)}`
     : `Undecided. ${tellViolation(verdict)}, but somebody’s answers are missing.`;
   return { state: 'done', verdict: certain ? 'violation' : 'unknown', title, notes, witness };
 }

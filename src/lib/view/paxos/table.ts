@@ -1,11 +1,14 @@
 /** One slot of Paxos as a table of ballots and acceptors, from the summaries of all replicas together. */
 import { list } from '#protocols/contract/words.ts';
+import { classicQuorum, fastQuorum } from '#protocols/paxos/rules.ts';
 import { detailOf, type BallotSummary } from '#protocols/paxos/summary.ts';
+import { horizon, isBacked, reached } from '../../room/witnesses.ts';
+import { committedIn } from '../backed.ts';
 import { eraColour } from '../colours.ts';
 import type { Moment } from '../time/run.ts';
 import type { SeatView } from '../types.ts';
 
-type Seat = Pick<SeatView, 'name' | 'summary' | 'stale'>;
+type Seat = Pick<SeatView, 'name' | 'summary' | 'stale' | 'witnessesNeeded'>;
 type Deed = BallotSummary['deeds'][number];
 
 export interface Card {
@@ -59,19 +62,26 @@ function deedsIn(seat: Seat, slot: number): readonly Deed[] {
   return [...own, { did: 'promise', slot, ballot: promised, step: 0, key: '', text: '' }];
 }
 
+/** Slots, and turns of ballots, that an honest proposer may be ahead of the acceptors. */
+const slotsAheadMax = 2;
+const turnsAheadMax = 8;
+
 /** The slots that the summaries tell of, ascending. */
 export function slotsOf(seats: readonly Seat[]): number[] {
-  const slots = seats.flatMap((seat) => {
+  const slotsIn = (seat: Seat): readonly number[] => {
     const { deeds = [], steps = 0 } = detailIn(seat) ?? {};
     return deeds.flatMap(({ did, slot }) => (steps > 0 && did === 'promise' ? [] : slot));
-  });
-  return [...new Set(slots)].sort((a, b) => a - b);
+  };
+  const newestOf = (seat: Seat) =>
+    seat.summary ? Math.max(seat.summary.commitIndex, ...slotsIn(seat)) : undefined;
+  const last = horizon(seats, newestOf, slotsAheadMax);
+  return [...new Set(seats.flatMap(slotsIn))].filter((slot) => slot <= last).sort((a, b) => a - b);
 }
 
 /** The first slot that nobody knows. Else the newest, unless it has only taken up the loser of the slot before it. */
 export function currentSlot(seats: readonly Seat[]): number | undefined {
   const slots = slotsOf(seats);
-  const known = Math.max(0, ...seats.map(({ summary }) => summary?.commitIndex ?? 0));
+  const known = committedIn(seats);
   const keysIn = (slot = 0) =>
     new Set(seats.flatMap((seat) => deedsIn(seat, slot).flatMap(({ key }) => key || [])));
   const [newest, before] = [keysIn(slots.at(-1)), keysIn(slots.at(-2))];
@@ -83,21 +93,30 @@ export function currentSlot(seats: readonly Seat[]): number | undefined {
 export function tableOf(seats: readonly Seat[], slot: number): Table {
   const rows = rowsOf(seats, slot);
   const chosen = rows.findLast((row) => row.chosen)?.chosen ?? null;
-  const knowers = seats
-    .filter(
-      (seat) => (seat.summary?.commitIndex ?? 0) >= slot || detailIn(seat)?.known.includes(slot),
-    )
-    .map(({ name }) => name);
+  const claiming = seats.filter(
+    (seat) => (seat.summary?.commitIndex ?? 0) >= slot || detailIn(seat)?.known.includes(slot),
+  );
+  const knowers = chosen || isBacked(claiming) ? claiming.map(({ name }) => name) : [];
   const table = { slot, rows, chosen, knowers };
   return { ...table, text: [...storyOf(seats, table), verdictOf(seats, table)].join(' ') };
 }
 
+/** With its text, so that one acceptor cannot give other words to a value that the others accepted. */
+const valueOf = ({ key, text }: Deed): string => `${key} ${text}`;
+
 function rowsOf(seats: readonly Seat[], slot: number): Row[] {
-  const { steps = 0, quorum = 0, fastQuorum = 0 } = seats.map(detailIn).find(Boolean) ?? {};
-  const columns = seats.map((seat) => deedsIn(seat, slot));
+  const steps = reached(seats, (seat) => detailIn(seat)?.steps) ?? 0;
+  const highestOf = (seat: Seat) =>
+    seat.summary ? Math.max(0, ...deedsIn(seat, slot).map(({ ballot }) => ballot)) : undefined;
+  const highest = horizon(seats, highestOf, turnsAheadMax * seats.length);
+  const columns = seats.map((seat) =>
+    deedsIn(seat, slot).filter(({ ballot }) => ballot <= highest),
+  );
   const all = columns.flat().toSorted((a, b) => a.ballot - b.ballot || a.step - b.step);
   const cards = new Map<string, Card>();
-  for (const { key, text, ballot, did } of all) {
+  for (const deed of all) {
+    const { text, ballot, did } = deed;
+    const key = valueOf(deed);
     if (did !== 'accept' || cards.has(key)) continue;
     const taken = [...cards.values()].map(({ colour }) => colour);
     const colours = [0, 1, 2, 3, 4, 5].map((shift) => eraColour(ballot + shift, 1));
@@ -114,22 +133,24 @@ function rowsOf(seats: readonly Seat[], slot: number): Row[] {
     const here = (deed: Deed) => deed.ballot === ballot && deed.step === step;
     const cells = columns.map((deeds, i): Cell => {
       const hasPromised = deeds.some((deed) => here(deed) && deed.did === 'promise');
-      const { key = '' } = deeds.find((deed) => here(deed) && deed.did === 'accept') ?? {};
+      const accepted = deeds.find((deed) => here(deed) && deed.did === 'accept');
+      const key = accepted ? valueOf(accepted) : '';
       const isClosed = (promises[i] ?? 0) > ballot;
       const promise = !hasPromised ? null : isClosed ? 'earlier' : 'holds';
       return { card: cards.get(key) ?? null, promise, isClosed };
     });
     const isFast = step < steps - 1 && cells.some(({ card }) => card);
     const held = cells.flatMap(({ card }) => card ?? []);
-    const needed = isFast ? fastQuorum : quorum;
+    const needed = isFast ? fastQuorum(seats.length) : classicQuorum(seats.length);
     const chosen = held.find((card) => held.filter((one) => one === card).length >= needed) ?? null;
-    const wanted = all.find((deed) => here(deed) && deed.did === 'want');
+    const ofOwner = columns[ballot % seats.length] ?? [];
+    const wanted = ofOwner.find((deed) => here(deed) && deed.did === 'want');
     const kind = isFast ? `fast: ${needed} equal votes needed` : `classic: ${needed} needed`;
     return {
       ...{ ballot, step, cells, chosen, owner: seats[ballot % seats.length]?.name ?? '' },
       side: owners.indexOf(ballot % seats.length),
       note: wanted ? `wanted ${wanted.text}` : steps > 1 && held.length > 0 ? kind : '',
-      isOverruled: Boolean(wanted && held[0] && held[0].key !== wanted.key),
+      isOverruled: Boolean(wanted && held[0] && held[0].key !== valueOf(wanted)),
     };
   });
 }

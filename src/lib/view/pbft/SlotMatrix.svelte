@@ -6,6 +6,7 @@
   import { markWords, matrixOf } from './slots.ts';
   import VoteMark from './VoteMark.svelte';
   import VoteTable from './VoteTable.svelte';
+  import { typicalOf } from '../backed.ts';
 
   /** One slot as one replica sees it: who voted, which votes count, and how many are missing. */
   const { seats, Explained }: CloseUpProps = $props();
@@ -18,9 +19,7 @@
 
   const witnesses = $derived(seats.filter(({ summary }) => summary && detailOf(summary)));
   const witness = $derived(
-    witnesses.find((seat) => seat.id === chosenWitness) ??
-      witnesses.find(({ mine }) => mine) ??
-      witnesses[0],
+    witnesses.find((seat) => seat.id === chosenWitness) ?? typicalOf(witnesses),
   );
   const rows = $derived((witness?.summary && detailOf(witness.summary)?.slots) ?? []);
   const current = $derived(rows.find(({ executed }) => !executed) ?? rows.at(-1));

@@ -76,6 +76,7 @@ function seatOf(
   const silentMs = condition === 'running' ? now - (endedAt.get(id) ?? now) : 0;
   return {
     ...{ id, name: nameOf(id), mine: false, bot: '', condition, summary, faults },
+    ...fold.seats.witness(id),
     liar: liarMark(id, lying.get(id), convictions),
     stale: silentMs > staleMs,
     heardAgoMs: heardAt === null ? null : silentMs,

@@ -14,6 +14,12 @@ import { sentBy, Sendings, type Sending } from './sendings.ts';
 
 /** Points kept by default. */
 const pointsMax = 20_000;
+/**
+ * Characters of events that the column of another tab's replica keeps, and the least that a point counts. So a false
+ * trace can neither fill the memory nor displace the points of the others.
+ */
+const columnCharactersMax = 4_000_000;
+const pointCharactersMin = 500;
 /** Routine steps get a row of their own if nothing else happened for this long, in ms. */
 const quietMs = 700;
 
@@ -58,6 +64,9 @@ export type IsTold = (event: ShownEvent<unknown>) => boolean;
 
 interface Column {
   points: Point[];
+  /** The size of its first `weighed` points. */
+  characters: number;
+  weighed: number;
   knows: Knowledge;
   era: number | null;
   condition: Condition;
@@ -184,25 +193,64 @@ export class Chart {
     }
   }
 
+  /** Drops the older half of the points of `seat` if they take too much memory. */
+  limit(seat: ReplicaId): void {
+    const column = this.#column(seat);
+    for (const { event, sent } of column.points.slice(column.weighed)) {
+      column.characters += Math.max(
+        pointCharactersMin,
+        JSON.stringify(event).length + 50 * sent.length,
+      );
+    }
+    column.weighed = column.points.length;
+    if (column.characters <= columnCharactersMax) return;
+    const first = column.points[column.points.length >> 1]?.id ?? 0;
+    this.#keep((point) => point.seat !== seat || point.id >= first);
+  }
+
+  /** Drops all points of `seat`. */
+  clear(seat: ReplicaId): void {
+    this.#keep((point) => point.seat !== seat);
+    this.#columns.delete(seat);
+  }
+
   /** Drops the older half once there are too many points. */
   #forget(): void {
     if (this.#points.length <= this.#pointsMax) return;
     const first = this.#points.at(-Math.ceil(this.#pointsMax / 2))?.row ?? 0;
-    const isKept = ({ row }: { readonly row: number }): boolean => row >= first;
+    this.#keep(({ row }) => row >= first);
+    this.#folds = this.#folds.filter(({ row }) => row >= first);
+  }
+
+  #keep(isKept: (point: Point) => boolean): void {
     for (const point of this.#points) {
       // Otherwise each point would keep its causes, and theirs, for ever.
       if (point.cause && !isKept(point.cause)) point.cause = null;
-      if (!isKept(point)) for (const sending of point.sent) delete sending.point;
+      for (const sending of point.sent) {
+        if (!isKept(point)) delete sending.point;
+        if (sending.arrived && !isKept(sending.arrived)) delete sending.arrived;
+      }
     }
     this.#points = this.#points.filter(isKept);
-    this.#folds = this.#folds.filter(isKept);
-    for (const column of this.#columns.values()) column.points = column.points.filter(isKept);
+    for (const column of this.#columns.values()) {
+      if (column.points.every(isKept)) continue;
+      column.points = column.points.filter(isKept);
+      column.characters = 0;
+      column.weighed = 0;
+    }
   }
 
   #column(seat: ReplicaId): Column {
     const known = this.#columns.get(seat);
     if (known) return known;
-    const column: Column = { points: [], knows: new Map(), era: null, condition: 'unknown' };
+    const column: Column = {
+      points: [],
+      characters: 0,
+      weighed: 0,
+      knows: new Map(),
+      era: null,
+      condition: 'unknown',
+    };
     this.#columns.set(seat, column);
     return column;
   }

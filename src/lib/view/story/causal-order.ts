@@ -20,6 +20,13 @@ import { DeviceClock } from './device-clock.ts';
  */
 export const patienceOf = (voters: number): number => (voters > limits.smallRoomMax ? 0 : 1_000);
 
+/**
+ * A step that took less than this to be heard, in ms, is not late, whatever other replicas say that they know of it.
+ */
+const promptMs = 250;
+/** News of one seat that wait. With more, the oldest wait no longer: each new one makes a screen look at all of them. */
+const waitingMax = 128;
+
 /** Between two steps with the same time, in ms. */
 const instantMs = 0.001;
 
@@ -47,9 +54,14 @@ export interface Cut {
   readonly steps: readonly Step[];
 }
 
+interface Waiting extends Heard {
+  /** The steps of its seat are shown up to this moment once it is shown. */
+  readonly reach: Moment;
+}
+
 interface Seat {
   readonly clock: DeviceClock;
-  waiting: readonly Heard[];
+  waiting: readonly Waiting[];
   /** Its steps are shown up to this moment. */
   shown: Moment;
   /** Effects of its steps up to this moment may have been shown already. */
@@ -63,7 +75,7 @@ interface Seat {
 type Cause = readonly [ReplicaId, Moment];
 
 /** The news that can be shown, by seat. */
-type Ready = ReadonlyMap<ReplicaId, readonly Heard[]>;
+type Ready = ReadonlyMap<ReplicaId, readonly Waiting[]>;
 
 export class CausalOrder {
   readonly #self: ReplicaId;
@@ -84,12 +96,22 @@ export class CausalOrder {
   /** Takes news that arrived at `now`, in ms on the clock of this screen. */
   hear(news: SeatNews, now: number): void {
     const seat = this.#seat(news.from);
-    seat.waiting = [...seat.waiting, { news, heardAt: now }];
+    const before = reach(seat, seat.waiting);
+    const own: Moment =
+      news.type === 'steps' ? [news.batch.incarnation, news.batch.lamport] : before;
+    seat.waiting = [...seat.waiting, { news, heardAt: now, reach: latest(before, own) }];
     if (news.type === 'steps') seat.clock.learn(news.batch.at, now);
     if (news.type === 'faults') seat.faults = news.faults;
     if (news.type !== 'machine') return;
     seat.faults = news.report.faults;
     seat.isDown = ['crashed', 'halted'].includes(news.report.condition);
+  }
+
+  /** Drops the news of `id` that wait. Nobody waits for it any more. */
+  forget(id: ReplicaId): void {
+    const seat = this.#seat(id);
+    seat.waiting = [];
+    seat.isDown = true;
   }
 
   /** The news that were heard but not shown yet. */
@@ -124,7 +146,8 @@ export class CausalOrder {
     for (let isSettled = false; !isSettled;) {
       isSettled = true;
       for (const [id, news] of ready) {
-        const end = news.findIndex(mustWait);
+        const overdue = this.#seat(id).waiting.length - waitingMax;
+        const end = news.findIndex((one, i) => i >= overdue && mustWait(one));
         if (end < 0) continue;
         ready.set(id, news.slice(0, end));
         isSettled = false;
@@ -167,7 +190,7 @@ export class CausalOrder {
   #date(ready: readonly Heard[]): Cut {
     const heard = ready.map((one) => this.#translate(one));
     const ranks = new Map<ReplicaId, number>();
-    const steps = heard.flatMap(({ news }) => {
+    const steps = heard.flatMap(({ news, heardAt }) => {
       if (news.type !== 'steps') return [];
       const { from, batch } = news;
       const { incarnation } = batch;
@@ -176,7 +199,8 @@ export class CausalOrder {
         // A restarted replica counts from the beginning again, but its steps come after the earlier ones.
         const rank = Math.max(ranks.get(from) ?? 0, event.lamport);
         ranks.set(from, rank);
-        const isLate = !isLater([incarnation, event.lamport], latest(shown, owes));
+        const isOwed = !isLater([incarnation, event.lamport], latest(shown, owes));
+        const isLate = isOwed && heardAt - event.at > promptMs;
         return { rank, step: { from, incarnation, event, isLate } };
       });
     });
@@ -218,10 +242,5 @@ export class CausalOrder {
 const latest = (a: Moment, b: Moment): Moment => (isLater(a, b) ? a : b);
 
 /** The moment up to which `seat` is shown once `news` are shown. */
-function reach({ shown }: Seat, news: readonly Heard[] = []): Moment {
-  return news.reduce(
-    (last, { news }) =>
-      news.type === 'steps' ? latest(last, [news.batch.incarnation, news.batch.lamport]) : last,
-    shown,
-  );
-}
+const reach = ({ shown }: Seat, news: readonly Waiting[] = []): Moment =>
+  news.at(-1)?.reach ?? shown;

@@ -35,7 +35,7 @@ export class EventBook {
    * tab sees itself.
    */
   add(
-    words: string | Pick<EventLine, 'text' | 'why' | 'folding'>,
+    words: string | Pick<EventLine, 'text' | 'why' | 'folding' | 'saidBy'>,
     tone: EventLine['tone'],
     about: readonly ReplicaId[],
     at = this.now(),
@@ -50,9 +50,31 @@ export class EventBook {
     const moment = now - at < lateMs ? now : at;
     const said = typeof words === 'string' ? { text: words } : words;
     const line = { id: this.#nextId++, at: shownAt, moment, about, tone, ...said };
-    this.#lines = this.#lines.toSpliced(place, 0, line).slice(-linesMax);
-    this.#times = this.#times.toSpliced(place, 0, at).slice(-linesMax);
+    this.#lines = this.#lines.toSpliced(place, 0, line);
+    this.#times = this.#times.toSpliced(place, 0, at);
+    if (this.#lines.length > linesMax) this.#dropOne(line);
     return line.id;
+  }
+
+  /** Drops the oldest line. A member that has said half of all lines displaces only its own. */
+  #dropOne({ saidBy }: EventLine): void {
+    const own = saidBy ? this.#lines.filter((line) => line.saidBy === saidBy) : [];
+    const place = own.length > linesMax / 2 ? this.#lines.indexOf(own[0] as EventLine) : 0;
+    this.#lines = this.#lines.toSpliced(place, 1);
+    this.#times = this.#times.toSpliced(place, 1);
+  }
+
+  /** Changes line `id`, if it is still kept. */
+  amend(id: number, words: Required<Pick<EventLine, 'text' | 'saidBy'>>): void {
+    const place = this.#lines.findLastIndex((line) => line.id === id);
+    const line = this.#lines[place];
+    if (line) this.#lines = this.#lines.with(place, { ...line, ...words });
+  }
+
+  /** Drops all lines that rest on the word of `member`. */
+  forget(member: ReplicaId): void {
+    this.#times = this.#times.filter((_, i) => this.#lines[i]?.saidBy !== member);
+    this.#lines = this.#lines.filter(({ saidBy }) => saidBy !== member);
   }
 
   /** Replaces the text of the newest line; `false` if `id` is no longer the newest. */

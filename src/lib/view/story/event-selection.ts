@@ -1,5 +1,6 @@
 /** Chooses the events for the list: each topic once for all replicas, and under load only a few decisions. */
 import type { Scene, Told } from '#protocols/contract/events.ts';
+import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { seconds } from '#protocols/contract/words.ts';
 import type { Step } from './causal-order.ts';
 
@@ -14,28 +15,38 @@ export function sceneOf({ from, event: { cause } }: Step, nameOf: Scene['nameOf'
   return { who: from, nameOf, waited: cause.type === 'timeout' ? seconds(cause.silentTicks) : '' };
 }
 
+interface Decision {
+  readonly from: ReplicaId;
+  readonly at: number;
+}
+
 export class EventSelection {
   /** Topics and decisions that came up, and whether they are told. */
   readonly #known = new Map<string, boolean>();
-  /** When the last told decisions began. */
-  #recent: readonly number[] = [];
+  /** The last told decisions: who began them, and when. */
+  #recent: readonly Decision[] = [];
 
-  /** Whether to tell an event that happened at `at`, in ms. */
-  take({ topic, decision }: Told, at: number): boolean {
-    if (decision !== null && !this.#isChosen(decision, at)) return false;
+  /** Whether to tell an event of the replica `from` that happened at `at`, in ms. */
+  take({ topic, decision }: Told, from: ReplicaId, at: number): boolean {
+    if (decision !== null && !this.#isChosen(decision, { from, at })) return false;
     if (topic === null) return true;
     const isFirst = !this.#known.has(topic);
     this.#remember(topic, true);
     return isFirst;
   }
 
-  #isChosen(decision: string, at: number): boolean {
-    const known = this.#known.get(decision);
+  #isChosen(key: string, decision: Decision): boolean {
+    const known = this.#known.get(key);
     if (known !== undefined) return known;
-    this.#recent = this.#recent.filter((time) => at - time < periodMs);
-    const isChosen = this.#recent.length < decisionsMax;
-    if (isChosen) this.#recent = [...this.#recent, at];
-    this.#remember(decision, isChosen);
+    this.#recent = this.#recent.filter(({ at }) => decision.at - at < periodMs);
+    // One replica that invents decisions must not take the places of all others.
+    const [first] = this.#recent;
+    const rest = this.#recent.filter(({ from }) => from !== first?.from);
+    const isOfOne =
+      first?.from !== decision.from && this.#recent.length - rest.length >= decisionsMax;
+    const isChosen = (isOfOne ? rest : this.#recent).length < decisionsMax;
+    if (isChosen) this.#recent = [...this.#recent, decision];
+    this.#remember(key, isChosen);
     return isChosen;
   }
 

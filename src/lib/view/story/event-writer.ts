@@ -1,7 +1,6 @@
 /** Turns the news of a session into lines of the event book. */
-import type { Command } from '#protocols/contract/client.ts';
+import type { Tone } from '#protocols/contract/events.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
-import type { Terms } from '#protocols/contract/terms.ts';
 import { timingOf } from '#protocols/contract/timing.ts';
 import { list } from '#protocols/contract/words.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
@@ -14,16 +13,14 @@ import type { SessionNews } from '../../room/session-news.ts';
 import type { Cut } from './causal-order.ts';
 import { declaredWords } from '../forensics.ts';
 import type { Condition, LinkFaultView, SeatView } from '../types.ts';
-import { describeCommand } from './commands.ts';
+import { CommitLines } from './commit-lines.ts';
 import type { EventBook } from './event-book.ts';
-import { EventSelection, sceneOf } from './event-selection.ts';
+import { NoteLines } from './note-lines.ts';
+import { Speakers } from './speakers.ts';
+import { ownReplica } from '../../room/witnesses.ts';
 import { pathWords } from '../links/path-words.ts';
 import { paceNews } from '../links/slowness.ts';
 
-/** Commits of a batch that get a line each. If there are more, or some are missing, one line counts them. */
-const commitsToldMax = 3;
-/** Such a line keeps counting for this long, in ms. */
-const burstMs = 3_000;
 /** Changes of a replica's delays within this time, in ms, get one line. */
 const oneChangeMs = 1_000;
 
@@ -33,20 +30,13 @@ const conditions: Readonly<Record<Condition, string | null>> = {
   paused: 'is paused: its clock and inbox have stopped',
   frozen: null,
   wiped: null,
+  removed: null,
   starting: 'starts and reads its disk',
   halted: 'halted: it cannot continue; its own screen says why',
   unknown: null,
 };
 
 type SeatState = Pick<SeatView, 'condition' | 'pace' | 'faults'>;
-
-/** How an entry was first executed. */
-interface Applied {
-  /** `null`: an entry without a command, such as a new leader's. */
-  readonly command: Command | null;
-  readonly from: ReplicaId;
-  readonly at: number;
-}
 
 const entryWords: Readonly<Record<Door['entry'], string>> = {
   open: 'unlocked the room',
@@ -55,31 +45,37 @@ const entryWords: Readonly<Record<Door['entry'], string>> = {
 };
 
 export class EventWriter {
+  readonly speakers: Speakers;
   readonly #book: EventBook;
   readonly #name: (id: ReplicaId) => string;
   /** For this epoch. */
-  #selection = new EventSelection();
-  /** The highest index told as committed, so that each commit is told once, and not by every replica. */
-  #toldCommit = 0;
-  /** The line that counts many commits, from `first` on, while it is fresh. */
-  #burst = { id: 0, first: 0, since: -Infinity };
+  #notes: NoteLines;
+  #commits: CommitLines;
   /** One line tells the facilitator's partition, so its single cuts get none. */
   #partition: Sides | null = null;
   readonly #delayToldAt = new Map<ReplicaId, number>();
 
-  constructor(book: EventBook, name: (id: ReplicaId) => string) {
+  /** @param witness the weight of a member's word; absent: the page simulates or plays all replicas */
+  constructor(
+    book: EventBook,
+    name: (id: ReplicaId) => string,
+    witness: Speakers['witness'] = () => ownReplica,
+  ) {
+    this.speakers = new Speakers(name, witness, book.now);
+    this.#notes = new NoteLines(book, this.speakers);
+    this.#commits = new CommitLines(book, witness);
     this.#book = book;
     this.#name = name;
   }
 
   /** The highest index that was told as committed. */
   get committed(): number {
-    return this.#toldCommit;
+    return this.#commits.told;
   }
 
   newEpoch(genesis: Genesis): void {
-    this.#toldCommit = 0;
-    this.#selection = new EventSelection();
+    this.#notes = new NoteLines(this.#book, this.speakers);
+    this.#commits = new CommitLines(this.#book, this.speakers.witness);
     const names = list(genesis.roster.map(({ name }) => name));
     const state = genesis.carried
       ? `It keeps the previous epoch’s state, up to ${genesis.carried.index}.`
@@ -100,43 +96,51 @@ export class EventWriter {
   }
 
   /** Tells the steps of replicas. */
-  tell(cut: Cut, protocol: ProtocolName): void {
-    const { events, terms } = protocolNamed(protocol);
-    for (const step of cut.steps) {
-      const { from, event, isLate } = step;
-      const { at, effects } = event;
-      const scene = sceneOf(step, this.#name);
-      for (const effect of effects) {
-        const told = effect.type === 'note' ? events.tell(effect.note, scene) : null;
-        if (!told || !this.#selection.take(told, at)) continue;
-        const text = isLate ? `${told.text} (heard late)` : told.text;
-        this.#book.add({ text, why: told.why, folding: told.folding }, told.tone, [from], at);
-      }
-    }
-    this.#tellCommits(cut, terms);
+  tell(cut: Cut, name: ProtocolName): void {
+    const protocol = protocolNamed(name);
+    this.#notes.take(cut, protocol);
+    this.#commits.take(cut, protocol.terms);
+  }
+
+  /** Takes back everything that rests on the word of `member`. */
+  forget(member: ReplicaId): void {
+    this.#notes.forget(member);
+    this.#commits.forget(member);
+    this.#book.forget(member);
+  }
+
+  /** Adds a line that rests on the word of its first member, unless that one has used up its share. */
+  #report(
+    text: string,
+    tone: Tone,
+    about: readonly [ReplicaId, ...ReplicaId[]],
+    at?: number,
+  ): void {
+    const [saidBy] = about;
+    if (this.speakers.mayTell(saidBy)) this.#book.add({ text, saidBy }, tone, about, at);
   }
 
   /** Tells declarations, convictions, doubtful claims and forks. */
   forensics(
     news: Extract<SessionNews, { type: 'declared' | 'convicted' | 'doubt' | 'forked' }>,
-  ): number {
+  ): void {
     switch (news.type) {
       case 'declared': {
         const { from, declaration } = news;
         const words = declaredWords(declaration);
         const text = words === '' ? 'says it is honest again' : `declares: it ${words}`;
-        return this.#book.add(`${this.#name(from)}'s replica ${text}`, 'fault', [from]);
+        return this.#report(`${this.#name(from)}'s replica ${text}`, 'fault', [from]);
       }
       case 'convicted': {
         const { accused, kind, claim } = news.evidence;
         const text = `${this.#name(accused)} is convicted (${kind}): ${claim}`;
-        return this.#book.add(text, 'warning', [accused]);
+        return void this.#book.add(text, 'warning', [accused]);
       }
       case 'doubt': {
         const { replica, slot } = news;
         const claim = `${this.#name(replica)} claims a different decision for slot ${slot} than yours`;
         const text = `${claim}. No votes prove it`;
-        return this.#book.add(text, 'warning', [replica]);
+        return this.#report(text, 'warning', [replica]);
       }
       case 'forked': {
         const { what, verdict } = news.fork;
@@ -145,7 +149,7 @@ export class EventWriter {
           verdict.verdict === 'liars'
             ? `the evidence names ${list(named.map(this.#name))}`
             : 'the evidence cannot tell who lied';
-        return this.#book.add(`Fork: ${what} is decided twice; ${found}`, 'warning', named);
+        return void this.#book.add(`Fork: ${what} is decided twice; ${found}`, 'warning', named);
       }
     }
   }
@@ -154,9 +158,9 @@ export class EventWriter {
   seat(from: ReplicaId, before: SeatState, after: SeatState, at: number): void {
     const text = before.condition === after.condition ? null : conditions[after.condition];
     const tone = ['running', 'starting'].includes(after.condition) ? 'plain' : 'fault';
-    if (text) this.#book.add(`${this.#name(from)}'s replica ${text}`, tone, [from], at);
+    if (text) this.#report(`${this.#name(from)}'s replica ${text}`, tone, [from], at);
     const pace = paceNews(this.#name(from), before.pace, after.pace);
-    if (pace) this.#book.add(pace, 'plain', [from], at);
+    if (pace) this.#report(pace, 'plain', [from], at);
     this.#faults(from, before.faults, after.faults, at);
   }
 
@@ -173,10 +177,10 @@ export class EventWriter {
     const who = this.#name(from);
     const names = (ids: readonly ReplicaId[]): string => list(ids.map(this.#name));
     if (cutNow.some((peer) => !otherSide(this.#partition, from).includes(peer))) {
-      this.#book.add(`${who} cuts the link to ${names(cutNow)}`, 'fault', [from, ...cutNow], at);
+      this.#report(`${who} cuts the link to ${names(cutNow)}`, 'fault', [from, ...cutNow], at);
     }
     if (healed.length > 0) {
-      this.#book.add(`${who} heals the link to ${names(healed)}`, 'plain', [from, ...healed], at);
+      this.#report(`${who} heals the link to ${names(healed)}`, 'plain', [from, ...healed], at);
     }
     const other = (faults: readonly LinkFaultView[]): string =>
       JSON.stringify(faults.map((fault) => ({ ...fault, cut: null })));
@@ -185,12 +189,13 @@ export class EventWriter {
       const isTold = at - (this.#delayToldAt.get(from) ?? -Infinity) < oneChangeMs;
       if (isTold) return;
       this.#delayToldAt.set(from, at);
-      this.#book.add(`${who} changes the delay or loss of its links`, 'fault', [from], at);
+      this.#report(`${who} changes the delay or loss of its links`, 'fault', [from], at);
     }
   }
 
   /** Tells a change of this tab's link to the tab of `peer`. */
   link({ peer, state, why, path, deviceAnswers }: LinkStatus): void {
+    if (state === 'connecting' || !this.speakers.mayTell(peer)) return;
     const name = this.#name(peer);
     if (state === 'down') this.#book.add(`The link to ${name} is gone: ${why}`, 'fault', [peer]);
     if (state === 'suspect') {
@@ -247,37 +252,5 @@ export class EventWriter {
       ...added(before.delegation.deputies, deputies).map((name) => `made ${name} a deputy`),
       ...added(deputies, before.delegation.deputies).map((name) => `made ${name} a guest again`),
     ];
-  }
-
-  /** Tells each commit once, when the first replica executes it. A busy replica shows only some of its steps. */
-  #tellCommits({ heard, steps }: Cut, terms: Terms): void {
-    const first = this.#toldCommit + 1;
-    const applied = new Map<number, Applied>();
-    for (const { from, event } of steps) {
-      for (const effect of event.effects) {
-        if (effect.type !== 'apply' || effect.index < first || applied.has(effect.index)) continue;
-        applied.set(effect.index, { command: effect.command, from, at: event.at });
-      }
-    }
-    const counts = heard.map(({ news }) =>
-      news.type === 'steps' && terms.countsCommands ? news.batch.summary.commitIndex : 0,
-    );
-    const upTo = Math.max(...counts, ...applied.keys(), 0);
-    if (upTo < first) return;
-    this.#toldCommit = upTo;
-    const now = this.#book.now();
-    const many = (from: number): string => terms.executedMany(upTo - from + 1, upTo);
-    const { id, first: burstFirst, since } = this.#burst;
-    if (now - since < burstMs && this.#book.retell(id, many(burstFirst))) return;
-    const isComplete = applied.size === upTo - first + 1;
-    if (!isComplete || applied.size > commitsToldMax) {
-      this.#burst = { id: this.#book.add(many(first), 'commit', []), first, since: now };
-      return;
-    }
-    for (const [index, { command, from, at }] of applied) {
-      if (!command) continue;
-      const text = terms.executed(index, describeCommand(command));
-      this.#book.add(text, 'commit', [from], at);
-    }
   }
 }

@@ -9,7 +9,9 @@ import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import type { Accountability, Evidence, ProposalName } from '#protocols/kit/evidence.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { Fork } from '../../room/accountability/evidence-archive.ts';
+import { isBacked, ownReplica } from '../../room/witnesses.ts';
 import { tabNotes } from '../../tab/storage/site-data.ts';
+import type { Speakers } from './speakers.ts';
 
 interface Report {
   /** Its commands in short; empty if it has none. */
@@ -33,12 +35,14 @@ export const recentMax = 2_048;
 
 export class Proposals {
   readonly #rules: Accountability | null;
+  readonly #witness: Speakers['witness'];
   /** Oldest first. */
   readonly #recent = new Map<string, Report>();
   #named: Reports = {};
   #note: string | null = null;
 
-  constructor(protocol: ProtocolName) {
+  constructor(protocol: ProtocolName, witness: Speakers['witness'] = () => ownReplica) {
+    this.#witness = witness;
     this.#rules = protocolNamed(protocol).accountability;
   }
 
@@ -55,7 +59,10 @@ export class Proposals {
       const key = proposalKey(held);
       const known = recent.get(key) ?? this.#named[key] ?? { text: held.text, receivers: [] };
       const isNew = held.isReceived && !known.receivers.includes(from);
-      recent.set(key, isNew ? { ...known, receivers: [...known.receivers, from] } : known);
+      // A liar may have been the first to name the commands behind a digest.
+      const text = held.text !== '' && isBacked([this.#witness(from)]) ? held.text : known.text;
+      const receivers = isNew ? [...known.receivers, from] : known.receivers;
+      recent.set(key, isNew || text !== known.text ? { text, receivers } : known);
       if (recent.size > recentMax) recent.delete(recent.keys().next().value as string);
     }
   }

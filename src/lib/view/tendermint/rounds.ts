@@ -2,6 +2,7 @@
  * One height as a table: a row for each round, two votes for each replica. Each column comes from that replica's own
  * summary. If that lacks a vote, as after a restart, the vote comes from a replica that received it.
  */
+import { byzantineQuorum } from '#protocols/contract/quorum.ts';
 import { list } from '#protocols/contract/words.ts';
 import { proposerOf } from '#protocols/tendermint/rules.ts';
 import {
@@ -10,6 +11,7 @@ import {
   marks,
   type RoundSummary,
 } from '#protocols/tendermint/summary.ts';
+import { commonest, horizon, isBacked, reached } from '../../room/witnesses.ts';
 import { eraColour } from '../colours.ts';
 import type { SeatView } from '../types.ts';
 
@@ -30,7 +32,7 @@ export interface Held {
 }
 
 export interface Column {
-  readonly seat: Pick<SeatView, 'id' | 'name'>;
+  readonly seat: Pick<SeatView, 'id' | 'name' | 'witnessesNeeded'>;
   readonly locked: Held | null;
   readonly valid: Held | null;
   readonly decided: Held | null;
@@ -73,7 +75,7 @@ export interface Table {
   readonly text: string;
 }
 
-type Seat = Pick<SeatView, 'id' | 'name' | 'summary'>;
+type Seat = Pick<SeatView, 'id' | 'name' | 'summary' | 'witnessesNeeded'>;
 
 const refusals: Readonly<Record<NonNullable<RoundSummary['refusal']>, string>> = {
   'no-proposal': 'got no proposal',
@@ -98,13 +100,17 @@ export function tableOf(seats: readonly Seat[]): Table | null {
   if (!detail) return null;
   const { voters } = summary.configuration;
   const heightsOf = (seat?: Seat) => (seat?.summary && detailOf(seat.summary)?.heights) ?? [];
-  const all = seats.flatMap(heightsOf);
-  const used = all.filter(isUsed);
-  const height = Math.max(...(used.length > 0 ? used : all).map(({ n }) => n));
-  const seated = voters.map(
-    (id) => seats.find((seat) => seat.id === id) ?? { id, name: '?', summary: null },
-  );
-  const own = seated.map((seat) => heightsOf(seat).find(({ n }) => n === height));
+  const height = heightOf(seats, heightsOf);
+  const seated = voters.map((id): Seat => {
+    const unknown = { id, name: '?', summary: null, witnessesNeeded: Infinity };
+    return seats.find((seat) => seat.id === id) ?? unknown;
+  });
+  const at = (seat: Seat) => heightsOf(seat).find(({ n }) => n === height);
+  const lastRound = horizon(seated, (seat) => at(seat)?.round, 1);
+  const own = seated.map((seat) => {
+    const one = at(seat);
+    return one && { ...one, rounds: one.rounds.filter(({ round }) => round <= lastRound) };
+  });
   const values = valuesOf(own.filter((one) => one !== undefined));
 
   const columns = seated.map((seat, place): Column => {
@@ -125,13 +131,26 @@ export function tableOf(seats: readonly Seat[]): Table | null {
   const rows = rowsOf(height, columns, own, values);
   const table = {
     height,
-    quorum: detail.quorum,
+    quorum: byzantineQuorum(voters.length),
     columns,
     rows: rows.slice(-rowsMax),
     values: [...values.values()],
   };
   const contest = contestOf(columns, rows.at(-1));
   return { ...table, contest, text: textOf({ ...table, contest }) };
+}
+
+/** The newest height that enough seats have reached, and in which something has happened; else the newest of all. */
+function heightOf(
+  seats: readonly Seat[],
+  heightsOf: (seat: Seat) => readonly HeightSummary[],
+): number {
+  const all = seats.flatMap(heightsOf);
+  const last =
+    reached(seats, (seat) => heightsOf(seat).at(-1)?.n) ?? Math.min(...all.map(({ n }) => n));
+  const near = all.filter(({ n }) => n <= last);
+  const used = near.filter(isUsed);
+  return Math.max(0, ...(used.length > 0 ? used : near).map(({ n }) => n));
 }
 
 function valueAt(
@@ -141,6 +160,9 @@ function valueAt(
 ): Value | undefined {
   return values.get(of?.values.find((value) => value.letter === letter)?.digest ?? '');
 }
+
+const areEnough = (columns: readonly Column[], says: (column: Column) => boolean): boolean =>
+  isBacked(columns.filter(says).map(({ seat }) => seat));
 
 /** @param own for each column, what its replica reports of the height */
 function rowsOf(
@@ -156,9 +178,15 @@ function rowsOf(
   const locks: Vote[] = [];
   return inOrder.map((round): Row => {
     const seen = own.map((one) => one?.rounds.find((other) => other.round === round));
-    /** Asks the replica at `place` first, then the others. */
-    const known = <T>(place: number, read: (at: number) => T | null | undefined): T | null =>
-      [place, ...own.keys()].map(read).find(Boolean) ?? null;
+    /** What the replica at `place` says of itself, or else what enough others say of it. */
+    const known = <T>(place: number, read: (at: number) => T | null | undefined): T | null => {
+      const said = columns.map((_, at) => read(at));
+      const isSeen = (one: T): boolean => {
+        const alike = columns.filter((_, at) => JSON.stringify(said[at]) === JSON.stringify(one));
+        return isBacked(alike.map(({ seat }) => seat));
+      };
+      return said[place] ?? [...new Set(said)].find((one) => one && isSeen(one)) ?? null;
+    };
     const voteOf = (place: number, kind: 'prevotes' | 'precommits'): Vote =>
       known<Value | 'nil'>(place, (at) => {
         const mark = seen[at]?.[kind][place];
@@ -178,8 +206,9 @@ function rowsOf(
     const counts = [...values.values()].map(
       (value) => cells.filter(({ precommit }) => precommit === value).length,
     );
-    const isDecided = columns.some(({ decided }) => decided?.round === round);
-    const isOpen = round === inOrder.at(-1) && !columns.some(({ decided }) => decided);
+    const isDecided = areEnough(columns, ({ decided }) => decided?.round === round);
+    const isOpen =
+      round === inOrder.at(-1) && !areEnough(columns, ({ decided }) => decided !== null);
     const outcome = isDecided ? 'decided' : isOpen ? 'open' : 'no decision';
     return {
       round,
@@ -205,10 +234,16 @@ function valuesOf(heights: readonly HeightSummary[]): Map<string, Value> {
       ),
     )
     .sort((a, b) => a.round - b.round);
-  const texts = new Map<string, string | null>();
-  for (const { digest, text } of [...proposed, ...heights.flatMap(({ values }) => values)]) {
-    texts.set(digest, texts.get(digest) ?? text);
-  }
+  const named = heights.flatMap(({ values }) => [
+    ...new Map(values.map((one) => [one.digest, one])).values(),
+  ]);
+  const digests = new Set([...proposed, ...named].map(({ digest }) => digest));
+  const texts = new Map(
+    [...digests].map((digest) => {
+      const said = named.flatMap((one) => (one.digest === digest ? (one.text ?? []) : []));
+      return [digest, commonest(said) ?? null];
+    }),
+  );
   const words = [...texts.values()].map((text) =>
     text === '' ? 'empty' : /^put [^=]*=(\S+)$/.exec(text ?? '')?.[1],
   );
@@ -273,12 +308,19 @@ function contestOf(columns: readonly Column[], row: Row | undefined): Table['con
 function textOf({ columns, rows, quorum, contest }: Omit<Table, 'text'>): string {
   const namesOf = (is: (column: Column) => unknown) =>
     list(columns.filter(is).map(({ seat }) => seat.name));
-  const decided = [...new Set(columns.flatMap((column) => column.decided?.value ?? []))];
+  const claimed = [...new Set(columns.flatMap((column) => column.decided?.value ?? []))];
+  const decided = claimed.filter((value) =>
+    areEnough(columns, (column) => column.decided?.value === value),
+  );
   const by = (value: Value) =>
     `${namesOf((column) => column.decided?.value === value)} decided ${value.name}`;
   if (decided.length > 1)
     return `A fork: ${decided.map(by).join(', but ')}. More than f replicas have lied.`;
-  if (decided[0]) return `${by(decided[0])}: a quorum precommitted it in one round.`;
+  const others = claimed.filter((value) => value !== decided[0]);
+  const hearsay = others.map((value) => `By their own word, ${by(value)}.`);
+  if (decided[0])
+    return [`${by(decided[0])}: a quorum precommitted it in one round.`, ...hearsay].join(' ');
+  if (hearsay.length > 0) return hearsay.join(' ');
   const row = rows.at(-1);
   if (!row) return '';
   if (contest) {

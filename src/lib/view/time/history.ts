@@ -1,4 +1,5 @@
 /** Keeps the pictures that a screen showed, in bounded memory: all of the newest, and ever fewer of the older ones. */
+import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Totals } from '../../host/tally.ts';
 import type { RoomView } from '../types.ts';
 import type { Moment, Run } from './run.ts';
@@ -43,6 +44,28 @@ export class History {
     const moments = thinned([...this.#run.moments, { at, picture, sent }], at);
     const most = Math.ceil(seatPicturesMax / Math.max(5, seats.length));
     this.#run = { moments: moments.slice(-most), events: view.events };
+  }
+
+  /** Takes what `member` said of its replica out of all pictures. */
+  forget(member: MemberId): void {
+    const moments = this.#run.moments.map((moment) => {
+      const { picture } = moment;
+      const seat = picture.seats.find(({ id }) => id === member);
+      if (!seat) return moment;
+      const blank = {
+        ...seat,
+        condition: 'removed',
+        summary: null,
+        silence: null,
+        timer: null,
+      } as const;
+      const seats = picture.seats.map((one) => (one === seat ? blank : one));
+      const flights = picture.flights.filter(({ from }) => from !== member);
+      const isHolder = picture.store.holder === seat.name;
+      const store = isHolder ? { ...picture.store, entries: [], total: 0 } : picture.store;
+      return { ...moment, picture: { ...picture, seats, flights, store } };
+    });
+    this.#run = { ...this.#run, moments };
   }
 }
 

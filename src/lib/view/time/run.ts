@@ -8,6 +8,7 @@ import type { EntrySummary } from '#protocols/contract/summary.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Terms } from '#protocols/contract/terms.ts';
 import { defaultProtocol, protocolNamed } from '#protocols/registry.ts';
+import { isLeaderOf } from '../backed.ts';
 import type { ConvictionView } from '../forensics-types.ts';
 import type { FlightView } from '../flights.ts';
 import type { EventLine, RoomHeader, RoomView, SeatView } from '../types.ts';
@@ -185,8 +186,10 @@ function leaderships({ moments }: Run): readonly Milestone[] {
   let [epoch, newest] = [0, 0];
   return moments.flatMap(({ at, picture }) => {
     if (picture.header.epoch !== epoch) [epoch, newest] = [picture.header.epoch, 0];
-    return picture.seats.flatMap(({ id, summary, stale }) => {
-      if (summary?.role !== 'leader' || stale || summary.term <= newest) return [];
+    return picture.seats.flatMap((seat) => {
+      const { id, summary, stale } = seat;
+      if (!summary || stale || summary.term <= newest || !isLeaderOf(picture.seats, seat))
+        return [];
       newest = summary.term;
       return { moment: at, tone: 'election', about: id, era: newest } as const;
     });

@@ -2,9 +2,10 @@
 import type { EntrySummary } from '#protocols/contract/summary.ts';
 import { list } from '#protocols/contract/words.ts';
 import { type Detail, tailMax } from '#protocols/vr/summary.ts';
+import { reached } from '../../room/witnesses.ts';
 import type { SeatView } from '../types.ts';
 
-type Seat = Pick<SeatView, 'id' | 'name' | 'summary' | 'condition'>;
+type Seat = Pick<SeatView, 'id' | 'name' | 'summary' | 'condition' | 'witnessesNeeded'>;
 type Log = Detail['compared'][number];
 
 export interface Column {
@@ -38,7 +39,8 @@ export function comparisonOf(seats: readonly Seat[]): Comparison | null {
   const summaries = seats.flatMap(({ summary }) => summary ?? []);
   const voters = summaries[0]?.configuration.voters ?? [];
   if (voters.length === 0) return null;
-  const view = Math.max(...summaries.map(({ term }) => term));
+  const views = summaries.map(({ term }) => term);
+  const view = reached(seats, ({ summary }) => summary?.term) ?? Math.min(...views);
   const inTurn = voters.flatMap((id) => seats.find((seat) => seat.id === id) ?? []);
   const primary = inTurn.find(({ id }) => id === voters[view % voters.length]);
   const compared = (primary?.summary?.term === view && detailOf(primary)?.compared) || [];

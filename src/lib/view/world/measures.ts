@@ -7,6 +7,7 @@ import { Measured } from '../measured/measured.ts';
 import type { CountsView, InquiryView } from '../measured/measured-types.ts';
 import type { Frame } from './frame.ts';
 import { membershipOf } from './picture.ts';
+import { ownReplica } from '../../room/witnesses.ts';
 import type { Timeline } from './timeline.ts';
 
 /** Messages per decision from the start to `frame`. */
@@ -15,8 +16,10 @@ export function countsAt(timeline: Timeline, frame: Frame): CountsView | null {
   const measured = new Measured();
   measured.begin({ protocol: genesis.protocol, timing: simulation.timing });
   const { length: n } = membershipOf(frame, genesis).members;
-  const take = ({ replicas, at }: Frame) =>
-    measured.counts({ all: () => replicas, sent: sumOf(replicas.map(({ sent }) => sent)) }, n, at);
+  const take = ({ replicas, at }: Frame) => {
+    const witnesses = replicas.map(({ summary }) => ({ summary, ...ownReplica }));
+    return measured.counts({ witnesses, sent: sumOf(replicas.map(({ sent }) => sent)) }, n, at);
+  };
   take(timeline.frameAt(0));
   return take(frame);
 }
@@ -36,7 +39,7 @@ export function inquire(
       ? ({ verdict: { verdict: 'unknown', key: '', why }, keys: 0 } as const)
       : await judge({ operations, initial: new Map() }, () => undefined);
     const clients = new Set(operations.map(({ client }) => client)).size;
-    const complete = { silent: [], uneven: [], lost: [], full: false, errorMs: 0 };
+    const complete = { silent: [], uneven: [], lost: [], full: [], asked: [], errorMs: 0 };
     return { ...found, ...complete, clients, operations: operations.length };
   };
   const measured = new Measured();

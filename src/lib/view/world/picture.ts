@@ -8,6 +8,7 @@ import { Membership } from '../../room/membership.ts';
 import type { Transit } from '../../simulator/packets.ts';
 import type { Cast } from '../forensics-types.ts';
 import { liarMark } from '../pictures.ts';
+import { ownReplica } from '../../room/witnesses.ts';
 import { convictionOf } from '../story/verdicts.ts';
 import { flightsMax, isLightShown, visibleMs, type FlightView } from '../flights.ts';
 import type { Picture } from '../time/run.ts';
@@ -34,6 +35,7 @@ export function machinesOf(frame: Frame, { genesis, self, name }: WorldCast): re
     const timer = isTicking && timers.find((one) => patience.includes(one.name));
     return {
       ...{ id, name: name(id), index, mine: id === self, condition, summary, faults },
+      ...ownReplica,
       membership: membership.standingOf(id),
       liar: liarMark(id, lying, frame.convictions),
       timer: timer ? { setAt: at + timer.leftTicks - timer.ticks, ticks: timer.ticks } : null,

@@ -6,12 +6,22 @@ import * as v from 'valibot';
 import { integerSchema, type ClientRequest, type Result, type ResultError } from './client.ts';
 import { sha256Hex } from '../kit/digest.ts';
 import type { ClientId } from './ids.ts';
+import { limits } from './limits.ts';
 import { Sessions, sessionTableSchema, type Outcome } from './sessions.ts';
 import { KeyValueStore } from './state-machine.ts';
 
 /** The wire form of {@link ServiceSnapshot}, with limited counts; the bytes are limited before parsing. */
 export const serviceSnapshotSchema = v.strictObject({
-  store: v.array(v.strictTuple([v.string(), v.string()])),
+  store: v.pipe(
+    v.array(
+      v.strictTuple([
+        v.pipe(v.string(), v.maxLength(limits.keyCharactersMax)),
+        v.pipe(v.string(), v.maxLength(limits.valueCharactersMax)),
+      ]),
+    ),
+    // An entry counts at least two bytes.
+    v.maxLength(limits.stateBytesMax / 2),
+  ),
   ...sessionTableSchema.entries,
 });
 /** Everything a replica needs to continue from here. Sorted, so that equal states serialise to equal texts. */

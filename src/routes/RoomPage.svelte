@@ -86,7 +86,9 @@
   );
   let isPeopleOpen = $state(false);
   const waiting = $derived(view?.door?.waiting.length ?? 0);
-  setPeopleOpener(() => (isFacilitator ? { open: () => (isPeopleOpen = true), waiting } : null));
+  const flooding = $derived(view?.people.all.filter(({ flood }) => flood).length ?? 0);
+  const open = () => (isPeopleOpen = true);
+  setPeopleOpener(() => (isFacilitator ? { open, waiting, flooding } : null));
 
   function onkeydown(event: KeyboardEvent) {
     if (isFacilitator && keyAction(event, event.target) === 'people') isPeopleOpen = true;

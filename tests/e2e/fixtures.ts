@@ -16,7 +16,10 @@ export function collectErrors(page: Page): string[] {
   return errors;
 }
 
-/** Console errors and uncaught exceptions of every page of the contexts it watches, popups too. */
+/** What a tab says on its console when it mutes a member. No honest tab may cause this. */
+export const muted = /sent too much/;
+
+/** Console errors, uncaught exceptions and muted members of every page of the contexts it watches, popups too. */
 export class Complaints {
   readonly #heard: string[] = [];
   readonly #expected: RegExp[] = [];
@@ -24,7 +27,8 @@ export class Complaints {
   watch(context: BrowserContext): void {
     context.on('console', (message) => {
       const { url } = message.location();
-      if (message.type() === 'error') this.#heard.push(`${message.text()} (${url})`);
+      const isComplaint = message.type() === 'error' || muted.test(message.text());
+      if (isComplaint) this.#heard.push(`${message.text()} (${url})`);
     });
     context.on('weberror', (error) => this.#heard.push(String(error.error())));
   }

@@ -33,8 +33,7 @@ export class Gate<M> {
     const held = this.#held;
     if (!held) return this.#deliver(from, whole);
     for (const arrival of singly(whole)) held.push({ id: ++this.#lastId, from, arrival });
-    // The oldest are lost, as in a full inbox.
-    held.splice(0, held.length - limits.inboxEnvelopesMax);
+    if (held.length > limits.inboxEnvelopesMax) this.#held = trimmed(held);
   }
 
   close(): void {
@@ -54,6 +53,16 @@ export class Gate<M> {
     this.#held = null;
     for (const { from, arrival } of held) this.#deliver(from, arrival);
   }
+}
+
+/** As many as an inbox holds. The sender with the most loses its oldest, so a flood displaces only itself. */
+function trimmed<M>(held: readonly Held<M>[]): Held<M>[] {
+  const counts = new Map<MemberId, number>();
+  for (const { from } of held) counts.set(from, (counts.get(from) ?? 0) + 1);
+  const [most] = [...counts].reduce((a, b) => (a[1] >= b[1] ? a : b));
+  let excess = held.length - limits.inboxEnvelopesMax;
+  const kept = held.filter(({ from }) => from !== most || excess-- <= 0);
+  return kept.length > limits.inboxEnvelopesMax ? trimmed(kept) : kept;
 }
 
 function singly<M>(arrival: Arrival<M>): readonly Arrival<M>[] {

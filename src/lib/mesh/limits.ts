@@ -99,6 +99,9 @@ export const meshLimits = {
    */
   offersBurst: 6,
   offerEveryMs: 5_000,
+  /** The same for all signals. An introduction has about ten, and the browser sends packets to each candidate. */
+  signalsBurst: 128,
+  signalEveryMs: 200,
 
   /** Sections held for one peer by faults and the timing profile. */
   heldSectionsMax: 8_192,

@@ -61,7 +61,7 @@ export type IntroductionStep = v.InferOutput<typeof introductionSchema>;
 /** `null` when it is not a step of an introduction. */
 export function parseIntroduction(data: string): IntroductionStep | null {
   try {
-    const result = v.safeParse(introductionSchema, JSON.parse(data));
+    const result = v.safeParse(introductionSchema, JSON.parse(data), { abortEarly: true });
     return result.success ? result.output : null;
   } catch {
     return null;

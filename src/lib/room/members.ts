@@ -1,5 +1,6 @@
 /** Who is in the room, as far as this tab knows from signaling, from links, and from what members say of themselves. */
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { membersKeptMax } from '#protocols/kit/member-map.ts';
 import type { DeviceReport } from './entry/device.ts';
 import type { ShareKey } from './accountability/share-keys.ts';
 
@@ -58,7 +59,15 @@ export class Members {
     const name = before.name || (news.name ?? '');
     const after = { ...before, ...news, name };
     this.#members.set(id, after);
+    if (this.#members.size > membersKeptMax) this.#forgetOne();
     if (name !== before.name || after.present !== before.present) this.#version++;
     return JSON.stringify(before) !== JSON.stringify(after);
+  }
+
+  /** A guest who returns with new keys must not fill the memory: the first absent member goes. */
+  #forgetOne(): void {
+    const all = this.all();
+    const { id } = all.find(({ present }) => !present) ?? (all.at(-1) as MemberInfo);
+    this.#members.delete(id);
   }
 }

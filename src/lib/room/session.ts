@@ -277,6 +277,7 @@ export class RoomSession {
   /** A closed link costs this page nothing, while an ignored one still costs an event for each frame. */
   #mute(member: MemberId, ms: number): void {
     const { dialler, clock } = this.options;
+    console.warn(`Member ${member} sent too much. This tab does not listen for ${ms / 1_000} s.`);
     dialler.drop(member, mutedWords);
     this.gossip.overspenders.muted(member, ms);
     clock.setTimeout(() => {

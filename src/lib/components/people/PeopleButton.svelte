@@ -10,6 +10,15 @@
   const { tight = false }: Props = $props();
   const opener = getPeopleOpener();
   const people = $derived(opener());
+  const label = $derived(
+    [
+      'People',
+      people?.waiting && `${people.waiting} waiting`,
+      people?.flooding && `${people.flooding} sent too much`,
+    ]
+      .filter(Boolean)
+      .join(', '),
+  );
 </script>
 
 {#if people}
@@ -17,7 +26,7 @@
     class="quiet"
     class:tight
     type="button"
-    aria-label={people.waiting > 0 ? `People, ${people.waiting} waiting` : 'People'}
+    aria-label={label}
     aria-haspopup="dialog"
     aria-keyshortcuts="p"
     title="Rename, remove, hide a value, blank the wall (p)"
@@ -25,6 +34,7 @@
   >
     <Icon name="groups" /><span>People</span>
     {#if people.waiting > 0}<b class="number">{people.waiting}<span>&nbsp;waiting</span></b>{/if}
+    {#if people.flooding > 0}<b class="flood">!<span>&nbsp;flood</span></b>{/if}
   </button>
 {/if}
 
@@ -40,6 +50,10 @@
     background: var(--ink);
     border-radius: var(--radius-l);
     font-size: var(--t-s);
+  }
+
+  .flood {
+    background: var(--fail);
   }
 
   @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { Orders } from '../../view/controls/orders.ts';
   import type { RoomView } from '../../view/types.ts';
   import Facilitators from '../facilitators/Facilitators.svelte';
@@ -18,6 +19,10 @@
   }
   const { view, actions, isOnWall, onClose }: Props = $props();
   const { all, isBlank, isDrawn } = $derived(view.people);
+
+  /** People who had sent too much when the sheet opened come first. Later no row moves, since a finger may be on it. */
+  const first = untrack(() => new Set(all.flatMap(({ id, flood }) => (flood ? id : []))));
+  const rows = $derived(all.toSorted((a, b) => Number(first.has(b.id)) - Number(first.has(a.id))));
 
   let isInFull = $state(false);
   const isCovered = $derived(isOnWall && !isInFull);
@@ -50,7 +55,7 @@
       <h3 id="people-everybody">Everybody <span class="soft number">{counts.join(', ')}</span></h3>
       <p class="small soft">Removing somebody also hides their name and all that they wrote.</p>
       <ul>
-        {#each all as person (person.id)}
+        {#each rows as person (person.id)}
           <PersonRow {person} {actions} isCovered={isCovered && !isDrawn} />
         {/each}
       </ul>

@@ -3,6 +3,7 @@
   import type { Orders } from '../../view/controls/orders.ts';
   import type { PersonView } from '../../view/controls/people.ts';
   import { covered } from './covered.ts';
+  import FloodNote from './FloodNote.svelte';
 
   /** One member in the sheet *People*. Each button acts at once. */
   interface Props {
@@ -77,6 +78,7 @@
         Remove
       </button>
     {/if}
+    {#if person.flood}<FloodNote flood={person.flood} {isCovered} />{/if}
     {#if isEditing}
       <form onsubmit={save}>
         <input

@@ -5,6 +5,8 @@ interface PeopleOpener {
   readonly open: () => void;
   /** How many guests wait for approval. */
   readonly waiting: number;
+  /** How many members have sent too much. */
+  readonly flooding: number;
 }
 
 /** `null` on the screens of guests. */

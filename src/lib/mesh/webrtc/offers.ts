@@ -1,25 +1,34 @@
-/** Limits the offers of each peer with a token bucket. */
+/** Limits the steps of introductions by sender. They come through a server, before there is a link. */
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { MemberMap } from '#protocols/kit/member-map.ts';
 import type { Clock } from '../../tab/clock.ts';
+import { Allowance } from '../allowance.ts';
 import { meshLimits } from '../limits.ts';
 
-interface Allowance {
-  readonly left: number;
-  readonly at: number;
-}
+const rates = {
+  offer: { burst: meshLimits.offersBurst, everyMs: meshLimits.offerEveryMs },
+  signal: { burst: meshLimits.signalsBurst, everyMs: meshLimits.signalEveryMs },
+};
 
 export class Offers {
-  readonly #allowances = new Map<MemberId, Allowance>();
+  readonly #allowances = { offer: new MemberMap<Allowance>(), signal: new MemberMap<Allowance>() };
 
   constructor(private readonly clock: Clock) {}
 
-  /** Whether to accept another offer of `from`. */
+  /** Whether to accept another offer or dial request of `from`. */
   take(from: MemberId): boolean {
-    const now = this.clock.now();
-    const { left, at } = this.#allowances.get(from) ?? { left: meshLimits.offersBurst, at: now };
-    const earned = left + (now - at) / meshLimits.offerEveryMs;
-    const before = Math.min(meshLimits.offersBurst, earned);
-    this.#allowances.set(from, { left: before >= 1 ? before - 1 : before, at: now });
-    return before >= 1;
+    return this.#take('offer', from);
+  }
+
+  /** Whether to read another signal of `from`, of any kind. */
+  takeSignal(from: MemberId): boolean {
+    return this.#take('signal', from);
+  }
+
+  #take(what: keyof typeof rates, from: MemberId): boolean {
+    const { burst, everyMs } = rates[what];
+    // The last one of a burst begins `burst - 1` pauses ahead of the clock.
+    const create = (): Allowance => new Allowance((burst - 1) * everyMs + 1);
+    return this.#allowances[what].ensure(from, create).take(everyMs, this.clock.now());
   }
 }

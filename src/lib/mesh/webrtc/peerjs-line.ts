@@ -81,6 +81,8 @@ export class PeerLine {
   readonly #echoed: (() => void)[] = [];
   /** Our calls that have not opened yet: the server reports ids that nobody holds. */
   readonly #dialling = new Map<PeerCall, string>();
+  /** By connection: the answers and candidates so far. */
+  readonly #steps = new WeakMap<object, number>();
   #takes: (from: string, caller: Caller) => boolean = () => false;
   #called: (call: PeerCall<MemberId>, from: string) => void = () => undefined;
   #lost: (why: string) => void = () => undefined;
@@ -186,9 +188,16 @@ export class PeerLine {
         return this.#takesOffer(message);
       case 'ANSWER':
       case 'CANDIDATE':
-        // PeerJS would keep messages without a connection for ever.
-        return this.#peer.getConnection(message.src, message.payload.connectionId) !== null;
+        return this.#takesStep(this.#peer.getConnection(message.src, message.payload.connectionId));
     }
+  }
+
+  #takesStep(connection: object | null): boolean {
+    // PeerJS would keep messages without a connection for ever.
+    if (connection === null) return false;
+    const steps = (this.#steps.get(connection) ?? 0) + 1;
+    this.#steps.set(connection, steps);
+    return steps <= meshLimits.signalsBurst;
   }
 
   #takesOffer({ src, payload }: Extract<PeerServerMessage, { type: 'OFFER' }>): boolean {

@@ -4,6 +4,7 @@
  */
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { MemberMap } from '#protocols/kit/member-map.ts';
 import type { Clock } from '../../tab/clock.ts';
 import { dials, type Channel, type ChannelSource } from '../channel.ts';
 import { hasWebRtc } from '../connection.ts';
@@ -29,7 +30,7 @@ export type DialRequester = Pick<Signaling, 'connected' | 'send' | 'onSignal'>;
 export class PeerJsSource implements ChannelSource {
   readonly kind = 'peerjs';
   readonly #calls = new Set<PeerCall<MemberId>>();
-  readonly #connections = new Map<MemberId, number>();
+  readonly #connections = new MemberMap<number>();
   readonly #offers: Offers;
   #opened: (channel: Channel) => void = () => undefined;
   #failed: (peer: MemberId, why: string) => void = () => undefined;
@@ -94,6 +95,7 @@ export class PeerJsSource implements ChannelSource {
   }
 
   #onSignal(from: MemberId, data: string): void {
+    if (!this.#offers.takeSignal(from)) return;
     const isDialRequest = parseIntroduction(data)?.signal.type === 'knock';
     if (isDialRequest && dials(this.self, from) && this.#offers.take(from))
       this.#dialRequested(from);

@@ -4,6 +4,7 @@
  */
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { MemberMap } from '#protocols/kit/member-map.ts';
 import type { Clock, TimerHandle } from '../../tab/clock.ts';
 import { dials, type Channel, type ChannelSource } from '../channel.ts';
 import { hasWebRtc } from '../connection.ts';
@@ -16,13 +17,13 @@ export class SimplePeerSource implements ChannelSource {
   readonly kind = 'simple-peer';
   /** By {@link Attempt.id}; candidates may still come after the channel is open. */
   #attempts = new Map<string, Attempt>();
-  #connections = new Map<MemberId, number>();
+  #connections = new MemberMap<number>();
   readonly #offers: Offers;
   #opened: (channel: Channel) => void = () => undefined;
   #failed: (peer: MemberId, why: string) => void = () => undefined;
   #dialRequested: (peer: MemberId) => void = () => undefined;
   /** When an introduction with each peer last made progress; `#lastStep`: with any peer. */
-  #steps = new Map<MemberId, number>();
+  #steps = new MemberMap<number>();
   #lastStep = -Infinity;
   #stop: readonly (() => void)[];
   /** Signals that were malformed, or not allowed from their sender. */
@@ -86,7 +87,7 @@ export class SimplePeerSource implements ChannelSource {
   }
 
   #onSignal(from: MemberId, data: string): void {
-    const step = parseIntroduction(data);
+    const step = this.#offers.takeSignal(from) ? parseIntroduction(data) : null;
     if (step === null) return void this.badSignals++;
     const attempt = this.#attempts.get(step.attempt);
     if (attempt !== undefined) {

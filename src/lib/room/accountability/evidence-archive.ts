@@ -13,6 +13,7 @@ import {
 } from '#protocols/kit/evidence.ts';
 import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
+import { MemberMap } from '#protocols/kit/member-map.ts';
 import type { Signed } from '#protocols/kit/signed.ts';
 import type { Testimony } from '../../tab/worker-messages.ts';
 import type { Genesis } from '../epoch/genesis.ts';
@@ -33,6 +34,8 @@ const groundsMax = limits.votersMax;
 const groundsKeptMax = 2 * groundsMax;
 
 type Shown = Pick<Extract<RoomMessage, { type: 'certificate' }>, 'slot' | 'votes'>;
+
+type ForkMessage = Extract<RoomMessage, { type: 'fork' }>;
 
 type VotesRead =
   | { readonly ok: true; readonly votes: Certificate }
@@ -70,7 +73,7 @@ export class EvidenceArchive {
   readonly #groundsSchema: v.GenericSchema<unknown, readonly Signed[]>;
   /** By accused and kind. */
   readonly #convictions = new Map<string, Evidence>();
-  readonly #refused = new Map<MemberId, number>();
+  readonly #refused = new MemberMap<number>();
   /** By suspected slot: the certificates that replicas showed for it, each once. */
   readonly #decisions = new Map<number, Map<string, Side>>();
   #fork: Fork | null = null;
@@ -171,31 +174,36 @@ export class EvidenceArchive {
   /** Two ledgers that `from` found to contradict each other. Returns what is wrong with it, `null` if nothing is. */
   offerFork(
     from: MemberId,
-    { sides, grounds }: Omit<Extract<RoomMessage, { type: 'fork' }>, 'type' | 'cluster'>,
+    { sides, grounds }: Omit<ForkMessage, 'type' | 'cluster'>,
   ): string | null {
     const known = this.#fork;
     if (known && known.verdict.verdict !== 'cannot tell') return null;
+    // The sides come first: they have few signatures, and without a fork nobody can make this tab check any grounds.
+    const proved = known?.sides ?? this.#readSides(from, sides);
+    if (typeof proved === 'string') return proved;
     const shown = this.#readGrounds(from, grounds);
     if (typeof shown === 'string') return shown;
     const held = new Set(this.#grounds.map(({ signature }) => signature));
     const fresh = shown.filter(({ signature }) => !held.has(signature));
     this.#grounds = [...this.#grounds, ...fresh].slice(-groundsKeptMax);
-    if (known) {
-      if (fresh.length > 0) void this.#judge();
-      return null;
-    }
-    const [first, second] = sides.map(({ votes }) => this.#readVotes(from, votes));
-    if (!first?.ok) return first?.error ?? null;
-    if (!second?.ok) return second?.error ?? null;
-    const { rules } = this.#options;
-    if (rules.conflictOf(first.votes, second.votes) === null) {
+    if (!known) this.#discover(proved);
+    else if (fresh.length > 0) void this.#judge();
+    return null;
+  }
+
+  /** The sides, if their votes are valid and contradict each other; otherwise what is wrong. */
+  #readSides(from: MemberId, [one, other]: ForkMessage['sides']): Fork['sides'] | string {
+    const first = this.#readVotes(from, one.votes);
+    if (!first.ok) return first.error;
+    const second = this.#readVotes(from, other.votes);
+    if (!second.ok) return second.error;
+    if (this.#options.rules.conflictOf(first.votes, second.votes) === null) {
       return this.#refuse(from, 'two certificates that do not contradict each other');
     }
-    this.#discover([
-      { replica: sides[0].replica, votes: first.votes },
-      { replica: sides[1].replica, votes: second.votes },
-    ]);
-    return null;
+    return [
+      { replica: one.replica, votes: first.votes },
+      { replica: other.replica, votes: second.votes },
+    ];
   }
 
   #discover(sides: Fork['sides']): void {

@@ -11,6 +11,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import type { Eventually } from '../../host/crypto/signer.ts';
 import type { Signer } from '../../mesh/hello.ts';
 import type { LieShown } from '../../tab/worker-messages.ts';
+import { EarlyMessages } from './early-messages.ts';
 import { EvidenceArchive, sidesPerReplicaMax } from './evidence-archive.ts';
 import type { SignedCharter } from '../charter.ts';
 import type { EpochNews, EpochRun } from '../epoch/epoch-run.ts';
@@ -24,9 +25,6 @@ const liesMax = 60;
 
 /** Questions for votes, some 15 s in all, before people are told that a replica claims a decision without votes. */
 const doubtfulAfter = 4;
-
-/** Messages kept that came before the charter of their epoch. */
-const earlyMax = 64;
 
 /** Two replicas with one key. */
 const twin: Behaviour = { what: 'G9', to: null, with: [], when: null };
@@ -56,7 +54,7 @@ export class RoomForensics {
   #lostDisks: readonly DiskLost[] = [];
   #ledgers = new DivergenceDetector();
   #run: EpochRun | null = null;
-  #early: readonly { readonly from: MemberId; readonly message: ForensicsMessage }[] = [];
+  readonly #early = new EarlyMessages();
 
   constructor(options: ForensicsOptions) {
     this.#options = options;
@@ -86,9 +84,7 @@ export class RoomForensics {
         forked: (fork) => tell({ type: 'forked', fork }),
       });
     this.#declare([]);
-    const early = this.#early;
-    this.#early = [];
-    for (const { from, message } of early) void this.receive(from, message);
+    for (const { from, message } of this.#early.take()) void this.receive(from, message);
   }
 
   /** Handles what the worker of this tab's replica reports. */
@@ -140,7 +136,7 @@ export class RoomForensics {
   receive(from: MemberId, message: ForensicsMessage): Eventually<string | null> {
     const run = this.#run;
     if (!run || message.cluster !== run.setting.cluster) {
-      this.#early = [...this.#early.slice(1 - earlyMax), { from, message }];
+      this.#early.add(from, message);
       return null;
     }
     switch (message.type) {

@@ -12,6 +12,8 @@ import { shareKeyProblem, type ShareKey } from './share-keys.ts';
 
 /** Stop waiting when no key has come for this long, in ms: a slow phone takes one second. */
 const quietMs = 5_000;
+/** For all keys together: members that answer one by one must not hold up the start. */
+export const gatherMsMax = 20_000;
 
 export interface ShareKeyOptions {
   readonly seat: Seat;
@@ -33,12 +35,15 @@ export class ShareKeyRound {
     members: Members,
     say: (to: MemberId, message: RoomMessage) => void,
   ) {
-    [this.#options, this.#members, this.#say] = [options, members, say];
+    this.#options = options;
+    this.#members = members;
+    this.#say = say;
   }
 
   /** Collects the valid keys of `wanted`, as far as they come. */
   async gather(wanted: readonly MemberId[]): Promise<void> {
-    const { seat } = this.#options;
+    const { seat, clock } = this.#options;
+    const until = clock.now() + gatherMsMax;
     for (const id of wanted) {
       if (this.#members.get(id)?.shareKey) continue;
       if (id === seat.id) this.#members.note(id, { shareKey: await seat.shareKey() });
@@ -47,7 +52,7 @@ export class ShareKeyRound {
         this.#say(id, { type: 'shareKeyWanted' });
       }
     }
-    while (this.#asked.size > 0 && (await this.#oneMore()));
+    while (wanted.some((id) => this.#asked.has(id)) && (await this.#oneMore(until)));
   }
 
   async answer(from: MemberId): Promise<void> {
@@ -69,10 +74,10 @@ export class ShareKeyRound {
   }
 
   /** Waits until another key has been checked; `false` if none was in time. */
-  #oneMore(): Promise<boolean> {
+  #oneMore(until: number): Promise<boolean> {
     const { clock } = this.#options;
     return new Promise((resolve) => {
-      const timer = clock.setTimeout(() => resolve(false), quietMs);
+      const timer = clock.setTimeout(() => resolve(false), Math.min(quietMs, until - clock.now()));
       this.#listeners.push(() => {
         clock.clear(timer);
         resolve(true);

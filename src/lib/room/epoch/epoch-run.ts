@@ -30,6 +30,10 @@ import { ownReplica, witnessesAmong, type Witness } from '../witnesses.ts';
 /** What the workers of an epoch tell, unchanged. */
 export type EpochNews = MachineNews | ClientNews;
 
+/** After this long, in ms, the person learns why the replica does not start. It still starts if the state comes. */
+const stateMsMax = 30_000;
+const noState = 'Nobody has sent the store that this epoch starts with. This tab keeps asking.';
+
 export class EpochRun {
   readonly genesis: Genesis;
   readonly setting: EpochSetting;
@@ -85,7 +89,11 @@ export class EpochRun {
     if (!this.#wantsSeat && !isOnRoster && !this.seated) return;
     const why = versionProblem(this.genesis);
     if (why !== null) return this.#halt(why, true);
+    const late = setTimeout(() => {
+      if (!this.#over.signal.aborted) this.#halt(noState, false);
+    }, stateMsMax);
     const state = await base(this.#over.signal);
+    clearTimeout(late);
     if (this.#over.signal.aborted) return;
     const { id: self, secretKey } = this.#seat.identity;
     this.#base = state;

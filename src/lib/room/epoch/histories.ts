@@ -11,6 +11,7 @@ import {
   readModes,
 } from '#protocols/contract/client.ts';
 import { ownerOf, type ClientId, type MemberId } from '#protocols/contract/ids.ts';
+import { cutIntoBatches } from '#protocols/kit/batches.ts';
 import { clusterSchema } from '../../host/wire.ts';
 import {
   operationsMax,
@@ -178,12 +179,15 @@ export function historyReport(
   clients: readonly ClientId[],
   { operations, ...page }: HistoryPage,
 ): HistoryReport {
+  // Long values make a page larger than a message. The asker then asks for the rest.
+  const bytesOf = (operation: RecordedOperation): number => 4 * JSON.stringify(operation).length;
+  const [fitting = []] = cutIntoBatches(operations, bytesOf, pageMax);
   return {
     type: 'history',
     cluster,
     client,
     clients: clients.slice(0, clientsMax),
     ...page,
-    operations: [...operations],
+    operations: [...fitting],
   };
 }

@@ -34,7 +34,7 @@ export class Overspenders {
   /** By member that this tab muted: until when it is listed. */
   readonly #own = new MemberMap<number>();
   /** By reporter, this tab included. */
-  readonly #reports = new MemberMap<readonly MemberId[]>();
+  readonly #reports = new MemberMap<ReadonlySet<MemberId>>();
   #isDue = false;
 
   constructor(options: OverspendersOptions) {
@@ -43,7 +43,7 @@ export class Overspenders {
 
   /** The members whose tabs report `member`, this tab included. */
   reportersOf(member: MemberId): readonly MemberId[] {
-    return [...this.#reports].flatMap(([from, members]) => (members.includes(member) ? from : []));
+    return [...this.#reports].flatMap(([from, members]) => (members.has(member) ? from : []));
   }
 
   /** This tab has muted `member` for `ms`. */
@@ -51,11 +51,12 @@ export class Overspenders {
     const { clock } = this.#options;
     this.#own.set(member, clock.now() + ms + listedMs);
     this.#tellSoon();
+    clock.setTimeout(this.#options.changed, ms + 1);
     clock.setTimeout(() => this.#tellSoon(), ms + listedMs);
   }
 
   take(from: MemberId, { members }: OverspentReport): void {
-    this.#reports.set(from, members);
+    this.#reports.set(from, new Set(members));
     this.#options.changed();
   }
 

@@ -7,6 +7,7 @@
 import type * as v from 'valibot';
 import type { Protocol } from '#protocols/contract/protocol.ts';
 import { limits } from '#protocols/contract/limits.ts';
+import { signalingLimits } from '#signaling/messages.ts';
 import { envelopeSchema } from '../../host/envelopes.ts';
 import { traceBatchSchema } from '../../host/trace-wire.ts';
 import { replyEnvelopeSchema, requestEnvelopeSchema } from '../../host/wire.ts';
@@ -30,13 +31,14 @@ export type Role = 'facilitator' | 'seat' | 'watcher';
 /**
  * How a message travels in a room with more people than links.
  *
+ * - `server`: through the signaling server
  * - `link`: only over a link
  * - `onward`: only over a link; it proves itself, and each receiver who finds it new sends it to its own links
  * - `to one`: by relay if there is no link
  * - `to all`: by relay to everybody, or to one member
  * - `newest`: the same, but only the author's newest counts, and latecomers get it
  */
-export type Travel = 'link' | 'onward' | 'to one' | 'to all' | 'newest';
+export type Travel = 'server' | 'link' | 'onward' | 'to one' | 'to all' | 'newest';
 
 export interface Row {
   readonly from: readonly Role[];
@@ -158,8 +160,6 @@ const relayRows = {
  * The link itself (mesh/framing.ts). A link that lost a frame is broken, so these never wait: what exceeds the rate
  * counts against the budget at once. `control`: ping, pong, moved and bye. `carried`: the links of up to 15 bots, in
  * which each message has its own row.
- *
- * Offers, candidates and dial requests come before a link, so there is no member to charge yet: see mesh/signals.ts.
  */
 const linkRows = {
   frame: { from: all, kB: frameKB, rate: [12_000, 100_000], travels: 'link' },
@@ -167,13 +167,29 @@ const linkRows = {
   carried: { from: all, kB: frameKB + 0.2, rate: [12_000, 100_000], travels: 'link' },
 } as const satisfies Record<string, Row>;
 
+/**
+ * Steps of an introduction (mesh/signaling.ts). They come through a server before there is a link, so they do not pass
+ * the guard: mesh/webrtc/offers.ts drops what exceeds these rates. `offer`: also a request to be dialled.
+ */
+const signalKB = signalingLimits.signalCharactersMax / 1_000;
+const signalRow = (everyMs: number): Row => ({
+  from: all,
+  kB: signalKB,
+  rate: [1_000 / everyMs, (signalKB * 1_000) / everyMs],
+  travels: 'server',
+});
+export const signalRows = {
+  offer: signalRow(meshLimits.offerEveryMs),
+  signal: signalRow(meshLimits.signalEveryMs),
+};
+
 export type TraceType = keyof typeof traceRows;
 export type WorkerType = keyof typeof workerRows;
 export type RelayType = keyof typeof relayRows;
 export type LinkType = keyof typeof linkRows;
 /** Messages with a schema. The others are bytes with a fixed layout. */
 export type ContentType = RoomMessage['type'] | TraceType | WorkerType;
-export type MessageType = ContentType | RelayType | LinkType;
+export type MessageType = ContentType | RelayType | LinkType | keyof typeof signalRows;
 
 export const table: Readonly<Record<MessageType, Row>> = {
   ...roomRows,
@@ -181,6 +197,7 @@ export const table: Readonly<Record<MessageType, Row>> = {
   ...workerRows,
   ...relayRows,
   ...linkRows,
+  ...signalRows,
 };
 
 /** Whether `type` has its row in this part of the table. */

@@ -3,6 +3,15 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import type { RoomSession } from '../../room/session.ts';
 import { botWords } from './bots.ts';
 
+/** A member has sent more than its budget allows. */
+export interface FloodView {
+  /** Whether this tab has seen it, and whether it still does not listen. */
+  readonly isSeenHere: boolean;
+  readonly isMuted: boolean;
+  /** The names of others whose tabs say so. That proves nothing. */
+  readonly reporters: readonly string[];
+}
+
 export interface PersonView {
   readonly id: MemberId;
   /** As all screens show it. */
@@ -14,6 +23,8 @@ export interface PersonView {
   readonly bot: string;
   /** Whether a facilitator gave the name. */
   readonly isRenamed: boolean;
+  /** `null` unless it has sent too much in the last minutes. */
+  readonly flood: FloodView | null;
 }
 
 export interface PeopleView {
@@ -23,6 +34,18 @@ export interface PeopleView {
   readonly isDrawn: boolean;
   /** Whether big screens show an empty page. */
   readonly isBlank: boolean;
+}
+
+function floodOf(session: RoomSession, member: MemberId): FloodView | null {
+  const { gossip, guard, moderation } = session;
+  const { removed } = moderation.rules;
+  const all = gossip.overspenders.reportersOf(member).filter((id) => !removed.has(id));
+  if (all.length === 0) return null;
+  return {
+    isSeenHere: all.includes(session.id),
+    isMuted: guard.budgets.isMuted(member),
+    reporters: all.filter((id) => id !== session.id).map((id) => moderation.nameOf(id)),
+  };
 }
 
 export function peopleOf(session: RoomSession): PeopleView {
@@ -40,6 +63,7 @@ export function peopleOf(session: RoomSession): PeopleView {
       facilitator: session.facilitators.includes(id),
       bot: botWords(session, id),
       isRenamed: given.some((one) => one.id === id),
+      flood: removed.has(id) ? null : floodOf(session, id),
     })),
     isDrawn: drawn !== null,
     isBlank: blank,

@@ -1,9 +1,10 @@
 /** Input of a hostile tab is dropped, counted and shown. Nothing throws and nothing is lost. */
+import type { Page } from '@playwright/test';
 import { epochsOf } from './epochs.ts';
 import { expect, test } from './fixtures.ts';
-import { at, press, waitCommitted, write } from './room.ts';
+import { at, press, waitCommitted, waitForLeader, without, write } from './room.ts';
 import { type Tab } from './room.ts';
-import { view } from './screen.ts';
+import { expectSameLogs, memberId, view } from './screen.ts';
 
 declare global {
   /** Every data channel on which this page has sent. */
@@ -44,6 +45,60 @@ async function expectRefusalsShown({ page }: Tab, guest: Tab, least: number): Pr
   const shown = async () => Number(/(\d+)\s*$/.exec(await line.innerText())?.[1]);
   await expect.poll(shown).toBeGreaterThanOrEqual(least);
   await press(panel.getByRole('button', { name: 'Close' }));
+}
+
+/**
+ * Sends every text as a consensus message to each of `peers`, and one as each other kind: too few to be muted. Resolves
+ * to the number per peer.
+ */
+function sendTexts(page: Page, peers: readonly string[], texts: readonly string[]): Promise<number> {
+  return page.evaluate(
+    ({ peers, texts }) => {
+      const { mesh } = globalThis.synod.screen?.session ?? {};
+      const encode = (text: string) => new TextEncoder().encode(text);
+      const bytes = encode('{"type":"member","__proto__":{"polluted":true}}');
+      const sections = [
+        ...texts.map((text) => ({ kind: 'consensus', bytes: encode(text) }) as const),
+        ...(['room', 'request', 'reply', 'trace'] as const).map((kind) => ({ kind, bytes })),
+        { kind: 'consensus', bytes: new Uint8Array(1_572_864) } as const,
+      ];
+      for (const peer of peers) mesh?.send(peer as never, sections);
+      return sections.length;
+    },
+    { peers, texts },
+  );
+}
+
+/** Texts that are no valid consensus message. */
+function hostileTexts(cluster: string, voters: number): readonly string[] {
+  const clock = `[${Array.from({ length: voters }, () => '1').join(',')}]`;
+  const envelope = (messages: string, extra = '') =>
+    `{"cluster":"${cluster}","incarnation":1,"lamport":1,"clock":${clock},` +
+    `"messages":[${messages}]${extra}}`;
+  const rest = '"lastLogIndex":1,"lastLogTerm":1,"preVote":false,"transfer":false';
+  const vote = (term: string, extra = '') =>
+    envelope(`{"type":"RequestVote","term":${term},${rest}${extra}}`);
+  return [
+    'not json',
+    'null',
+    '[]',
+    `${'['.repeat(25_000)}${']'.repeat(25_000)}`,
+    `${'{"a":'.repeat(10_000)}1${'}'.repeat(10_000)}`,
+    '{"__proto__":{"polluted":true}}',
+    '{"constructor":{"prototype":{"polluted":true}}}',
+    envelope(`{"type":"RequestVote","__proto__":{"term":9},${rest}}`),
+    vote('NaN'),
+    vote('1e999'),
+    vote('-1'),
+    vote('1.5'),
+    vote('"2"'),
+    vote(String(2 ** 53)),
+    vote('9', ',"__proto__":{"a":1}'),
+    vote('9', ',"extra":1'),
+    envelope('{"type":"toString"}'),
+    envelope('', ',"extra":true'),
+    envelope(Array.from({ length: 5_000 }, () => '{"type":"x"}').join(',')),
+  ];
 }
 
 test('raw garbage on a data channel is dropped, and its link stays up', async () => {
@@ -104,4 +159,29 @@ test('garbage sent to the signaling server ends the connection, and the tab come
   await write(ben.page, 'still', 'here');
   await write(ana.page, 'and', 'so is the server');
   await waitCommitted(tabs, 'still', 'here');
+});
+
+test('malformed messages of a voter are dropped, counted and shown', async () => {
+  const room = await begin();
+  const [ana, ben] = [at(room.tabs, 0), at(room.tabs, 1)];
+  await write(ana.page, 'before', 'the storm');
+  const before = await waitForLeader(room.tabs);
+  const cluster = await ben.page.evaluate(
+    () => globalThis.synod.screen?.session.run?.setting.cluster ?? '',
+  );
+  const texts = hostileTexts(cluster, room.tabs.length);
+  const others = without(room.tabs, ben);
+  const peers = await Promise.all(others.map(({ page }) => memberId(page)));
+  const sent = await sendTexts(ben.page, peers, texts);
+  for (const other of others) {
+    await expect.poll(() => refusals(other, ben), { timeout: 20_000 }).toBeGreaterThanOrEqual(sent);
+  }
+  await expectRefusalsShown(ana, ben, sent);
+  const polluted = () => Reflect.get({}, 'polluted') as unknown;
+  for (const { page } of room.tabs) expect(await page.evaluate(polluted)).toBe(undefined);
+  expect(await waitForLeader(room.tabs)).toMatchObject({ name: before.name, term: before.term });
+  for (const { name, page } of room.tabs) await write(page, name, 'goes on');
+  for (const { name } of room.tabs) await waitCommitted(room.tabs, name, 'goes on');
+  await waitCommitted(room.tabs, 'before', 'the storm');
+  await expectSameLogs(room.tabs.map(({ page }) => page));
 });

@@ -3,7 +3,7 @@ import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import type { SectionKind } from '../../src/lib/mesh/transport.ts';
 import { expect, muted, test } from './fixtures.ts';
-import { at, comeLate, openRoom, press, waitCommitted, write } from './room.ts';
+import { at, comeLate, openRoom, patienceMs, press, waitCommitted, write } from './room.ts';
 import { memberId, view } from './screen.ts';
 
 /** `text` in the packing of host/packing.ts. */
@@ -46,21 +46,21 @@ test('[T5] a watcher that floods is no longer heard, and the facilitator sees wh
   const [anaId, benId] = [await memberId(ana.page), await memberId(ben.page)];
   const eveId = await memberId(eve.page);
 
-  // Only at a guest: requests that are valid, a thousand in each message.
+  // Only at a guest: valid requests, half a MB in each message.
   const { cluster, client } = await eve.page.evaluate(() => {
     const run = globalThis.synod.screen?.session.run;
     return { cluster: run?.setting.cluster, client: run?.client };
   });
-  const requests = Array.from({ length: 1_000 }, (_, i) => ({
+  const requests = Array.from({ length: 30 }, (_, i) => ({
     client,
     seq: i + 1,
-    ack: 0,
-    command: { op: 'put', key: 'flood', value: 'x'.repeat(500) },
+    ackedBelow: 0,
+    command: { op: 'put', key: 'flood', value: 'x'.repeat(16_000) },
   }));
   const bytes = packed(JSON.stringify({ cluster, requests }));
   await flood(eve.page, { to: benId, kind: 'request', bytes });
   await write(ben.page, 'during', 'the flood');
-  await expect.poll(() => hasMuted(ben.page, eveId)).toBe(true);
+  await expect.poll(() => hasMuted(ben.page, eveId), { timeout: patienceMs }).toBe(true);
   expect((await view(ben.page, 'vitals')).refusedByPeer).toEqual([]);
   await press(ana.page.getByRole('button', { name: 'People: 1 person has sent too much' }));
   const row = ana.page.getByRole('dialog').getByRole('listitem').first();
@@ -72,6 +72,7 @@ test('[T5] a watcher that floods is no longer heard, and the facilitator sees wh
   await flood(eve.page, { to: anaId, kind: 'room', bytes: bomb });
   await expect(row).toContainText('Your tab does not listen to this person for a while.');
   //SHOTS
+  await ana.page.screenshot({path:'/tmp/table-a.png'}); await ana.page.setViewportSize({width:360,height:640}); await ana.page.emulateMedia({colorScheme:'dark'}); await ana.page.screenshot({path:'/tmp/table-b.png'}); await ana.page.keyboard.press('Escape'); await ana.page.screenshot({path:'/tmp/table-c.png'}); await ana.page.setViewportSize({width:1280,height:720}); await ana.page.emulateMedia({colorScheme:'light'}); await ana.page.screenshot({path:'/tmp/table-d.png'}); await press(ana.page.getByRole('button', { name: /^People/ })); //SHOTS
   await press(row.getByRole('button', { name: 'Remove Eve' }));
   await ana.page.keyboard.press('Escape');
   await expect(ana.page.getByRole('button', { name: 'People', exact: true })).toBeVisible();

@@ -9,6 +9,7 @@ import {
   decodeReplies,
   decodeRequests,
   encodeJson,
+  parse,
   requestEnvelopeSchema,
 } from '#lib/host/wire.ts';
 
@@ -84,4 +85,19 @@ describe('requests', () => {
     const lone = text.replace('"value":"x"', String.raw`"value":"\ud800"`);
     expect(decodeRequests(unsigned, bytes(lone), { from: id(1), cluster }).ok).toBe(false);
   });
+});
+
+test('[T3] JSON that is cheap to send and dear to read is refused before it is parsed', () => {
+  const refused = { ok: false, error: 'too deep or too dense' };
+  expect(parse(bytes(`[${'{},'.repeat(300_000)}0]`))).toEqual(refused);
+  expect(parse(bytes(`${'['.repeat(40)}${']'.repeat(40)}`))).toEqual(refused);
+  const store = Array.from({ length: 50_000 }, () => ['a', '']);
+  for (const honest of [store, [`\\"${'['.repeat(5_000)}`]]) {
+    expect(parse(bytes(JSON.stringify(honest))).ok).toBe(true);
+  }
+});
+
+test('[T5] a request of another epoch is no error, whatever its protocol', () => {
+  const late = encodeJson({ cluster: 'f'.repeat(16), requests: ['of another form'] });
+  expect(decodeRequests(unsigned, late, { from: id(1), cluster })).toEqual({ ok: true, value: null });
 });

@@ -167,3 +167,18 @@ test('only steps of an introduction are accepted from the signaling server', () 
   expect(parseIntroduction('{"__proto__":{}}')).toBe(null);
   expect(parseIntroduction('[')).toBe(null);
 });
+
+test('[T5] unfinished sections of many peers are bounded in sum, and a smaller one still arrives', () => {
+  const assemblers = new Assemblers();
+  const framesOf = (size: number) => pack([{ kind: 'room', bytes: new Uint8Array(size) }]);
+  const honest = assemblers.create();
+  const [first, last] = framesOf(20_000) as [Uint8Array, Uint8Array];
+  honest.add(first);
+  const endless = framesOf(meshLimits.sectionBytesMax).slice(0, -1);
+  for (let peer = 0; peer < 20; peer++) {
+    const assembler = assemblers.create();
+    expect(endless.every((frame) => assembler.add(frame).type === 'incomplete')).toBe(true);
+  }
+  expect(assemblers.keptBytes).toBeLessThanOrEqual(meshLimits.unfinishedBytesMax);
+  expect(honest.add(last).type).toBe('section');
+});

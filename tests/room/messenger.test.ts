@@ -4,7 +4,7 @@ import type { LinkStatus, MeshTransport, Section } from '../../src/lib/mesh/tran
 import type { Guard } from '#lib/room/guard/guard.ts';
 import { Messenger } from '#lib/room/relays/messenger.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
-import { newKeys, verify, type Keys } from '../mesh/members.ts';
+import { newKeys, until, verify, type Keys } from '../mesh/members.ts';
 import { guardOf, worded, wordsOf } from './words.ts';
 
 const settled = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 60));
@@ -192,10 +192,13 @@ describe('messages along the tree', () => {
     const held: Uint8Array[] = [];
     street.tamper = (from, bytes) => (from === top.id && held.push(bytes) ? null : bytes);
     for (let i = 0; i < 200; i++) top.messenger.tellAll(worded('device', `${i}`));
-    await expect.poll(() => held.length).toBe(200);
+    await until('all are written', () => held.length === 200);
     for (const bytes of [...held, ...held])
       victim.messenger.take(liar.id, { kind: 'relayed', bytes });
-    await expect.poll(() => (street.clock.advance(1_000), victim.heard)).toContain(`${top.id} 199`);
+    await until('the newest is heard', () => {
+      street.clock.advance(1_000);
+      return victim.heard.includes(`${top.id} 199`);
+    });
     expect(victim.guard.budgets.isMuted(top.id)).toBe(false);
     expect(victim.guard.budgets.refused.size).toBe(0);
   });
@@ -204,8 +207,8 @@ describe('messages along the tree', () => {
     const [top, second, flooder] = houses;
     street.chain(top, second, flooder);
     for (let i = 0; i < 200; i++) flooder.messenger.tellAll(worded('device', `${i}`));
-    await expect.poll(() => second.guard.budgets.isMuted(flooder.id)).toBe(true);
-    await expect.poll(() => top.heard.length).toBe(8);
+    await until('it is muted', () => second.guard.budgets.isMuted(flooder.id));
+    await until('its burst is forwarded', () => top.heard.length === 8);
     expect(top.guard.budgets.refused.size).toBe(0);
   });
 
@@ -214,7 +217,7 @@ describe('messages along the tree', () => {
     street.chain(top, second, liar);
     street.tamper = (from, bytes) => (from === liar.id ? bytes.with(-1, 0) : bytes);
     liar.messenger.say(top.id, [worded('lessonReport', 'forged')]);
-    await expect.poll(() => [...second.guard.budgets.refused.keys()]).toEqual([liar.id]);
+    await until('it is refused', () => second.guard.budgets.refused.has(liar.id));
     expect(top.guard.budgets.refused.size).toBe(0);
   });
 

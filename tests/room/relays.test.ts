@@ -78,6 +78,16 @@ describe('the links of a room with more people than seats', () => {
     expect(ends).toBe(3 * 2 + 2 * (3 + 5));
   });
 
+  test('[T5] in a room of 64, everybody speaks at once and nobody hits a limit', async () => {
+    watchers = Array.from({ length: 61 }, () => new Guest(newKeys(), room));
+    await gather();
+    const all = [...voters, ...watchers];
+    await expectHeard(all);
+    for (const { guard } of all) {
+      expect([guard.waitingBytes, guard.budgets.refused.size]).toEqual([0, 0]);
+    }
+  });
+
   test('three running replicas show the store; others replace those that stop', async () => {
     room.members = [...voters, ...watchers.slice(0, 2)].map(({ id }) => id);
     await gather();

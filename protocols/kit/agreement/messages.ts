@@ -51,6 +51,7 @@ export function messageOf(self: ReplicaId, body: AgreementStatement): AgreementM
 
 const values = v.pipe(
   v.array(bit),
+  v.maxLength(2),
   v.check((bits) => ['0', '1', '01'].includes(bits.join('')), 'no set of values'),
 );
 const inRound = <const Kind extends string>(kind: Kind) => ({

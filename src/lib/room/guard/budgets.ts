@@ -8,6 +8,7 @@ import { Allowance } from '../../mesh/allowance.ts';
 import { meshLimits } from '../../mesh/limits.ts';
 import { MemberMap } from '#protocols/kit/member-map.ts';
 import type { Clock } from '../../tab/clock.ts';
+import type { MessageType } from './table.ts';
 
 export const budgetMs = 30_000;
 
@@ -33,8 +34,12 @@ export const mutedWords = 'you sent too much, so this tab does not listen for a 
 
 interface Account {
   readonly budget: Allowance;
-  /** Earned by silence. After a stall of the link or of this page, everything that waited comes at once. */
-  backlogMs: number;
+  /**
+   * After a stall of the link or of this page, everything that waited comes at once. So each row may exceed its rate by
+   * the time for which the peer was silent: `silentMs` in all, of which it has used `excusedMs`.
+   */
+  silentMs: number;
+  readonly excusedMs: Partial<Record<MessageType, number>>;
   heardAt: number;
   mutedUntil: number;
   mutes: number;
@@ -75,14 +80,16 @@ export class Budgets {
     const now = this.#options.clock.now();
     const silentMs = now - account.heardAt;
     account.heardAt = now;
-    if (silentMs < meshLimits.suspectAfterMs || account.mutes > 0) return;
-    account.backlogMs = Math.min(account.backlogMs + silentMs, meshLimits.asleepMsMax);
+    if (silentMs >= meshLimits.suspectAfterMs && account.mutes === 0) account.silentMs += silentMs;
   }
 
-  /** Messages of `member` that take `costMs` were above their rate. */
-  exceed(member: MemberId, costMs: number): void {
+  /** A message of `member` that takes `costMs` was above its rate. */
+  exceed(member: MemberId, type: MessageType, costMs: number): void {
     const account = this.#accountOf(member);
-    if (account.backlogMs >= costMs) account.backlogMs -= costMs;
+    const { silentMs, excusedMs } = account;
+    // No link survives a longer silence.
+    const usedMs = Math.max(excusedMs[type] ?? 0, silentMs - meshLimits.asleepMsMax) + costMs;
+    if (usedMs <= silentMs) excusedMs[type] = usedMs;
     else this.#charge(member, account, costMs);
   }
 
@@ -110,7 +117,8 @@ export class Budgets {
   #accountOf(member: MemberId): Account {
     return this.#accounts.ensure(member, () => ({
       budget: new Allowance(budgetMs),
-      backlogMs: 0,
+      silentMs: 0,
+      excusedMs: {},
       heardAt: this.#options.clock.now(),
       mutedUntil: -Infinity,
       mutes: 0,

@@ -128,7 +128,7 @@ export class Guard {
     }
     const costMs = costMsOf(type, bytes);
     const { allowance } = this.#laneOf(from, type, 'link');
-    if (!allowance.take(costMs, this.#clock.now())) budgets.exceed(from, costMs);
+    if (!allowance.take(costMs, this.#clock.now())) budgets.exceed(from, type, costMs);
     return true;
   }
 
@@ -234,7 +234,8 @@ export class Guard {
 
   #drop(lane: Lane): void {
     const { message, isFirstHand } = this.#dequeue(lane);
-    if (isFirstHand) this.budgets.exceed(lane.from, costMsOf(lane.type, bytesOf(message)));
+    const { from, type } = lane;
+    if (isFirstHand) this.budgets.exceed(from, type, costMsOf(type, bytesOf(message)));
   }
 
   /** Passes or discards the oldest message of `lane`. Returns whether it did. */

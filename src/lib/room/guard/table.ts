@@ -138,11 +138,12 @@ export const traceRows = {
 
 /**
  * Sections that a worker opens. Their senders are as fast as their disks: a full load makes about a thousand turns and
- * some MB a second, and the lie "Flood" sends eight times the bytes. tab/window.ts protects a slower worker.
+ * some MB a second, and the lie "Flood" sends eight times the bytes. tab/window.ts protects a slower worker. A
+ * client may send as much as a cluster executes: 11,000 short writes are 1.5 MB.
  */
 export const workerRows = {
   consensus: { from: seats, kB: messageKB, rate: [8_000, 100_000], travels: 'link' },
-  request: { from: all, kB: messageKB, rate: [2_000, 8_000], travels: 'to one' },
+  request: { from: all, kB: messageKB, rate: [2_000, 2_000], travels: 'to one' },
   reply: { from: seats, kB: messageKB, rate: [4_000, 16_000], travels: 'to one' },
 } as const satisfies Record<string, Row>;
 

@@ -5,6 +5,7 @@ import { waitForPrimary } from './forensics.ts';
 import { Complaints, expect, test } from './fixtures.ts';
 import { at, chooseProtocol, expectEpoch, lever, openLink, openLobby, paceTitles } from './room.ts';
 import { patienceMs, press, startEpoch, waitForLeader } from './room.ts';
+import { view } from './screen.ts';
 import type { Room, RoomOptions, Tab } from './room.ts';
 
 export interface EpochRoom extends Room {
@@ -37,8 +38,11 @@ async function gather(room: EpochRoom): Promise<readonly Tab[]> {
   for (const { name } of room.tabs) tabs.push(await tabOf(name, room));
   const others = room.context.pages().filter((one) => !tabs.some(({ page }) => page === one));
   for (const page of others) await page.close();
-  const here = at(tabs, 0).page.getByRole('button', { name: `${tabs.length} here` });
-  await expect(here).toBeVisible({ timeout: patienceMs });
+  const here = async (): Promise<number> => {
+    const { all } = await view(at(tabs, 0).page, 'people');
+    return all.filter(({ state }) => state === 'here').length;
+  };
+  await expect.poll(here, { timeout: patienceMs }).toBe(tabs.length);
   return tabs;
 }
 

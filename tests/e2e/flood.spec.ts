@@ -62,7 +62,7 @@ test('[T5] a watcher that floods is no longer heard, and the facilitator sees wh
   await write(ben.page, 'during', 'the flood');
   await expect.poll(() => hasMuted(ben.page, eveId), { timeout: patienceMs }).toBe(true);
   expect((await view(ben.page, 'vitals')).refusedByPeer).toEqual([]);
-  await press(ana.page.getByRole('button', { name: 'People: 1 person has sent too much' }));
+  await press(ana.page.getByRole('button', { name: 'People, 1 sent too much' }));
   const row = ana.page.getByRole('dialog').getByRole('listitem').first();
   await expect(row).toContainText(/Eve.*Sent too much, says Ben\. Your tab did not see it\./s);
 
@@ -71,8 +71,6 @@ test('[T5] a watcher that floods is no longer heard, and the facilitator sees wh
   const bomb = [...head, ...packed(`[${'{},'.repeat(2_700_000)}0]`)];
   await flood(eve.page, { to: anaId, kind: 'room', bytes: bomb });
   await expect(row).toContainText('Your tab does not listen to this person for a while.');
-  //SHOTS
-  await ana.page.screenshot({path:'/tmp/table-a.png'}); await ana.page.setViewportSize({width:360,height:640}); await ana.page.emulateMedia({colorScheme:'dark'}); await ana.page.screenshot({path:'/tmp/table-b.png'}); await ana.page.keyboard.press('Escape'); await ana.page.screenshot({path:'/tmp/table-c.png'}); await ana.page.setViewportSize({width:1280,height:720}); await ana.page.emulateMedia({colorScheme:'light'}); await ana.page.screenshot({path:'/tmp/table-d.png'}); await press(ana.page.getByRole('button', { name: /^People/ })); //SHOTS
   await press(row.getByRole('button', { name: 'Remove Eve' }));
   await ana.page.keyboard.press('Escape');
   await expect(ana.page.getByRole('button', { name: 'People', exact: true })).toBeVisible();

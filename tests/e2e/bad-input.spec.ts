@@ -51,7 +51,11 @@ async function expectRefusalsShown({ page }: Tab, guest: Tab, least: number): Pr
  * Sends every text as a consensus message to each of `peers`, and one as each other kind: too few to be muted. Resolves
  * to the number per peer.
  */
-function sendTexts(page: Page, peers: readonly string[], texts: readonly string[]): Promise<number> {
+function sendTexts(
+  page: Page,
+  peers: readonly string[],
+  texts: readonly string[],
+): Promise<number> {
   return page.evaluate(
     ({ peers, texts }) => {
       const { mesh } = globalThis.synod.screen?.session ?? {};

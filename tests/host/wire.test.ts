@@ -99,5 +99,8 @@ test('[T3] JSON that is cheap to send and dear to read is refused before it is p
 
 test('[T5] a request of another epoch is no error, whatever its protocol', () => {
   const late = encodeJson({ cluster: 'f'.repeat(16), requests: ['of another form'] });
-  expect(decodeRequests(unsigned, late, { from: id(1), cluster })).toEqual({ ok: true, value: null });
+  expect(decodeRequests(unsigned, late, { from: id(1), cluster })).toEqual({
+    ok: true,
+    value: null,
+  });
 });

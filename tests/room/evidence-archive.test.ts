@@ -179,9 +179,11 @@ describe('two ledgers', () => {
       });
     expect(said(votes([0, 2, 3], 'a'), few)).toContain('2 signers');
     expect(said(votes([0, 2, 3], 'a'), votes([1, 2, 3], 'a'))).toContain('not contradict');
-    expect(said(votes([0, 2, 3], 'a'), votes([1, 2, 3], 'b'), [{ ...by(1, viewChange(1)), signature: 'f'.repeat(128) }])).toContain(
-      'sig',
-    );
+    expect(
+      said(votes([0, 2, 3], 'a'), votes([1, 2, 3], 'b'), [
+        { ...by(1, viewChange(1)), signature: 'f'.repeat(128) },
+      ]),
+    ).toContain('sig');
     await settled();
     expect([book.fork, forks]).toEqual([null, []]);
   });

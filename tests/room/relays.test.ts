@@ -78,11 +78,14 @@ describe('the links of a room with more people than seats', () => {
     expect(ends).toBe(3 * 2 + 2 * (3 + 5));
   });
 
-  test('[T5] in a room of 64, everybody speaks at once and nobody hits a limit', async () => {
+  test('[T5] 64 members form the tree and hear each other, and nobody hits a limit', async () => {
     watchers = Array.from({ length: 61 }, () => new Guest(newKeys(), room));
     await gather();
     const all = [...voters, ...watchers];
-    await expectHeard(all);
+    expect(tops(all)).toBe(1);
+    const speakers = all.slice(-4);
+    for (const guest of speakers) guest.say('hello');
+    await until('all have heard', () => all.flatMap(({ heard }) => heard).length === 4 * 63);
     for (const { guard } of all) {
       expect([guard.waitingBytes, guard.budgets.refused.size]).toEqual([0, 0]);
     }

@@ -56,36 +56,39 @@ test('[T5] a page that slept as long as a link lasts mutes nobody for what comes
 
 const until = 400;
 
-test.each(['raft', 'pbft'] as const)('[T5] %s: each lie, with a flood, uses a quarter of the rate at most', (protocol) => {
-  const harness = harnessOf(protocol);
-  const envelopes = new Envelopes(harness.protocol);
-  const work: readonly Action[] = harness.protocol.instances
-    ? [0, 1, 2, 3].map((machine) => ({ type: 'propose', machine, value: 1 }))
-    : [{ type: 'request', client: 0, command: { op: 'put', key: 'k', value: 'v' } }];
-  const turn = (what: string): Action => {
-    return { type: 'turn', machine: 0, behaviour: { what, to: null, with: [], when: null } };
-  };
-  let all = 0;
-  for (const { id } of harness.behaviours) {
-    const desk = new Desk();
-    let costMs = 0;
-    const arrived = ({ from, to, packet }: Transit): void => {
-      if (from !== 0 || to !== 1 || packet.type !== 'envelope') return;
-      for (const bytes of envelopes.encode(packet.envelope)) {
-        desk.send(member(1), { kind: 'consensus', bytes });
-        costMs += costMsOf('consensus', plainBytesOf(bytes));
-        expect(envelopes.decode(bytes).ok, id).toBe(true);
-      }
+test.each(['raft', 'pbft'] as const)(
+  '[T5] %s: each lie, with a flood, uses a quarter of the rate at most',
+  (protocol) => {
+    const harness = harnessOf(protocol);
+    const envelopes = new Envelopes(harness.protocol);
+    const work: readonly Action[] = harness.protocol.instances
+      ? [0, 1, 2, 3].map((machine) => ({ type: 'propose', machine, value: 1 }))
+      : [{ type: 'request', client: 0, command: { op: 'put', key: 'k', value: 'v' } }];
+    const turn = (what: string): Action => {
+      return { type: 'turn', machine: 0, behaviour: { what, to: null, with: [], when: null } };
     };
-    const steps = [
-      ...stepsAt(0, turn(id), turn('G15')),
-      ...[10, 200, 300].flatMap((at) => stepsAt(at, ...work)),
-    ];
-    const world = { ...quietWorld, nodes: 4 };
-    runScript({ harness, arrived }, { title: id, protocol, bug: null, world, steps, until });
-    expect(costMs, id).toBeLessThan(until / 4);
-    expect([desk.guard.waitingBytes, desk.refusalsOf(member(1))], id).toEqual([0, 0]);
-    all += desk.passed.length;
-  }
-  expect(all).toBeGreaterThan(0);
-});
+    let all = 0;
+    for (const { id } of harness.behaviours) {
+      const desk = new Desk();
+      let costMs = 0;
+      const arrived = ({ from, to, packet }: Transit): void => {
+        if (from !== 0 || to !== 1 || packet.type !== 'envelope') return;
+        for (const bytes of envelopes.encode(packet.envelope)) {
+          desk.send(member(1), { kind: 'consensus', bytes });
+          costMs += costMsOf('consensus', plainBytesOf(bytes));
+          expect(envelopes.decode(bytes).ok, id).toBe(true);
+        }
+      };
+      const steps = [
+        ...stepsAt(0, turn(id), turn('G15')),
+        ...[10, 200, 300].flatMap((at) => stepsAt(at, ...work)),
+      ];
+      const world = { ...quietWorld, nodes: 4 };
+      runScript({ harness, arrived }, { title: id, protocol, bug: null, world, steps, until });
+      expect(costMs, id).toBeLessThan(until / 4);
+      expect([desk.guard.waitingBytes, desk.refusalsOf(member(1))], id).toEqual([0, 0]);
+      all += desk.passed.length;
+    }
+    expect(all).toBeGreaterThan(0);
+  },
+);

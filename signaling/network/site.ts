@@ -33,12 +33,16 @@ const filePath = /^(\/[\w-][\w.-]*)+$/;
 const securityHeaders = {
   'X-Content-Type-Options': 'nosniff',
   'Referrer-Policy': 'no-referrer',
-  'Cross-Origin-Opener-Policy': 'same-origin',
   'Cross-Origin-Resource-Policy': 'same-origin',
   'Permissions-Policy': 'camera=(), microphone=(), geolocation=()',
 };
-/** Over https: browsers refuse plain HTTP to this host for half a year. */
-const httpsOnly = 'max-age=15552000';
+/** Over plain HTTP, browsers ignore these, and complain. */
+const httpsHeaders = {
+  ...securityHeaders,
+  // Half a year.
+  'Strict-Transport-Security': 'max-age=15552000',
+  'Cross-Origin-Opener-Policy': 'same-origin',
+};
 
 /** The path that a proxy may put before our own paths. */
 const proxyPath = /^.*?(?=\/_app\/|\/[^/]*$)/;
@@ -56,10 +60,8 @@ export function createSite({ folder, stats, metrics, lanUrls }: SiteOptions): Re
     setHeaders,
   });
   return (request, response) => {
-    for (const [name, value] of Object.entries(securityHeaders)) response.setHeader(name, value);
-    if (request.socket instanceof TLSSocket) {
-      response.setHeader('Strict-Transport-Security', httpsOnly);
-    }
+    const headers = request.socket instanceof TLSSocket ? httpsHeaders : securityHeaders;
+    for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
     if (request.method !== 'GET' && request.method !== 'HEAD') {
       response.setHeader('Allow', 'GET, HEAD');
       return answer(response, 405, 'This server answers GET and HEAD only.');

@@ -200,8 +200,8 @@ test('every answer has the security headers', async () => {
   for (const path of ['/', '/missing.js']) {
     const answer = await ask(path);
     expect(answer).toMatch(/x-content-type-options: nosniff/i);
-    expect(answer).toMatch(/cross-origin-opener-policy: same-origin/i);
-    expect(answer).not.toMatch(/strict-transport-security/i);
+    expect(answer).toMatch(/cross-origin-resource-policy: same-origin/i);
+    expect(answer).not.toMatch(/strict-transport-security|opener-policy/i);
   }
 });
 

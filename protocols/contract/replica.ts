@@ -98,6 +98,8 @@ export type Effect<M, N> =
       readonly type: 'apply';
       readonly index: number;
       readonly command: Command | null;
+      /** The member whose client sent `command`. Screens need it to hide what a removed guest wrote. */
+      readonly writer?: ReplicaId;
       readonly result: Result;
     }
   /** The service now holds everything executed up to `index`, taken from a snapshot instead of applied. */

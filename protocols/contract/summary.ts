@@ -3,8 +3,9 @@
  * come over the network, so each is declared as a schema, and its type follows.
  */
 import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from './client.ts';
+import { type ClientRequest, integerSchema, replicaIdSchema } from './client.ts';
 import { digestSchema } from '../kit/digest.ts';
+import { ownerOf } from './ids.ts';
 import { instancesSummarySchema } from './instances.ts';
 import { limits } from './limits.ts';
 
@@ -43,9 +44,15 @@ export const entrySchema = v.strictObject({
   kind: v.picklist(['command', 'noop', 'config']),
   /** Empty for a no-op. */
   text: commandTextSchema,
+  /** The member whose client sent the command in `text`; absent if there is none. */
+  writer: v.exactOptional(replicaIdSchema),
 });
 /** One entry of a log. */
 export type EntrySummary = Frozen<v.InferOutput<typeof entrySchema>>;
+
+/** The field `writer` of an entry with these requests. Its text shows only the first. */
+export const writerOf = ([first]: readonly Pick<ClientRequest, 'client'>[]): Pick<EntrySummary, 'writer'> =>
+  first ? { writer: ownerOf(first.client) } : {};
 
 export type InstancesSummary = Frozen<v.InferOutput<typeof instancesSummarySchema>>;
 export type InstanceSummary = InstancesSummary['past'][number];

@@ -1,8 +1,16 @@
 /** Text helpers shared by the tables and sentences of all protocols. */
 import type { Command } from './client.ts';
 
+/** The blocks of Unicode for scripts that are written from right to left. */
+const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdcf\ufdf0-\ufdff\ufe70-\ufefe\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
+
+/** `text` for use in a sentence. If it runs from right to left, it cannot reorder the words and numbers around it. */
+export const isolated = (text: string): string =>
+  rightToLeft.test(text) ? `\u2068${text}\u2069` : text;
+
 /** `Ana, Ben and Eva`. */
-export function list(names: readonly string[]): string {
+export function list(all: readonly string[]): string {
+  const names = all.map(isolated);
   if (names.length <= 1) return names[0] ?? 'nobody';
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }

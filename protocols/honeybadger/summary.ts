@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { integerSchema } from '../contract/client.ts';
 import type { Counts, CountSorter, MessageCounts } from '../contract/counts.ts';
 import type { ReplicaId } from '../contract/ids.ts';
-import { commandTextSchema, logTailMax, shortDigestSchema } from '../contract/summary.ts';
+import { commandTextSchema, logTailMax, shortDigestSchema, writerOf } from '../contract/summary.ts';
 import type { EntrySummary, Frozen, MessageSummary, ReplicaSummary } from '../contract/summary.ts';
 import { shortDigest } from '../kit/digest.ts';
 import { describeBatch } from '../kit/signed-batch.ts';
@@ -46,8 +46,9 @@ export function summarize(state: Readonly<BadgerState>): ReplicaSummary {
   const slot = slots.get(executed + 1) ?? slots.get(executed);
   const log: EntrySummary[] = [];
   for (let n = Math.max(stable.n, executed - logTailMax) + 1; n <= executed; n++) {
-    const text = describeBatch(slots.get(n)?.executed ?? []);
-    log.push({ index: n, term: n, kind: text === '' ? 'noop' : 'command', text });
+    const batch = slots.get(n)?.executed ?? [];
+    const text = describeBatch(batch);
+    log.push({ index: n, term: n, kind: text === '' ? 'noop' : 'command', text, ...writerOf(batch) });
   }
   return {
     role: stopped === null ? 'follower' : 'stopped',

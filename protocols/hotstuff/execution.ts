@@ -15,6 +15,7 @@ import { ancestorAt, pathFrom, type Node } from './certificates.ts';
 import { snapshotOf } from './setting.ts';
 import type { Batch } from '../kit/signed-batch.ts';
 import { answer } from './clients.ts';
+import { writerOf } from '../contract/summary.ts';
 
 // Executed blocks, as two replicas can compare them: a block's digest covers its parent's, and so all below it (C1).
 
@@ -155,7 +156,7 @@ function executeBatch(hotStuff: HotStuff, batch: Batch): void {
     const wasStopped = service.stopped;
     const index = ++state.index;
     const outcome = rules.execute(service, request, index);
-    effects.push({ type: 'apply', index, command: request.command, result: outcome.result });
+    effects.push({ type: 'apply', index, command: request.command, result: outcome.result, ...writerOf([request]) });
     if (isRepeat(outcome, index)) {
       note(hotStuff, { note: 'repeated', index, first: outcome.index });
     }

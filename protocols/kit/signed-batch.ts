@@ -94,5 +94,5 @@ const textOrNull = nullable(text);
 /** The first command and the number of others: `put x=1 and 3 more`. */
 export function describeBatch([first, ...more]: Batch): string {
   if (!first) return '';
-  return shorten(shortCommand(first.command) + (more.length > 0 ? ` and ${more.length} more` : ''));
+  return shorten(shortCommand(first.command)) + (more.length > 0 ? ` and ${more.length} more` : '');
 }

@@ -5,6 +5,7 @@ import { requestKey } from '../kit/signed-batch.ts';
 import { entryAt } from './log.ts';
 import { answerAll, type Replies, settle } from './requests.ts';
 import type { Core } from './state.ts';
+import { writerOf } from '../contract/summary.ts';
 
 const nothing: Result = { ok: true, value: null };
 
@@ -26,7 +27,7 @@ export function applyCommitted(core: Core): void {
     const wasStopped = service.stopped;
     const outcome = rules.execute(service, entry.request, index);
     const { result } = outcome;
-    effects.push({ type: 'apply', index, command, result });
+    effects.push({ type: 'apply', index, command, result, ...writerOf([entry.request]) });
     noteIfRemoved(core, entry.request, index);
     if (isRepeat(outcome, index)) {
       effects.push({ type: 'note', note: { note: 'repeated', index, first: outcome.index } });

@@ -8,6 +8,7 @@ import { requestsBytes, type Vote } from './messages.ts';
 import { disarm, officeOf, tell, timers, type Paxos, type PaxosState } from './state.ts';
 import { textOf } from './summary.ts';
 import { askForHelp, endWanting, withdraw } from './waiting.ts';
+import { writerOf } from '../contract/summary.ts';
 
 /** These votes are chosen. */
 export function learn(paxos: Paxos, chosen: readonly Vote[]): void {
@@ -101,7 +102,7 @@ function apply(paxos: Paxos, request: ClientRequest) {
   const { service } = paxos.context;
   const index = ++paxos.state.lastApplied;
   const outcome = paxos.rules.execute(service, request, index);
-  paxos.effects.push({ type: 'apply', index, command: request.command, result: outcome.result });
+  paxos.effects.push({ type: 'apply', index, command: request.command, result: outcome.result, ...writerOf([request]) });
   if (isRepeat(outcome, index)) tell(paxos, { note: 'repeated', index, first: outcome.index });
   if (service.stoppedAt === index) {
     tell(paxos, { note: 'epochEnded', index, digest: service.digest() });

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '../contract/client.ts';
 import type { Counts, CountSorter } from '../contract/counts.ts';
-import { commandTextSchema, logTailMax, textSchema } from '../contract/summary.ts';
+import { commandTextSchema, logTailMax, textSchema, writerOf } from '../contract/summary.ts';
 import type { EntrySummary, Frozen, MessageSummary, ReplicaSummary } from '../contract/summary.ts';
 import { shortCommand, shorten } from '../contract/words.ts';
 import type { PaxosMessage, Value } from './messages.ts';
@@ -91,7 +91,8 @@ export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
     if (!vote) continue;
     const isNoop = vote.value.requests.length === 0;
     const text = isNoop ? '' : textOf(vote.value);
-    log.push({ index, term: vote.ballot, kind: isNoop ? 'noop' : 'command', text });
+    const kind = isNoop ? 'noop' : 'command';
+    log.push({ index, term: vote.ballot, kind, text, ...writerOf(vote.value.requests) });
   }
   const role = leader === self ? 'leader' : proposer ? 'candidate' : 'follower';
   const { phase, heard = [], reports, open: proposals, slot = 0 } = proposer ?? {};

@@ -15,8 +15,7 @@ import {
   type MessageSummary,
   placesSchema,
   type ReplicaSummary,
-  shortDigestSchema,
-} from '../contract/summary.ts';
+  shortDigestSchema, writerOf } from '../contract/summary.ts';
 import { summarizeSlotMessage } from '../slots/summary.ts';
 import { historyOf } from '../slots/execution.ts';
 import type { Commit, PbftMessage, Prepare } from './messages.ts';
@@ -120,6 +119,7 @@ function entryOf(slot: Slot, view: number): EntrySummary {
     term: slot.prePrepare?.body.view ?? slot.decision?.commits[0]?.body.view ?? view,
     kind: isNull ? 'noop' : 'command',
     text: textOf(slot, digest),
+    ...writerOf(batchOf(slot, digest) ?? []),
   };
 }
 

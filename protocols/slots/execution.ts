@@ -11,6 +11,7 @@ import { parseSlices } from '../kit/slices.ts';
 import { answer } from './clients.ts';
 import type { SlotRules } from './rules.ts';
 import type { Core, LedgerSlot, SlotState, Snapshot } from './state.ts';
+import { writerOf } from '../contract/summary.ts';
 
 /**
  * P10: executes the decided `batch` as the next slot, and answers its clients. `checkpointIfDue` must follow.
@@ -30,7 +31,7 @@ export function executeSlot(
     const wasStopped = service.stopped;
     const index = ++state.index;
     const outcome = outcomes?.[i] ?? rules.execute(service, request, index);
-    effects.push({ type: 'apply', index, command: request.command, result: outcome.result });
+    effects.push({ type: 'apply', index, command: request.command, result: outcome.result, ...writerOf([request]) });
     if (isRepeat(outcome, index)) {
       effects.push({ type: 'note', note: { note: 'repeated', index, first: outcome.index } });
     }

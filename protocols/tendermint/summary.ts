@@ -12,8 +12,7 @@ import {
   type MessageSummary,
   type ReplicaSummary,
   shortDigestSchema,
-  textSchema,
-} from '../contract/summary.ts';
+  textSchema, writerOf } from '../contract/summary.ts';
 import { shortDigest } from '../kit/digest.ts';
 import { type Batch, describeBatch } from '../kit/signed-batch.ts';
 import type { Signed } from '../kit/signed.ts';
@@ -110,7 +109,7 @@ export function summarize(state: Readonly<TendermintState>): ReplicaSummary {
 function logOf({ decisions, executed, current }: Readonly<TendermintState>): EntrySummary[] {
   const entryOf = (index: number, batch: Batch): EntrySummary => {
     const kind = batch.length === 0 ? 'noop' : 'command';
-    return { index, term: index, kind, text: describeBatch(batch) };
+    return { index, term: index, kind, text: describeBatch(batch), ...writerOf(batch) };
   };
   const decided = decisions.entries().filter(([n]) => n <= executed);
   const log = decided.map(([n, { batch }]) => entryOf(n, batch));

@@ -3,6 +3,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { defaultProtocol } from '#protocols/registry.ts';
   import type { LobbyActions, MoveActions, RoomActions } from '$lib/components/actions.ts';
+  import { setShown } from '#lib/components/foreign.ts';
   import { keyAction } from '#lib/components/keys.ts';
   import BlankWall from '#lib/components/people/BlankWall.svelte';
   import { setPeopleOpener } from '#lib/components/people/context.ts';
@@ -41,6 +42,7 @@
   const app = getApp();
   const view = $derived(screen.view);
   setRoomProtocol(() => view?.header.protocol ?? defaultProtocol);
+  setShown(() => screen.shown);
   setLookBack(() => screen.lookBack);
   const { lessons } = $derived(screen);
   $effect(() => void (lessons.onWipe = onWipe));

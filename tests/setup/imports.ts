@@ -111,6 +111,7 @@ const sharedFolders = [
   'measured',
   'links',
   'controls',
+  'foreign',
   'lesson',
 ];
 

@@ -8,6 +8,8 @@ import {
   clientReplySchema,
   commandSchema,
   integerSchema,
+  isQuery,
+  type ClientMessage,
   replicaIdSchema,
   resultSchema,
 } from '#protocols/contract/client.ts';
@@ -15,6 +17,7 @@ import { bitSchema } from '#protocols/contract/instances.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import {
   byReplicaSchema,
+  commandTextSchema,
   idsSchema,
   messageSummarySchema,
   summarySchema,
@@ -22,7 +25,8 @@ import {
   type ReplicaSummary,
 } from '#protocols/contract/summary.ts';
 import type { Protocol } from '#protocols/contract/protocol.ts';
-import type { ReplicaId } from '#protocols/contract/ids.ts';
+import { ownerOf, type ReplicaId } from '#protocols/contract/ids.ts';
+import { shortCommand, shorten } from '#protocols/contract/words.ts';
 import type { Operation } from '#protocols/contract/replica.ts';
 import type { Moment } from './logical-clock.ts';
 import { shownMessage } from './shown-message.ts';
@@ -37,6 +41,8 @@ const shownOfAKind = 12;
 const eventsPerBatchMax = 160;
 /** More kinds of messages than any protocol counts. */
 const kindsCountedMax = 32;
+/** Commands that a step shows of the requests that caused it. */
+const requestsShown = 2;
 
 const causeSchema = v.variant('type', [
   v.strictObject({
@@ -55,7 +61,9 @@ const causeSchema = v.variant('type', [
     silentTicks: integerSchema,
   }),
   v.strictObject({ type: v.literal('wake'), elapsedTicks: integerSchema }),
-  v.strictObject({ type: v.literal('request'), requests: integerSchema }),
+  v.strictObject({ type: v.literal('request'), requests: integerSchema,
+    /** The first commands, so that screens know their writers before any log has them. */
+    first: v.pipe(v.array(v.strictObject({ text: commandTextSchema, writer: replicaIdSchema })), v.maxLength(requestsShown)) }),
   v.strictObject({
     type: v.literal('operate'),
     operation: v.variant('type', [
@@ -81,6 +89,7 @@ const effectSchema = <N>(note: v.GenericSchema<unknown, N>) =>
       type: v.literal('apply'),
       index: integerSchema,
       command: v.nullable(commandSchema),
+      writer: v.exactOptional(replicaIdSchema),
       result: resultSchema,
     }),
     v.strictObject({ type: v.literal('restore'), index: integerSchema }),
@@ -177,7 +186,7 @@ function showCause<M, S, N>(
     case 'receive':
       return { ...cause, message: shownMessage(protocol, cause.message) };
     case 'request':
-      return { type: 'request', requests: cause.requests.length };
+      return { type: 'request', requests: cause.requests.length, first: firstOf(cause.requests) };
     case 'operate':
       return { type: 'operate', operation: copyOf(cause.operation) };
     case 'answer':
@@ -186,6 +195,11 @@ function showCause<M, S, N>(
       return cause;
   }
 }
+
+const firstOf = (requests: readonly ClientMessage[]) =>
+  requests.slice(0, requestsShown).flatMap((request) =>
+    isQuery(request) ? [] : { text: shorten(shortCommand(request.command)), writer: ownerOf(request.client) },
+  );
 
 function copyOf(operation: Operation): Extract<ShownCause, { type: 'operate' }>['operation'] {
   if (operation.type !== 'changeMembership') return operation;

@@ -24,6 +24,7 @@ export type TracedEffect<M, N> =
       readonly type: 'apply';
       readonly index: number;
       readonly command: Command | null;
+      readonly writer?: ReplicaId;
       readonly result: Result;
     }
   | { readonly type: 'restore'; readonly index: number }

@@ -202,6 +202,7 @@ export const storeReportSchema = v.strictObject({
     ),
     v.maxLength(storeReportEntriesMax),
   ),
+  writers: v.pipe(v.array(v.nullable(replicaIdSchema)), v.maxLength(storeReportEntriesMax)),
   total: integerSchema,
 });
 export type StoreReport = v.InferOutput<typeof storeReportSchema>;

@@ -12,6 +12,8 @@ import {
   type StoreReport,
   type TabPace,
 } from './messages.ts';
+import type { Moderation } from './moderation/moderation.ts';
+import { startOf } from './moderation/writers.ts';
 
 /** Pause between a tab's reports about its machine, in ms. After three missing reports its seat counts as stale. */
 export const reportMs = 1_000;
@@ -43,16 +45,18 @@ export function declaredFaults({ membership }: EpochRun, mesh: FaultyMesh): Decl
   return membership.members.flatMap((peer) => faultReport(peer, mesh.faults(peer)));
 }
 
-/** The first entries, for members without a copy. Long texts are shortened. */
+/** The first entries, for members without a copy. Long texts are shortened. The page may know a writer of an earlier epoch. */
 export function storeReport(
   run: EpochRun,
-  { entries, total }: Extract<FromReplica, { type: 'store' }>,
+  { entries, writers, total }: Extract<FromReplica, { type: 'store' }>,
+  moderation: Moderation,
 ): StoreReport {
   const shown = entries.slice(0, storeReportEntriesMax);
   return {
     type: 'store',
     cluster: run.setting.cluster,
-    entries: shown.map(([key, value]) => [key, value.slice(0, 256).toWellFormed()]),
+    entries: shown.map(([key, value]) => [key, startOf(value)]),
+    writers: shown.map((entry, i) => writers[i] ?? moderation.writerOf(entry)),
     total,
   };
 }

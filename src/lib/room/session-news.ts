@@ -24,6 +24,8 @@ export type SessionNews =
       readonly type: 'store';
       readonly from: ReplicaId;
       readonly entries: readonly (readonly [key: string, value: string])[];
+      /** Who wrote each of `entries`, as far as `from` knows. */
+      readonly writers: readonly (MemberId | null)[];
       readonly total: number;
     }
   | Settled

@@ -353,7 +353,7 @@ export class RoomSession {
         if (this.inquiry) this.inquiry.executed = news.clients;
         if (!run.seated) return;
         this.#tell({ ...news, from: this.id });
-        return this.relays.tellStore(() => sectionOf(storeReport(run, news)));
+        return this.relays.tellStore(() => sectionOf(storeReport(run, news, this.moderation)));
       case 'ended':
         return void this.gossip.end(run.setting.cluster, news);
       case 'settled':

@@ -129,6 +129,8 @@ export type FromReplica =
   | {
       readonly type: 'store';
       readonly entries: readonly (readonly [key: string, value: string])[];
+      /** Who wrote each of `entries` last; `null` if the entry came with a snapshot. */
+      readonly writers: readonly (MemberId | null)[];
       readonly total: number;
       /** Clients whose commands it has executed in this epoch. */
       readonly clients: readonly ClientId[];

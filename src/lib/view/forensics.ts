@@ -8,9 +8,10 @@ import type { Declaration } from '../room/messages.ts';
 import type { RoomSession } from '../room/session.ts';
 import type { BudgetView, ForensicsView, Cast, ToldView, LiarView } from './forensics-types.ts';
 import { list } from '#protocols/contract/words.ts';
-import { nameOf } from './pictures.ts';
+import { Tagging } from './foreign/tagging.ts';
 import type { Proposals, Reports } from './story/proposals.ts';
 import { convictionOf, forkOf } from './story/verdicts.ts';
+import { nameTag } from './foreign/tags.ts';
 
 /** What is declared and what is proved in an epoch. */
 export interface ForensicsFacts extends Cast {
@@ -34,13 +35,13 @@ export function forensicsIn(session: RoomSession, proposals?: Proposals): Forens
   return forensicsOf({
     genesis: run.genesis,
     self: session.id,
-    name: (id) => nameOf(session, id),
+    name: nameTag,
     voters: run.membership.voters,
     declarationOf: (id) => forensics.declarationOf(id),
     convictions,
     fork,
     reports: proposals?.about(convictions, fork) ?? {},
-    lies: run.seated ? forensics.lies : null,
+    lies: run.seated ? new Tagging(session.moderation.writers).data(forensics.lies, session.id) : null,
     isRunning: machine?.condition === 'running',
     mayLie: charter?.lies ?? true,
   });

@@ -23,6 +23,7 @@ import type {
   SignalingView,
   Vitals,
 } from './types.ts';
+import { nameTag } from './foreign/tags.ts';
 
 export function seatsOf(session: RoomSession, folds: SeatFolds, now: number): readonly SeatView[] {
   const { run, freeze, forensics } = session;
@@ -38,7 +39,7 @@ export function seatsOf(session: RoomSession, folds: SeatFolds, now: number): re
     const running = fold.condition === 'running' || fold.condition === 'paused';
     return {
       id,
-      name: nameOf(session, id),
+      name: nameTag(id),
       index,
       membership: membership.standingOf(id),
       mine,
@@ -88,9 +89,6 @@ function linksOf({ mesh, relays }: RoomSession): ReadonlyMap<MemberId, LinkStatu
   return new Map(needed.map((link) => [link.peer, link]));
 }
 
-/** The name of `id` on all screens. */
-export const nameOf = ({ moderation }: RoomSession, id: MemberId): string => moderation.nameOf(id);
-
 /** The members of the cluster: first those of the roster, in its order, then newcomers. */
 function inRosterOrder({ setting, membership }: EpochRun): readonly ReplicaId[] {
   const { members } = membership;
@@ -137,7 +135,8 @@ export function headerOf(
   const switches = run?.genesis.switches ?? charter?.switches ?? [];
   const removed = session.door.removed.includes(session.id);
   const voters = seats.filter(({ membership }) => membership === 'voter');
-  const facilitator = session.moderation.names.get(leadingOf(session)) ?? '';
+  const leading = leadingOf(session);
+  const facilitator = session.moderation.names.has(leading) ? nameTag(leading) : '';
   return {
     code: options.code,
     phase: removed ? 'removed' : !charter ? 'joining' : run ? 'running' : 'lobby',
@@ -197,7 +196,7 @@ export function lobbyMembersOf(session: RoomSession): readonly LobbyMember[] {
   const links = linksOf(session);
   return session.gossip.members.present().map(({ id, wantsSeat, linkedWith, device }) => ({
     id,
-    name: nameOf(session, id),
+    name: nameTag(id),
     mine: id === session.id,
     facilitator: session.facilitators.includes(id),
     bot: botWords(session, id),
@@ -238,7 +237,7 @@ export function vitalsOf(session: RoomSession, folds: SeatFolds, storage: string
   const links = session.mesh.links();
   return {
     refusedByPeer: [...session.guard.budgets.refused].map(([peer, count]) => ({
-      peer: session.gossip.members.get(peer)?.name || peer.slice(0, 8),
+      peer: session.moderation.names.has(peer) ? nameTag(peer) : peer.slice(0, 8),
       count,
     })),
     traceGaps: folds.all().reduce((sum, { gaps }) => sum + gaps, 0),

@@ -25,7 +25,7 @@ import { Measured } from './measured/measured.ts';
 import { type Orders, ordersOf } from './controls/orders.ts';
 import { peopleOf } from './controls/people.ts';
 import { leadershipIn } from './controls/leadership.ts';
-import { headerOf, lobbyMembersOf, nameOf, seatsOf, vitalsOf, whyNotStart } from './pictures.ts';
+import { headerOf, lobbyMembersOf, seatsOf, vitalsOf, whyNotStart } from './pictures.ts';
 import { leversIn, partitionHolds } from './controls/forecast.ts';
 import { invitationBy } from './page/room-name.ts';
 import { Redraw } from './redraw.ts';
@@ -36,6 +36,10 @@ import { History } from './time/history.ts';
 import { LookBack } from './time/look-back.svelte.ts';
 import { EventWriter } from './story/event-writer.ts';
 import type { ClientCommand, LeverId, LinkFaultView, RoomView, SignalingView } from './types.ts';
+import { nameTag } from './foreign/tags.ts';
+import { filterOf, type Shown } from './foreign/filter.ts';
+import { Tagging } from './foreign/tagging.ts';
+import { isolated } from '#protocols/contract/words.ts';
 
 /** An idle screen is drawn this often, in ms, to spare batteries. */
 const idleMs = 2_000;
@@ -43,9 +47,13 @@ const idleMs = 2_000;
 export class RoomScreen {
   /** Replaced as a whole at each publication. */
   view = $state.raw<RoomView | null>(null);
+  /** Replaces the tags of foreign text. `view` and `lookBack` have passed it; other data must pass it in a component. */
+  shown = $state.raw<Shown>((data) => data);
+  readonly #filter: () => Shown;
+  readonly #tagging: Tagging;
   readonly #history = new History();
   readonly lookBack = new LookBack({
-    run: () => this.#history.run,
+    run: () => this.shown(this.#history.run),
     tell: (order) => this.session.gossip.tellAll(order),
   });
   readonly session: RoomSession;
@@ -70,20 +78,24 @@ export class RoomScreen {
     this.#visit = visit;
     this.session = visit.session;
     this.#inviteUrl = inviteUrl;
+    const { moderation } = this.session;
+    this.#filter = filterOf(moderation);
+    this.#tagging = new Tagging(moderation.writers);
+    moderation.writers.load(this.#writersNote);
     this.orders = ordersOf(visit, (problem) => this.setProblem(problem));
     this.#eventWriter = new EventWriter(
       this.#book,
-      (id) => this.#name(id),
+      nameTag,
       (id) => this.session.run?.witness(id) ?? ownReplica,
     );
-    this.#stop.push(this.session.listen((news) => this.#take(news)));
+    this.#stop.push(this.session.listen((news) => this.#take(this.#tagging.news(news, this.session.id))));
     this.#stop.push(visit.door.onChange(() => this.#redraw.soon()));
     this.#redraw = new Redraw(
       () => flushSync(() => this.#publish()),
       () => this.#picture(),
       idleMs,
     );
-    this.lessons = new RoomLessons(visit, this, (id) => this.#name(id));
+    this.lessons = new RoomLessons(visit, this, (id) => isolated(moderation.nameOf(id)));
     if (this.session.run) this.#begin(this.session.run);
     this.#redraw.soon();
   }
@@ -142,8 +154,8 @@ export class RoomScreen {
   /** Checks whether one order explains what all clients saw. `local`: includes reads by `local`. */
   inquire(local: boolean): void {
     const told = () => this.#redraw.soon();
-    const name = (id: MemberId): string => this.#name(id);
-    void this.#measured.inquire(this.session.inquiry, { local, told, name });
+    const tagged = <T>(verdict: T): T => this.#tagging.data(verdict, this.session.id);
+    void this.#measured.inquire(this.session.inquiry, { local, told, name: nameTag, tagged });
   }
 
   setFault({ peer, cut, ...others }: LinkFaultView): void {
@@ -155,14 +167,14 @@ export class RoomScreen {
 
   /** Returns the id that its answer will have. */
   send(command: ClientCommand): number | undefined {
-    const { run } = this.session;
+    const { run, id: self } = this.session;
     this.#problem = '';
     const id =
       command.op === 'get' && command.read !== 'log'
         ? run?.query(command.key, command.read)
         : run?.submit(withoutWay(command));
     if (id === undefined) this.#problem = 'There is no epoch yet: nothing can be written.';
-    else this.#commands.sent(id, command);
+    else this.#commands.sent(id, this.#tagging.data(command, self, self));
     this.#redraw.soon();
     return id;
   }
@@ -190,6 +202,7 @@ export class RoomScreen {
         this.#advance(Infinity);
         this.#begin(news.run);
         this.#commands.forgetWaiting();
+        this.session.moderation.writers.save(this.#writersNote);
         break;
       case 'settled':
         this.#commands.answered(news, performance.now());
@@ -217,7 +230,7 @@ export class RoomScreen {
     const { setting, genesis } = run;
     const isOurs = (id: MemberId): boolean =>
       [this.session, ...this.#visit.bots.sessions].some((session) => session.id === id);
-    const asked = new Asked(isOurs, (id) => this.#name(id));
+    const asked = new Asked(isOurs, nameTag);
     this.#heard = new HeardCluster(run, {
       self: this.session.id,
       eventWriter: this.#eventWriter,
@@ -243,7 +256,8 @@ export class RoomScreen {
   }
 
   #publish(): void {
-    this.view = this.#picture();
+    this.shown = this.#filter();
+    this.view = this.shown(this.#picture());
     this.lookBack.publish();
   }
 
@@ -260,7 +274,7 @@ export class RoomScreen {
     const facilitation = facilitationOf(this.#visit);
     const context = { signaling, problem, mayOrder, group, facilitation };
     const known = headerOf(session, seats, context);
-    const inviteUrl = invitationBy(this.#inviteUrl, known.facilitatorName);
+    const inviteUrl = invitationBy(this.#inviteUrl, this.#filter()(known.facilitatorName));
     const header = { ...known, inviteUrl, tabUrl: this.#inviteUrl.replace(/^[^#]*/, '') };
     const view = {
       header,
@@ -298,7 +312,7 @@ export class RoomScreen {
     return this.#cluster?.seats ?? new SeatFolds();
   }
 
-  #name(id: MemberId): string {
-    return nameOf(this.session, id);
+  get #writersNote(): string {
+    return `synod-writers/${this.session.options.code}/${this.session.id}`;
   }
 }

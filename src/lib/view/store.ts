@@ -1,7 +1,7 @@
 /** The copy of the replicated state that a screen shows. */
 import type { RoomSession } from '../room/session.ts';
 import type { SeatNews } from './story/causal-order.ts';
-import { nameOf } from './pictures.ts';
+import { nameTag } from './foreign/tags.ts';
 
 export interface StoreView {
   /** The latest entries, newest first. */
@@ -21,6 +21,6 @@ export function storeOf(
   return {
     entries: entries.map(([key, value]) => ({ key, value })),
     total,
-    holder: from === session.id ? 'your replica' : nameOf(session, from),
+    holder: from === session.id ? 'your replica' : nameTag(from),
   };
 }

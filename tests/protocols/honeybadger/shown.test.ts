@@ -13,7 +13,7 @@ import { counts, detailOf, detailSchema, summarize } from '#protocols/honeybadge
 import { summarizeMessage } from '#protocols/honeybadger/summary.ts';
 import { shortDigest } from '#protocols/kit/digest.ts';
 import type { VerificationContext } from '#protocols/kit/evidence.ts';
-import { r, roster } from '../fixtures/ids.ts';
+import { r, roster, writer } from '../fixtures/ids.ts';
 import { batch, checkpoint, signed } from '../pbft/statements.ts';
 import { at, Bench, inAgreement, labelOf, shares, status, val, vote } from './bench.ts';
 
@@ -178,7 +178,7 @@ describe('the summary', () => {
     expect(summary).toMatchObject({ term: 5, commitIndex: 5, lastIndex: 5, snapshotIndex: 3 });
     expect([summary.executed?.n, detailOf(summary)?.n, counts.decided(summary)]).toEqual([5, 5, 5]);
     expect(summary.log).toEqual([
-      { index: 4, term: 4, kind: 'command', text: 'put x=4' },
+      { index: 4, term: 4, kind: 'command', text: 'put x=4', writer },
       { index: 5, term: 5, kind: 'noop', text: '' },
     ]);
     bench.hear(1, val(at(6, 1), []));

@@ -43,6 +43,7 @@ import { c, put, r, request, roster } from '../fixtures/ids.ts';
 import { entriesAfter, entry } from '../fixtures/log-desk.ts';
 import { expectRoundTrip, expectStrict } from '../fixtures/wire.ts';
 import { Follower } from './core.ts';
+import { ownerOf } from '#protocols/contract/ids.ts';
 
 const of = (n: number): Configuration => ({ voters: roster(n), votersOld: [], learners: [] });
 const config = (configuration: Configuration): LogEntry => ({
@@ -413,6 +414,7 @@ describe('the summary', () => {
       '1 → 2 voters, 1 learners',
     ],
   ])('of a $kind entry', (one, text) => {
-    expect(summarizeEntry(one, 4)).toEqual({ index: 4, term: 1, kind: one.kind, text });
+    const writer = one.kind === 'command' ? ownerOf(one.request.client) : undefined;
+    expect(summarizeEntry(one, 4)).toEqual({ index: 4, term: 1, kind: one.kind, text, writer });
   });
 });

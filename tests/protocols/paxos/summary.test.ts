@@ -10,7 +10,7 @@ import { codec, noop, type PaxosMessage } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { deedsMax, timers } from '#protocols/paxos/state.ts';
 import { detailOf, summarize, summarizeMessage, textOf } from '#protocols/paxos/summary.ts';
-import { c, r, request, roster } from '../fixtures/ids.ts';
+import { c, r, request, roster, writer } from '../fixtures/ids.ts';
 import { accept, accepted, decided, following, leading, OWN, prepare, promise } from './seat.ts';
 import { refused, Seat, valueOf, vote, X, Y } from './seat.ts';
 
@@ -37,10 +37,10 @@ describe('the summary of a replica', () => {
       commitIndex: 1,
       lastIndex: 5,
       log: [
-        { index: 1, term: 2, kind: 'command', text: 'put k=x' },
+        { index: 1, term: 2, kind: 'command', text: 'put k=x', writer },
         { index: 2, term: 2, kind: 'noop', text: '' },
-        { index: 4, term: 0, kind: 'command', text: 'put k=own' },
-        { index: 5, term: 2, kind: 'command', text: 'put k=y' },
+        { index: 4, term: 0, kind: 'command', text: 'put k=own', writer },
+        { index: 5, term: 2, kind: 'command', text: 'put k=y', writer },
       ],
       match: {},
       snapshotIndex: 0,

@@ -15,7 +15,7 @@ import {
   summarize,
   summarizeMessage,
 } from '#protocols/tendermint/summary.ts';
-import { r, roster } from '../fixtures/ids.ts';
+import { r, roster, writer } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
 import { by, checkpoint } from '../pbft/testimony.ts';
 import { A, B, Bench, decision, precommit, prevote, proofOf, proposal, status } from './bench.ts';
@@ -39,7 +39,7 @@ describe('the summary of a replica', () => {
       votes: [],
       commitIndex: 0,
       lastIndex: 1,
-      log: [{ index: 1, term: 1, kind: 'command', text: 'put x=1' }],
+      log: [{ index: 1, term: 1, kind: 'command', text: 'put x=1', writer }],
       match: {},
       snapshotIndex: 0,
       configuration: { voters: roster(4), votersOld: [], learners: [] },

@@ -17,6 +17,15 @@
     (now?.entries ?? []).filter(({ key }) => store.entries.every((entry) => entry.key !== key)),
   );
 
+  /** All hidden keys look the same, and a liar may report a key twice. */
+  const rows = $derived.by(() => {
+    const counts: Record<string, number> = Object.create(null);
+    return store.entries.map(({ key, value }) => {
+      counts[key] = (counts[key] ?? 0) + 1;
+      return { key, value, row: `${counts[key]} ${key}` };
+    });
+  });
+
   // The first values are no change, so they do not flash.
   let settled = false;
   const settle: Attachment = () => {
@@ -54,14 +63,14 @@
         </tr>
       </thead>
       <tbody>
-        {#each store.entries as entry (entry.key)}
+        {#each rows as entry (entry.row)}
           <tr>
             <th scope="row">{entry.key}</th>
             {#key entry.value}<td {@attach flash}>{entry.value}</td>{/key}
             {#if now}<td class="now">{valueNow(entry.key)}</td>{/if}
           </tr>
         {/each}
-        {#each since as { key, value } (key)}
+        {#each since as { key, value }, i (i)}
           <tr><th scope="row">{key}</th><td>–</td><td class="now">{value}</td></tr>
         {/each}
       </tbody>

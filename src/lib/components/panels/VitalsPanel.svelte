@@ -68,7 +68,7 @@
       <p class="soft">Nothing.</p>
     {:else}
       <ul>
-        {#each refused as { peer, count } (peer)}
+        {#each refused as { peer, count }, i (i)}
           <li><strong>{peer}</strong> <span class="tone-fail number">{count}</span></li>
         {/each}
       </ul>

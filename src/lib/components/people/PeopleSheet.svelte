@@ -8,6 +8,7 @@
   import { covered } from './covered.ts';
   import DoorControls from './DoorControls.svelte';
   import PersonRow from './PersonRow.svelte';
+  import WrittenList from './WrittenList.svelte';
 
   /** Everything about people, for a facilitator. One press opens it from every screen, and the second press acts. */
   interface Props {
@@ -18,7 +19,7 @@
     readonly onClose: () => void;
   }
   const { view, actions, isOnWall, onClose }: Props = $props();
-  const { all, isBlank, isDrawn } = $derived(view.people);
+  const { all, isBlank, isDrawn, hidden } = $derived(view.people);
 
   /** People who had sent too much when the sheet opened come first. Later no row moves, since a finger may be on it. */
   const first = untrack(() => new Set(all.flatMap(({ id, flood }) => (flood ? id : []))));
@@ -51,7 +52,10 @@
     {/if}
   </div>
   <div class="columns">
-    <section aria-labelledby="people-everybody">
+    {#if view.header.epoch > 0}
+      <div class="written"><WrittenList {hidden} {actions} {isCovered} /></div>
+    {/if}
+    <section class="everybody" aria-labelledby="people-everybody">
       <h3 id="people-everybody">Everybody <span class="soft number">{counts.join(', ')}</span></h3>
       <p class="small soft">Removing somebody also hides their name and all that they wrote.</p>
       <ul>
@@ -119,6 +123,16 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s5);
+  }
+
+  @media (min-width: 761px) {
+    .columns {
+      grid-template-rows: auto 1fr;
+    }
+
+    .everybody {
+      grid-area: 1 / 1 / span 2;
+    }
   }
 
   @media (max-width: 760px) {

@@ -34,7 +34,8 @@
 {:else}
   {#await found}
     <p class="soft" role="status">Playing its recording up to this step.</p>
-  {:then step}
+  {:then tagged}
+    {@const step = scene.shown(tagged)}
     {#if step}
       {#if step.took !== ''}<p class="small">{step.took}</p>{/if}
       <table class="small">

@@ -27,12 +27,12 @@
   const rules = $derived(new Set(sentences.flatMap(({ rule }) => rule ?? [])));
 
   const meaning = (message: MessageSummary) =>
-    room.screen.terms.letters.find((one) => one.message === message.name)?.means ??
+    room.screen.terms.letters.find((one) => one.message === scene.shown(message.name))?.means ??
     room.screen.terms.dots.find((dot) => dot.shape === message.shape && dot.heavy === message.heavy)
       ?.means ??
     '';
   const about = ({ name, term }: MessageSummary) =>
-    term === null ? name : `${name}, ${room.screen.terms.era} ${term}`;
+    scene.shown(term === null ? name : `${name}, ${room.screen.terms.era} ${term}`);
   const outcome = (sending: Point['sent'][number]) => {
     if (!sending.arrived) return 'no receipt is known here';
     return `arrived after ${latency(sending.arrived.at - point.at)}`;

@@ -2,6 +2,7 @@
   import type { ReplicaId } from '#protocols/contract/ids.ts';
   import type { Point } from '../../view/space-time/chart.ts';
   import { rowHeight, timesWidth } from '../../view/space-time/layout.ts';
+  import { getShown } from '../foreign.ts';
 
   /** The steps on the columns, with the names of the messages that they send. */
   interface Props {
@@ -16,6 +17,7 @@
     readonly onChoose: (point: Point) => void;
   }
   let { points, chosen, pointed = $bindable(), width, x, y, relation, onChoose }: Props = $props();
+  const shown = getShown();
 
   /** A row has space for the name of one message: its first request. Answers are paler. */
   const named = $derived(
@@ -28,7 +30,7 @@
 {#each named as { id, seat, row, sent } (id)}
   {@const side = x(seat) > (width + timesWidth) / 2 ? -1 : 1}
   <text x={x(seat) + 11 * side} y={y(row) - 3} text-anchor={side > 0 ? 'start' : 'end'}>
-    {sent[0]?.message.name}
+    {shown(sent[0]?.message.name)}
   </text>
 {/each}
 {#each points as point (point.id)}

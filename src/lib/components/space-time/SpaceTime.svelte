@@ -5,6 +5,7 @@
   import { columnsOf, rowHeight, yOf } from '../../view/space-time/layout.ts';
   import type { FindStep } from '../../view/space-time/recorded-steps.ts';
   import type { Picture } from '../../view/time/run.ts';
+  import { getShown } from '../foreign.ts';
   import Columns from './Columns.svelte';
   import { moved } from './moves.ts';
   import PointDetails from './PointDetails.svelte';
@@ -33,7 +34,8 @@
 
   const ids = $derived(seats.map(({ id }) => id));
   const nameOf = (id: ReplicaId) => seats.find((seat) => seat.id === id)?.name ?? 'somebody';
-  const scene = $derived({ protocol: header.protocol, quorum: header.quorum, nameOf });
+  const shown = getShown();
+  const scene = $derived({ protocol: header.protocol, quorum: header.quorum, nameOf, shown });
   const beside = $derived(width >= 720 ? Math.min(460, width * 0.42) : 0);
   const columns = $derived(columnsOf(ids, width - beside));
   const start = $derived(steps.chart.points[0]?.row ?? 0);

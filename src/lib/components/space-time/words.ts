@@ -6,6 +6,7 @@ import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { Fold, Point } from '../../view/space-time/chart.ts';
 import { count } from '../amounts.ts';
 import { conditionWords, duration, list } from '../words.ts';
+import type { Shown } from '../../view/foreign/filter.ts';
 
 export interface Sentence {
   readonly text: string;
@@ -19,6 +20,8 @@ export interface Scene {
   readonly protocol: ProtocolName;
   readonly quorum: number;
   readonly nameOf: (id: ReplicaId) => string;
+  /** Points have not passed the filter for foreign text. */
+  readonly shown: Shown;
 }
 
 /** What happened at `point`: its events, or else its message. Never empty. */
@@ -44,7 +47,7 @@ export function sentencesOf(point: Point, scene: Scene): readonly Sentence[] {
       ? []
       : [{ text: `${name} has executed up to ${terms.position(index)}`, tone: 'commit' }];
   const all = [...told, ...done];
-  return all.length > 0 ? all : [{ text: messagesOf(point, scene), tone: 'plain' }];
+  return scene.shown(all.length > 0 ? all : [{ text: messagesOf(point, scene), tone: 'plain' }]);
 }
 
 /** `Ben receives RequestVote from Eva`, `Ana sends AppendEntries to Ben and Eva`. */

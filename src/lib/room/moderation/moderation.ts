@@ -4,6 +4,7 @@ import type { Charter } from '../charter.ts';
 import type { Members } from '../members.ts';
 import { type Named, nameTable, unknownName } from './name-table.ts';
 import { noModeration, type ModerationOrders } from './orders.ts';
+import { Writers } from './writers.ts';
 
 /** What moderation reads of a session. */
 export interface Moderated {
@@ -18,6 +19,7 @@ export interface Rules extends ModerationOrders {
 }
 
 export class Moderation {
+  readonly writers = new Writers();
   /** Its own room last. */
   #rooms: readonly Moderated[];
   /** Every bot that a charter named: the past still shows those that are gone. */
@@ -54,6 +56,13 @@ export class Moderation {
   /** The name of `id` now. Do not keep it: the facilitator may take it back. */
   nameOf(id: MemberId): string {
     return this.names.get(id) ?? unknownName;
+  }
+
+  /** Somebody who is not removed and wrote both the key and the value of an entry; `null` if nobody is known. */
+  writerOf([key, value]: readonly [string, string]): MemberId | null {
+    const { removed } = this.rules;
+    const ofKey = this.writers.of(key, removed);
+    return this.writers.of(value, removed).find((id) => ofKey.includes(id)) ?? null;
   }
 
   #update(): void {

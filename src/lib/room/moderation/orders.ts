@@ -4,6 +4,7 @@ import { replicaIdSchema } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { sha256Hex } from '#protocols/kit/digest.ts';
 import { nameSchema } from '#signaling/names.ts';
+import { startOf } from './writers.ts';
 
 /** Entries of each list. New keys and values cost a guest nothing, and a charter must stay small. */
 export const moderatedMax = 256;
@@ -28,7 +29,7 @@ export const noModeration: ModerationOrders = { given: [], drawn: null, hidden: 
 
 /** Stands for a key or a value in the charter. 64 bits: a guest cannot find a text that hides somebody else's. */
 export const fingerprintOf = (text: string): string =>
-  sha256Hex(`synod/hidden/1 ${text}`).slice(0, fingerprintDigits);
+  sha256Hex(`synod/hidden/1 ${startOf(text)}`).slice(0, fingerprintDigits);
 
 /** An order: it returns the fields that it changes. */
 export type Moderate = (before: ModerationOrders) => Partial<ModerationOrders>;
@@ -47,14 +48,9 @@ export const drawNames =
   ({ drawn }) => ({ drawn: [...new Set([...(drawn ?? []), ...people])].slice(0, moderatedMax) });
 
 export const hide =
-  (texts: readonly string[]): Moderate =>
-  ({ hidden }) => ({
-    hidden: [...new Set([...hidden, ...texts.map(fingerprintOf)])].slice(-moderatedMax),
-  });
+  (fingerprints: readonly string[]): Moderate =>
+  ({ hidden }) => ({ hidden: [...new Set([...hidden, ...fingerprints])].slice(-moderatedMax) });
 
 export const showAgain =
-  (texts: readonly string[]): Moderate =>
-  ({ hidden }) => {
-    const shown = new Set(texts.map(fingerprintOf));
-    return { hidden: hidden.filter((fingerprint) => !shown.has(fingerprint)) };
-  };
+  (fingerprints: readonly string[]): Moderate =>
+  ({ hidden }) => ({ hidden: hidden.filter((one) => !fingerprints.includes(one)) });

@@ -1,5 +1,5 @@
 /** Selects what screens get of a replica's store: the number of keys, and the keys that were written last. */
-import type { ClientId } from '#protocols/contract/ids.ts';
+import type { ClientId, MemberId } from '#protocols/contract/ids.ts';
 import type { Service } from '#protocols/contract/service.ts';
 import type { TraceEvent } from '../../host/trace.ts';
 import type { FromReplica } from '../worker-messages.ts';
@@ -16,8 +16,8 @@ export class StorePublisher {
   readonly #everyMs: number;
   /** Clients of earlier epochs. */
   readonly #before: ReadonlySet<ClientId>;
-  /** Keys in the order of their last write. Keys from a snapshot come first. */
-  readonly #written = new Set<string>();
+  /** The last writer of each key, in the order of the writes. Keys from a snapshot come first. */
+  readonly #written = new Map<string, MemberId | null>();
   #isNew = true;
   #takenAt = -Infinity;
 
@@ -31,9 +31,11 @@ export class StorePublisher {
     for (const effect of effects) {
       if (effect.type !== 'apply' && effect.type !== 'restore') continue;
       this.#isNew = true;
+      // A snapshot may have replaced any value.
+      if (effect.type === 'restore') for (const key of this.#written.keys()) this.#written.set(key, null);
       if (effect.type === 'restore' || !effect.result.ok) continue;
       const { command } = effect;
-      if (command?.op === 'put' || command?.op === 'cas') this.#noteWrite(command.key);
+      if (command?.op === 'put' || command?.op === 'cas') this.#noteWrite(command.key, effect.writer ?? null);
     }
   }
 
@@ -43,21 +45,22 @@ export class StorePublisher {
     this.#takenAt = now;
     this.#isNew = false;
     const state = new Map(this.#service.store.snapshot());
-    const newest = [...this.#written].reverse().filter((key) => state.has(key));
+    const newest = [...this.#written.keys()].reverse().filter((key) => state.has(key));
     const keys = new Set([...newest, ...state.keys()]);
     const shown = [...keys].slice(0, storeShownMax);
     return {
       type: 'store',
       entries: shown.map((key) => [key, state.get(key) ?? '']),
+      writers: shown.map((key) => this.#written.get(key) ?? null),
       total: state.size,
       clients: this.#service.clients.filter((client) => !this.#before.has(client)),
     };
   }
 
-  #noteWrite(key: string): void {
+  #noteWrite(key: string, writer: MemberId | null): void {
     this.#written.delete(key);
-    this.#written.add(key);
-    const [oldest] = this.#written;
+    this.#written.set(key, writer);
+    const [oldest] = this.#written.keys();
     if (this.#written.size > storeShownMax && oldest !== undefined) this.#written.delete(oldest);
   }
 }

@@ -9,6 +9,7 @@ import { botsMax } from '../../room/charter.ts';
 import type { Membership } from '../../room/membership.ts';
 import type { RoomSession } from '../../room/session.ts';
 import type { LobbyMember, SeatView } from '../types.ts';
+import { nameTag } from '../foreign/tags.ts';
 
 export interface Named {
   readonly id: MemberId;
@@ -38,12 +39,12 @@ export interface SeatGift {
 }
 
 /** `a bot in Leo’s tab`; empty for people. */
-export function botWords({ charter, gossip, id: own }: RoomSession, id: MemberId): string {
+export function botWords({ charter, id: own }: RoomSession, id: MemberId): string {
   const tab = charter?.bots.find((bot) => bot.id === id)?.tab;
   if (tab === undefined) return '';
   return tab === own
     ? 'a bot in your tab'
-    : `a bot in ${gossip.members.get(tab)?.name || 'a'}’s tab`;
+    : `a bot in ${nameTag(tab)}’s tab`;
 }
 
 /** `own`: the bots of this tab, if its owner may control them. */
@@ -61,7 +62,7 @@ function botsView({ charter, gossip }: RoomSession): BotsView {
   const taken = gossip.members.present().filter(({ wantsSeat }) => wantsSeat).length;
   const enough = seatsEnough(charter?.protocol ?? defaultProtocol, charter?.switches);
   return {
-    bots: charted.map(({ id }) => ({ id, name: gossip.members.get(id)?.name ?? '' })),
+    bots: charted.map(({ id }) => ({ id, name: nameTag(id) })),
     enough,
     missing: Math.max(0, enough - taken),
     fullBecause:
@@ -84,7 +85,8 @@ function giftsOf(
   const placed = new Set([...seats, ...(charter?.bots ?? [])].map(({ id }) => id));
   const waiting = gossip.members
     .present()
-    .filter(({ id, wantsSeat }) => wantsSeat && !placed.has(id));
+    .filter(({ id, wantsSeat }) => wantsSeat && !placed.has(id))
+    .map(({ id }) => ({ id, name: nameTag(id) }));
   const mayAdmit = protocols[run.setting.protocol].operations.includes('changeMembership');
   const leader = seats.find((seat) => mayAdmit && leads(seat) && here.has(seat.id));
   return waiting.map(({ id, name }) => ({

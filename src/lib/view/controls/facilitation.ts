@@ -5,6 +5,7 @@ import type { Visit } from '../../room/entry/room-entry.ts';
 import type { Invitation } from '../../room/invitations.ts';
 import { pairingNumber, type PairingState } from '../../room/pairing.ts';
 import type { RoomSession } from '../../room/session.ts';
+import { nameTag } from '../foreign/tags.ts';
 
 /** All facilitators of a room are gone. */
 export interface AbsenceView {
@@ -96,7 +97,7 @@ function pairingOf(session: RoomSession): PairingView {
   switch (state.step) {
     case 'confirming': {
       const number = pairingNumber(state.nonce, state.device);
-      return { step: state.step, name: session.moderation.nameOf(state.device), number };
+      return { step: state.step, name: nameTag(state.device), number };
     }
     case 'comparing':
       return { step: state.step, number: pairingNumber(state.nonce, session.id) };
@@ -111,7 +112,7 @@ function absenceOf(
 ): AbsenceView | null {
   const { goneMs, isAbandoned } = gossip.attendance;
   if (goneMs === null || goneMs < saidAfterMs) return null;
-  const names = facilitators.flatMap((id) => moderation.names.get(id) ?? []);
+  const names = facilitators.flatMap((id) => (moderation.names.has(id) ? nameTag(id) : []));
   return { home, names, goneMs, isAbandoned };
 }
 

@@ -3,7 +3,8 @@ import type { Terms } from '#protocols/contract/terms.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { RoomSession } from '../../room/session.ts';
 import type { HandStep, WaitingMessage } from '../../tab/replica/waiting.ts';
-import { nameOf } from '../pictures.ts';
+import { Tagging } from '../foreign/tagging.ts';
+import { nameTag } from '../foreign/tags.ts';
 
 interface MessageCard {
   readonly id: number;
@@ -35,8 +36,14 @@ export function handOf(session: RoomSession): HandView | null {
     return { messages: [], total: 0, timers: [] };
   const { terms } = protocolNamed(run.setting.protocol);
   const { messages, total, timers } = run.waiting;
+  const tagging = new Tagging(session.moderation.writers);
   return {
-    messages: messages.map((message) => cardOf(message, nameOf(session, message.from), terms)),
+    messages: messages.map((message) => {
+      const { from, what } = message;
+      const claim = { writer: what === 'requests' ? from : null, witness: from };
+      const text = tagging.sentence(message.text, claim);
+      return cardOf({ ...message, text }, nameTag(from), terms);
+    }),
     total,
     timers: timers.map(({ name, leftTicks }) => ({
       name,

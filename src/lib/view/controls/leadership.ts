@@ -6,6 +6,7 @@ import { botWords, giveSeat, givingBot } from './bots.ts';
 import type { Membership } from '../../room/membership.ts';
 import type { RoomSession } from '../../room/session.ts';
 import type { SeatView, Standing } from '../types.ts';
+import { nameTag } from '../foreign/tags.ts';
 
 /** A button for the person of the leading replica. If it is disabled, it stays visible and says why. */
 export interface LeaderAction {
@@ -48,7 +49,7 @@ export function leadershipIn(
     .filter(
       ({ id, wantsSeat }) => wantsSeat && id !== session.id && !membership.members.includes(id),
     )
-    .map(({ id, name }) => ({ id, name, bot: botWords(session, id) }));
+    .map(({ id }) => ({ id, name: nameTag(id), bot: botWords(session, id) }));
   return leadershipOf({ seats, newcomers, membership, protocol: protocolNamed(setting.protocol) });
 }
 

@@ -5,6 +5,7 @@ import type { Visit } from '../../room/entry/room-entry.ts';
 import { drawnName } from '../../room/moderation/drawn-names.ts';
 import { TakenNames } from '../../room/moderation/name-table.ts';
 import { drawNames, hide, rename, showAgain } from '../../room/moderation/orders.ts';
+import { writtenOf, type WrittenView } from '../foreign/written.ts';
 
 export interface Moderating {
   /** Gives `member` a drawn name that nobody has. */
@@ -15,8 +16,10 @@ export interface Moderating {
   giveNameBack(member: MemberId): Promise<void>;
   /** Whether the room draws all names. */
   drawNames(drawn: boolean): Promise<void>;
-  /** Whether all screens hide these keys and values. */
-  hide(texts: readonly string[], hidden: boolean): Promise<void>;
+  /** The keys and values that can be hidden now. */
+  written(): readonly WrittenView[];
+  /** Whether all screens hide the keys and values with these fingerprints. */
+  hide(fingerprints: readonly string[], hidden: boolean): Promise<void>;
   blankWall(blank: boolean): Promise<void>;
 }
 
@@ -41,7 +44,8 @@ export function moderatingOf({ facilitator, session }: Visit): Moderating {
       const people = gossip.members.present().map(({ id }) => id);
       return facilitator.moderate(drawn ? drawNames(people) : () => ({ drawn: null }));
     },
-    hide: (texts, hidden) => facilitator.moderate(hidden ? hide(texts) : showAgain(texts)),
+    written: () => writtenOf(moderation, session.id),
+    hide: (fingerprints, hidden) => facilitator.moderate((hidden ? hide : showAgain)(fingerprints)),
     blankWall: (blank) => facilitator.moderate(() => ({ blank })),
   };
 }

@@ -2,6 +2,7 @@
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { RoomSession } from '../../room/session.ts';
 import { botWords } from './bots.ts';
+import { nameTag } from '../foreign/tags.ts';
 
 /** A member has sent more than its budget allows. */
 export interface FloodView {
@@ -34,6 +35,8 @@ export interface PeopleView {
   readonly isDrawn: boolean;
   /** Whether big screens show an empty page. */
   readonly isBlank: boolean;
+  /** The fingerprints of the keys and values that a facilitator has hidden. */
+  readonly hidden: readonly string[];
 }
 
 function floodOf(session: RoomSession, member: MemberId): FloodView | null {
@@ -50,14 +53,14 @@ function floodOf(session: RoomSession, member: MemberId): FloodView | null {
 
 export function peopleOf(session: RoomSession): PeopleView {
   const { moderation, gossip } = session;
-  const { given, drawn, blank, removed } = moderation.rules;
+  const { given, drawn, blank, hidden, removed } = moderation.rules;
   const members = gossip.members.all().filter(({ id, name, present }) => {
     return present || name !== '' || removed.has(id);
   });
   return {
     all: members.map(({ id, present }) => ({
       id,
-      name: moderation.nameOf(id),
+      name: nameTag(id),
       state: removed.has(id) ? 'removed' : present ? 'here' : 'absent',
       mine: id === session.id,
       facilitator: session.facilitators.includes(id),
@@ -67,5 +70,6 @@ export function peopleOf(session: RoomSession): PeopleView {
     })),
     isDrawn: drawn !== null,
     isBlank: blank,
+    hidden,
   };
 }

@@ -3,6 +3,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import type { RoomSession } from '../../room/session.ts';
 import { runnerOf, type Drawn, type GroupPlace } from '../../room/epoch/split.ts';
 import type { SignalingView } from '../types.ts';
+import { nameTag } from '../foreign/tags.ts';
 
 /** What the room of a group shows about itself. */
 export interface GroupView {
@@ -40,7 +41,7 @@ const drawnMin = 4;
 export function splitOf(session: RoomSession, signaling: SignalingView): SplitView {
   const { facilitators, gossip, charter, mesh, relays } = session;
   const stay = new Set([...facilitators, ...(charter?.bots.map(({ id }) => id) ?? [])]);
-  const others = gossip.members.present().filter(({ id }) => !stay.has(id));
+  const others = gossip.members.present().filter(({ id }) => !stay.has(id)).map(({ id, wantsSeat }) => ({ id, wantsSeat, name: nameTag(id) }));
   const groups = charter?.split?.groups ?? null;
   const drawn = new Set<MemberId>(groups?.flatMap(({ members }) => members.map(({ id }) => id)));
   const up = new Set(mesh.links().flatMap(({ peer, state }) => (state === 'up' ? [peer] : [])));
@@ -59,7 +60,7 @@ export function splitOf(session: RoomSession, signaling: SignalingView): SplitVi
         number: i + 1,
         code: group.code,
         founder: runnerOf(group).id,
-        members: group.members.map(({ id, name }) => ({ name, here: up.has(id) })),
+        members: group.members.map(({ id }) => ({ name: nameTag(id), here: up.has(id) })),
       })) ?? null,
     left: names(others.filter(({ id }) => !drawn.has(id))),
   };

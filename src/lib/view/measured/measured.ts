@@ -22,6 +22,8 @@ import type { CountsView, InquiryView, WitnessView } from './measured-types.ts';
 const promised: readonly Served[] = ['log', 'index', 'lease', 'quorum'];
 
 export interface InquiryOptions {
+  /** Puts tags in place of the keys and values. */
+  readonly tagged: (verdict: Verdict) => Verdict;
   /** Whether reads by `local` are also judged as if they promised the newest value. */
   readonly local: boolean;
   /** Called when the view changed. */
@@ -59,7 +61,7 @@ export class Measured {
   /** @param inquiry gives its operations the times of the time bar */
   async inquire(
     inquiry: Pick<Inquiry, 'ask'> | null,
-    { local, told, name }: InquiryOptions,
+    { local, told, name, tagged }: InquiryOptions,
   ): Promise<void> {
     if (!inquiry || this.inquiry.state === 'working') return;
     const mine = ++this.#inquiries;
@@ -72,7 +74,7 @@ export class Measured {
     try {
       const judged = new Set<Served>(local ? [...promised, 'local'] : promised);
       const finding = await inquiry.ask(judged, (progress) => show(working(progress)));
-      show(done(finding, { local, name }));
+      show(done({ ...finding, verdict: tagged(finding.verdict) }, { local, name }));
     } catch {
       const title = 'The checker could not start. Is the server running?';
       show({ state: 'done', verdict: 'unknown', title, notes: [], witness: [] });

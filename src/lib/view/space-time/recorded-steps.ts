@@ -4,11 +4,18 @@ import type { RecordedStep } from '../../replay/recorded-step.ts';
 import type { Bytes } from '../../room/recording/text.ts';
 import type { RoomSession } from '../../room/session.ts';
 import type { Point } from './chart.ts';
+import { Tagging } from '../foreign/tagging.ts';
 
 export type FindStep = (point: Point) => Promise<RecordedStep | null>;
 
 /** @returns a function that resolves to `null` if nobody has a recording of the step */
-export function recordedSteps({ gossip, id: self }: RoomSession): FindStep {
+export function recordedSteps(session: RoomSession): FindStep {
+  const tagging = new Tagging(session.moderation.writers);
+  const find = finderOf(session);
+  return async (point) => tagging.data(await find(point), point.seat);
+}
+
+function finderOf({ gossip, id: self }: RoomSession): FindStep {
   const known = new Map<MemberId, Bytes>();
   return async ({ seat, event, incarnation }) => {
     if (!event) return null;

@@ -76,7 +76,7 @@ export class EventWriter {
   newEpoch(genesis: Genesis): void {
     this.#notes = new NoteLines(this.#book, this.speakers);
     this.#commits = new CommitLines(this.#book, this.speakers.witness);
-    const names = list(genesis.roster.map(({ name }) => name));
+    const names = list(genesis.roster.map(({ id }) => this.#name(id)));
     const state = genesis.carried
       ? `It keeps the previous epoch’s state, up to ${genesis.carried.index}.`
       : 'It starts empty.';

@@ -44,5 +44,7 @@ export function inquire(
   };
   const measured = new Measured();
   const { name } = timeline.story;
-  void measured.inquire({ ask }, { local, name, told: () => told(measured.inquiry) });
+  const tell = (): void => told(measured.inquiry);
+  // A simulated cluster has no guests, so its text needs no tags.
+  void measured.inquire({ ask }, { local, name, told: tell, tagged: (verdict) => verdict });
 }

@@ -1,0 +1,43 @@
+/**
+ * Names, keys and values are foreign text: the facilitator may take them back at any time, also in the past. So nothing
+ * that a screen keeps contains them as they are. It contains tags, which are strings that may be joined into sentences
+ * but not cut. The filter (filter.ts) replaces the tags on the way to the components.
+ */
+import type { MemberId } from '#protocols/contract/ids.ts';
+
+/** Unicode reserves these characters for a program's own use. */
+const [open, close] = ['\ufdd0', '\ufdd1'];
+const tagPattern = /\ufdd0([nt])([^\ufdd0\ufdd1]*)\ufdd1/g;
+
+/** Stands for the name of `id`. */
+export const nameTag = (id: MemberId): string => `${open}n${id}${close}`;
+
+/** Stands for a key, a value, or other words of somebody else. It is encoded, so no text can end its own tag. */
+export const textTag = (text: string): string =>
+  text === '' ? '' : `${open}t${encodeURIComponent(text.toWellFormed())}${close}`;
+
+export const hasTags = (text: string): boolean => text.includes(open);
+
+/** `isAlone`: the tag is the whole string, not a part of a sentence. */
+export type Tag = { readonly isAlone: boolean } & (
+  | { readonly type: 'name'; readonly id: MemberId }
+  | { readonly type: 'text'; readonly text: string }
+);
+
+export function replaceTags(sentence: string, by: (tag: Tag) => string): string {
+  return sentence.replace(tagPattern, (whole, type: string, body: string) => {
+    const isAlone = whole.length === sentence.length;
+    return type === 'n'
+      ? by({ type: 'name', id: body as MemberId, isAlone })
+      : by({ type: 'text', text: decoded(body), isAlone });
+  });
+}
+
+function decoded(body: string): string {
+  try {
+    return decodeURIComponent(body);
+  } catch {
+    // Not one of our tags.
+    return '';
+  }
+}

@@ -51,8 +51,10 @@ export const entrySchema = v.strictObject({
 export type EntrySummary = Frozen<v.InferOutput<typeof entrySchema>>;
 
 /** The field `writer` of an entry with these requests. Its text shows only the first. */
-export const writerOf = ([first]: readonly Pick<ClientRequest, 'client'>[]): Pick<EntrySummary, 'writer'> =>
-  first ? { writer: ownerOf(first.client) } : {};
+export const writerOf = ([first]: readonly Pick<ClientRequest, 'client'>[]): Pick<
+  EntrySummary,
+  'writer'
+> => (first ? { writer: ownerOf(first.client) } : {});
 
 export type InstancesSummary = Frozen<v.InferOutput<typeof instancesSummarySchema>>;
 export type InstanceSummary = InstancesSummary['past'][number];

@@ -2,7 +2,8 @@
 import type { Command } from './client.ts';
 
 /** The blocks of Unicode for scripts that are written from right to left. */
-const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdcf\ufdf0-\ufdff\ufe70-\ufefe\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
+const rightToLeft =
+  /[\u0590-\u08ff\ufb1d-\ufdcf\ufdf0-\ufdff\ufe70-\ufefe\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /** `text` for use in a sentence. If it runs from right to left, it cannot reorder the words and numbers around it. */
 export const isolated = (text: string): string =>

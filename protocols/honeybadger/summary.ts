@@ -48,7 +48,13 @@ export function summarize(state: Readonly<BadgerState>): ReplicaSummary {
   for (let n = Math.max(stable.n, executed - logTailMax) + 1; n <= executed; n++) {
     const batch = slots.get(n)?.executed ?? [];
     const text = describeBatch(batch);
-    log.push({ index: n, term: n, kind: text === '' ? 'noop' : 'command', text, ...writerOf(batch) });
+    log.push({
+      index: n,
+      term: n,
+      kind: text === '' ? 'noop' : 'command',
+      text,
+      ...writerOf(batch),
+    });
   }
   return {
     role: stopped === null ? 'follower' : 'stopped',

@@ -156,7 +156,13 @@ function executeBatch(hotStuff: HotStuff, batch: Batch): void {
     const wasStopped = service.stopped;
     const index = ++state.index;
     const outcome = rules.execute(service, request, index);
-    effects.push({ type: 'apply', index, command: request.command, result: outcome.result, ...writerOf([request]) });
+    effects.push({
+      type: 'apply',
+      index,
+      command: request.command,
+      result: outcome.result,
+      ...writerOf([request]),
+    });
     if (isRepeat(outcome, index)) {
       note(hotStuff, { note: 'repeated', index, first: outcome.index });
     }

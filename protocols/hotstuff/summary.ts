@@ -21,7 +21,9 @@ import {
   type MessageSummary,
   placesSchema,
   type ReplicaSummary,
-  shortDigestSchema, writerOf } from '../contract/summary.ts';
+  shortDigestSchema,
+  writerOf,
+} from '../contract/summary.ts';
 import { signersOf, type Node } from './certificates.ts';
 import type { Certificate, HotStuffMessage, Timeout, Vote } from './messages.ts';
 import { isLaterPhase, leaderOf } from './rules.ts';
@@ -159,7 +161,13 @@ function entriesUpTo(tip: Node): EntrySummary[] {
     const { height, view, block } = node;
     if (height > tip.commandHeight) continue;
     const kind = block.batch.length === 0 ? 'noop' : 'command';
-    entries.push({ index: height, term: view, kind, text: describeBatch(block.batch), ...writerOf(block.batch) });
+    entries.push({
+      index: height,
+      term: view,
+      kind,
+      text: describeBatch(block.batch),
+      ...writerOf(block.batch),
+    });
   }
   return entries.reverse();
 }

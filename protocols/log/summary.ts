@@ -1,5 +1,10 @@
 /** The log and the layer's messages as a screen shows them. */
-import { type EntrySummary, logTailMax, type MessageSummary, writerOf } from '../contract/summary.ts';
+import {
+  type EntrySummary,
+  logTailMax,
+  type MessageSummary,
+  writerOf,
+} from '../contract/summary.ts';
 import { shortCommand, shorten } from '../contract/words.ts';
 import { lastIndexOf, latestConfiguration, type Log, type LogEntry } from './log.ts';
 import type { ForClients } from './messages.ts';
@@ -45,7 +50,13 @@ function summarizeTail(log: Log): EntrySummary[] {
 
 export function summarizeEntry(entry: LogEntry, index: number): EntrySummary {
   const requests = entry.kind === 'command' ? [entry.request] : [];
-  return { index, term: entry.term, kind: entry.kind, text: shorten(textOf(entry)), ...writerOf(requests) };
+  return {
+    index,
+    term: entry.term,
+    kind: entry.kind,
+    text: shorten(textOf(entry)),
+    ...writerOf(requests),
+  };
 }
 
 function textOf(entry: LogEntry): string {

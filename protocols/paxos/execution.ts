@@ -102,7 +102,13 @@ function apply(paxos: Paxos, request: ClientRequest) {
   const { service } = paxos.context;
   const index = ++paxos.state.lastApplied;
   const outcome = paxos.rules.execute(service, request, index);
-  paxos.effects.push({ type: 'apply', index, command: request.command, result: outcome.result, ...writerOf([request]) });
+  paxos.effects.push({
+    type: 'apply',
+    index,
+    command: request.command,
+    result: outcome.result,
+    ...writerOf([request]),
+  });
   if (isRepeat(outcome, index)) tell(paxos, { note: 'repeated', index, first: outcome.index });
   if (service.stoppedAt === index) {
     tell(paxos, { note: 'epochEnded', index, digest: service.digest() });

@@ -15,7 +15,9 @@ import {
   type MessageSummary,
   placesSchema,
   type ReplicaSummary,
-  shortDigestSchema, writerOf } from '../contract/summary.ts';
+  shortDigestSchema,
+  writerOf,
+} from '../contract/summary.ts';
 import { summarizeSlotMessage } from '../slots/summary.ts';
 import { historyOf } from '../slots/execution.ts';
 import type { Commit, PbftMessage, Prepare } from './messages.ts';

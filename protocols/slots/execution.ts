@@ -31,7 +31,13 @@ export function executeSlot(
     const wasStopped = service.stopped;
     const index = ++state.index;
     const outcome = outcomes?.[i] ?? rules.execute(service, request, index);
-    effects.push({ type: 'apply', index, command: request.command, result: outcome.result, ...writerOf([request]) });
+    effects.push({
+      type: 'apply',
+      index,
+      command: request.command,
+      result: outcome.result,
+      ...writerOf([request]),
+    });
     if (isRepeat(outcome, index)) {
       effects.push({ type: 'note', note: { note: 'repeated', index, first: outcome.index } });
     }

@@ -12,7 +12,9 @@ import {
   type MessageSummary,
   type ReplicaSummary,
   shortDigestSchema,
-  textSchema, writerOf } from '../contract/summary.ts';
+  textSchema,
+  writerOf,
+} from '../contract/summary.ts';
 import { shortDigest } from '../kit/digest.ts';
 import { type Batch, describeBatch } from '../kit/signed-batch.ts';
 import type { Signed } from '../kit/signed.ts';

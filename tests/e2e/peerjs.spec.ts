@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expect, ServerProcess, test } from './fixtures.ts';
 import { at, expectEpoch, expectLinked, giveName, patienceMs, press, startEpoch } from './room.ts';
-import { waitCommitted, waitForLeader, write, type Tab } from './room.ts';
+import { joinedNames, waitCommitted, waitForLeader, write, type Tab } from './room.ts';
 import { hostBuild } from './static-host.ts';
 
 const member = (page: Page) => page.evaluate(() => globalThis.synod.screen?.session.id);
@@ -16,7 +16,8 @@ test('a room of Raft meets through a PeerServer, and outlives the tab that hoste
   const host = await hostBuild('/some/sub/path/');
   const peers = await ServerProcess.start({ PEERJS: '1', ORIGINS: host.origin });
   const pages = [await context.newPage(), await context.newPage(), await context.newPage()];
-  const tabs = ['Ana', 'Ben', 'Cleo'].map((name, i): Tab => ({ name, page: at(pages, i) }));
+  // Signaling passes through a tab here, and must carry every valid name (T6).
+  const tabs = ['Ana', ...joinedNames].map((name, i): Tab => ({ name, page: at(pages, i) }));
   const [ana, ben, cleo] = [at(tabs, 0), at(tabs, 1), at(tabs, 2)];
 
   await ana.page.goto(`${host.url}/`);

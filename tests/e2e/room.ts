@@ -8,6 +8,9 @@ import { leader } from './screen.ts';
 /** The first opens the room. */
 export const names = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn', 'Gus'] as const;
 
+/** Names with invisible joiners: an emoji, and a Persian half-space. */
+export const joinedNames = ['👩\u200d🚀 Zoe', 'علی\u200cرضا'] as const;
+
 /** Five tabs on two busy cores need time to load, link and draw. */
 export const patienceMs = 20_000;
 

@@ -131,7 +131,6 @@ test('[T1] without the founder a freeze ends, whatever a guest reports, and then
   await until('Ana is gone', () => linksOf(ben).length === 1);
   const lie = {
     type: 'member',
-    name: 'Eve',
     wantsSeat: true,
     linkedWith: [founder.id],
   } satisfies RoomMessage;

@@ -61,9 +61,15 @@ const causeSchema = v.variant('type', [
     silentTicks: integerSchema,
   }),
   v.strictObject({ type: v.literal('wake'), elapsedTicks: integerSchema }),
-  v.strictObject({ type: v.literal('request'), requests: integerSchema,
+  v.strictObject({
+    type: v.literal('request'),
+    requests: integerSchema,
     /** The first commands, so that screens know their writers before any log has them. */
-    first: v.pipe(v.array(v.strictObject({ text: commandTextSchema, writer: replicaIdSchema })), v.maxLength(requestsShown)) }),
+    first: v.pipe(
+      v.array(v.strictObject({ text: commandTextSchema, writer: replicaIdSchema })),
+      v.maxLength(requestsShown),
+    ),
+  }),
   v.strictObject({
     type: v.literal('operate'),
     operation: v.variant('type', [
@@ -197,9 +203,13 @@ function showCause<M, S, N>(
 }
 
 const firstOf = (requests: readonly ClientMessage[]) =>
-  requests.slice(0, requestsShown).flatMap((request) =>
-    isQuery(request) ? [] : { text: shorten(shortCommand(request.command)), writer: ownerOf(request.client) },
-  );
+  requests
+    .slice(0, requestsShown)
+    .flatMap((request) =>
+      isQuery(request)
+        ? []
+        : { text: shorten(shortCommand(request.command)), writer: ownerOf(request.client) },
+    );
 
 function copyOf(operation: Operation): Extract<ShownCause, { type: 'operate' }>['operation'] {
   if (operation.type !== 'changeMembership') return operation;

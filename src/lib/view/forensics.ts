@@ -41,7 +41,9 @@ export function forensicsIn(session: RoomSession, proposals?: Proposals): Forens
     convictions,
     fork,
     reports: proposals?.about(convictions, fork) ?? {},
-    lies: run.seated ? new Tagging(session.moderation.writers).data(forensics.lies, session.id) : null,
+    lies: run.seated
+      ? new Tagging(session.moderation.writers).data(forensics.lies, session.id)
+      : null,
     isRunning: machine?.condition === 'running',
     mayLie: charter?.lies ?? true,
   });

@@ -88,7 +88,9 @@ export class RoomScreen {
       nameTag,
       (id) => this.session.run?.witness(id) ?? ownReplica,
     );
-    this.#stop.push(this.session.listen((news) => this.#take(this.#tagging.news(news, this.session.id))));
+    this.#stop.push(
+      this.session.listen((news) => this.#take(this.#tagging.news(news, this.session.id))),
+    );
     this.#stop.push(visit.door.onChange(() => this.#redraw.soon()));
     this.#redraw = new Redraw(
       () => flushSync(() => this.#publish()),

@@ -57,7 +57,12 @@
     {/each}
   </ul>
   {#if written.length > first.length}
-    <button class="quiet all" type="button" aria-expanded={isLong} onclick={() => (isLong = !isLong)}>
+    <button
+      class="quiet all"
+      type="button"
+      aria-expanded={isLong}
+      onclick={() => (isLong = !isLong)}
+    >
       {isLong ? 'List only the latest' : `List all ${written.length}`}
     </button>
   {/if}

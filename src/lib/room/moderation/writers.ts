@@ -40,7 +40,9 @@ export interface Written {
 const noteSchema = v.pipe(
   v.string(),
   v.parseJson(),
-  v.array(v.strictTuple([v.string(), v.picklist(['key', 'value']), replicaIdSchema, replicaIdSchema])),
+  v.array(
+    v.strictTuple([v.string(), v.picklist(['key', 'value']), replicaIdSchema, replicaIdSchema]),
+  ),
 );
 
 export class Writers {
@@ -94,6 +96,7 @@ export class Writers {
   load(note: string): void {
     const kept = v.safeParse(noteSchema, tabNotes.get(note));
     if (!kept.success) return;
-    for (const [text, kind, writer, witness] of kept.output) this.note(text, kind, { writer, witness });
+    for (const [text, kind, writer, witness] of kept.output)
+      this.note(text, kind, { writer, witness });
   }
 }

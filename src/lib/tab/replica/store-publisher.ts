@@ -32,10 +32,12 @@ export class StorePublisher {
       if (effect.type !== 'apply' && effect.type !== 'restore') continue;
       this.#isNew = true;
       // A snapshot may have replaced any value.
-      if (effect.type === 'restore') for (const key of this.#written.keys()) this.#written.set(key, null);
+      if (effect.type === 'restore')
+        for (const key of this.#written.keys()) this.#written.set(key, null);
       if (effect.type === 'restore' || !effect.result.ok) continue;
       const { command } = effect;
-      if (command?.op === 'put' || command?.op === 'cas') this.#noteWrite(command.key, effect.writer ?? null);
+      if (command?.op === 'put' || command?.op === 'cas')
+        this.#noteWrite(command.key, effect.writer ?? null);
     }
   }
 

@@ -42,9 +42,7 @@ export interface SeatGift {
 export function botWords({ charter, id: own }: RoomSession, id: MemberId): string {
   const tab = charter?.bots.find((bot) => bot.id === id)?.tab;
   if (tab === undefined) return '';
-  return tab === own
-    ? 'a bot in your tab'
-    : `a bot in ${nameTag(tab)}’s tab`;
+  return tab === own ? 'a bot in your tab' : `a bot in ${nameTag(tab)}’s tab`;
 }
 
 /** `own`: the bots of this tab, if its owner may control them. */

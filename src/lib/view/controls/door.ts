@@ -3,6 +3,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { authorityLimits, type Door } from '#signaling/authority.ts';
 import type { Visit } from '../../room/entry/room-entry.ts';
 import { waitingNumber } from '../links/signaling-words.ts';
+import { nameTag } from '../foreign/tags.ts';
 
 export interface WaitingGuest {
   readonly id: MemberId;
@@ -51,7 +52,7 @@ export function doorOf({ session, door }: Pick<Visit, 'session' | 'door'>): Door
       number: waitingNumber(id),
       wiped,
     })),
-    guests: guests.map(({ id, since }) => ({ id, name: moderation.nameOf(id), since })),
+    guests: guests.map(({ id, since }) => ({ id, name: nameTag(id), since })),
     unlinked: guests
       .filter(({ hasLinked, since }) => !hasLinked && now - since >= linkedWithinMs)
       .filter(({ id }) => session.gossip.members.get(id)?.present)

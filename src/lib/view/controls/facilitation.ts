@@ -73,7 +73,7 @@ export function facilitationOf({
   return {
     facilitators: session.facilitators.map((id) => ({
       id,
-      name: session.moderation.nameOf(id),
+      name: nameTag(id),
       role: id === session.founder ? 'founder' : 'deputy',
       mine: id === session.id,
       isHere: gossip.attendance.isHere(id),
@@ -83,7 +83,7 @@ export function facilitationOf({
     pairing: pairingOf(session),
     invitations: gossip.invitations.shown.map((one) => ({
       ...one,
-      name: session.moderation.nameOf(one.from),
+      name: nameTag(one.from),
     })),
     absences: [...(own ? [own] : []), ...(away ? [away] : [])],
     isBetweenEpochs: end !== null && options.clock.now() - end.heardAt >= saidAfterMs,

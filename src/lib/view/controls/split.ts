@@ -41,7 +41,10 @@ const drawnMin = 4;
 export function splitOf(session: RoomSession, signaling: SignalingView): SplitView {
   const { facilitators, gossip, charter, mesh, relays } = session;
   const stay = new Set([...facilitators, ...(charter?.bots.map(({ id }) => id) ?? [])]);
-  const others = gossip.members.present().filter(({ id }) => !stay.has(id)).map(({ id, wantsSeat }) => ({ id, wantsSeat, name: nameTag(id) }));
+  const others = gossip.members
+    .present()
+    .filter(({ id }) => !stay.has(id))
+    .map(({ id, wantsSeat }) => ({ id, wantsSeat, name: nameTag(id) }));
   const groups = charter?.split?.groups ?? null;
   const drawn = new Set<MemberId>(groups?.flatMap(({ members }) => members.map(({ id }) => id)));
   const up = new Set(mesh.links().flatMap(({ peer, state }) => (state === 'up' ? [peer] : [])));

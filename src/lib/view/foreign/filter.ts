@@ -29,6 +29,10 @@ export function filterOf(moderation: Source): () => Shown {
   };
 }
 
+/** Foreign text in a sentence of ours can neither close its quotation marks nor reorder its words. */
+const inSentence = (text: string): string =>
+  isolated(text.replace(/[“”]/g, '"').replace(/\p{Cc}/gu, ' '));
+
 class Filter {
   readonly #moderation: Source;
   readonly #rules: Rules;
@@ -83,7 +87,7 @@ class Filter {
     if (known !== undefined) return known;
     const shown = replaceTags(text, (tag) => {
       const plain = this.#plain(tag);
-      return tag.isAlone ? plain : isolated(plain);
+      return tag.isAlone ? plain : inSentence(plain);
     });
     if (this.#strings.size >= stringsMax) this.#strings.clear();
     // The writer of a hidden text may still become known.
@@ -97,7 +101,9 @@ class Filter {
       this.#used.set(tag.id, name);
       return name;
     }
-    return this.#isHidden(tag.text) ? hiddenText : flattened(tag.text.replace(/\p{Bidi_Control}/gu, ''));
+    return this.#isHidden(tag.text)
+      ? hiddenText
+      : flattened(tag.text.replace(/\p{Bidi_Control}/gu, ''));
   }
 
   #isHidden(text: string): boolean {

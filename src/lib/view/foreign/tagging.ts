@@ -14,7 +14,15 @@ const commandFields: Readonly<Record<string, TextKind>> = {
   successor: 'value',
 };
 /** The fields of summaries and notes that a replica fills with any text. They may quote commands. */
-const textFields = new Set(['text', 'value', 'wanted', 'block', 'assumptionBroken', 'name', 'took']);
+const textFields = new Set([
+  'text',
+  'value',
+  'wanted',
+  'block',
+  'assumptionBroken',
+  'name',
+  'took',
+]);
 
 /** A command as `shortCommand` writes it, up to the next command or the count of the others. */
 const commandPattern =
@@ -48,7 +56,8 @@ export class Tagging {
       if (copies.has(value)) return copies.get(value);
       const fields: Record<string, unknown> = { ...value };
       const named = fields['writer'];
-      const claim = typeof named === 'string' && isMemberId(named) ? { writer: named, witness } : above;
+      const claim =
+        typeof named === 'string' && isMemberId(named) ? { writer: named, witness } : above;
       for (const [name, field] of Object.entries(fields)) {
         fields[name] =
           typeof field === 'string' ? this.#field(value, name, field, claim) : copy(field, claim);
@@ -66,7 +75,10 @@ export class Tagging {
     if (first < 0) return this.#tag(text, 'words', own);
     const commands = text
       .slice(first)
-      .replace(commandPattern, (_, op: string, rest: string) => `${op} ${this.#operands(op, rest, claim)}`);
+      .replace(
+        commandPattern,
+        (_, op: string, rest: string) => `${op} ${this.#operands(op, rest, claim)}`,
+      );
     return this.#tag(text.slice(0, first), 'words', own) + commands;
   }
 
@@ -85,7 +97,9 @@ export class Tagging {
     const isWrite = op === 'put' || op === 'cas';
     const parts = (isWrite ? pattern.exec(operands)?.slice(1) : null) ?? [operands];
     const kindOf = (i: number): TextKind => (i === 0 && op !== 'stop →' ? 'key' : 'value');
-    return parts.map((part, i) => (i % 2 === 1 ? part : this.#tag(part, kindOf(i), claim))).join('');
+    return parts
+      .map((part, i) => (i % 2 === 1 ? part : this.#tag(part, kindOf(i), claim)))
+      .join('');
   }
 
   #store(news: StoreNews): StoreNews {

@@ -39,7 +39,9 @@ export function writtenOf(
   const texts = [...data, ...words.slice(0, rowsMax)];
   const shortened = data.filter(isShortened);
   const formsOf = (whole: Written): readonly Written[] =>
-    isShortened(whole) ? [] : shortened.filter(({ text }) => whole.text.startsWith(text.slice(0, -1)));
+    isShortened(whole)
+      ? []
+      : shortened.filter(({ text }) => whole.text.startsWith(text.slice(0, -1)));
   const forms = new Set(texts.flatMap(formsOf));
   return texts
     .filter((one) => !forms.has(one))

@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { LoopbackHub } from '#lib/mesh/loopback.ts';
 import { abandonedAfterMs } from '#lib/room/attendance.ts';
+import { muteMs, mutedWords } from '#lib/room/guard/budgets.ts';
 import { lastWordMs, type Member, openMember } from '#lib/room/member.ts';
 import type { RoomMessage } from '#lib/room/messages.ts';
 import type { Seat } from '#lib/room/seats/seats.ts';
@@ -144,4 +145,34 @@ test('[T1] without the founder a freeze ends, whatever a guest reports, and then
   await until('Ana is back', () => linksOf(ben).length === 2);
   await pass(1_000);
   expect([ana, ben].map(({ session }) => session.freeze.frozen)).toEqual([true, true]);
+});
+
+test('[T5] a flood at one guest closes that link for a minute, also after a reload, and the facilitator is told', async () => {
+  const keys = newKeys();
+  const mallory = await enter(keys, 'Mallory');
+  await until('it is linked', () => linksOf(mallory).length === 3);
+  const junk = { kind: 'room', bytes: new Uint8Array(8) } as const;
+  mallory.mesh.send(ben.session.id, Array<typeof junk>(100).fill(junk));
+  await until('Ben closes the link', () => !linksOf(ben).includes(keys.id));
+  await pass(1_000);
+  const { overspenders } = ana.session.gossip;
+  await until('Ana is told', () => overspenders.reportersOf(keys.id).length > 0);
+  expect(overspenders.reportersOf(keys.id)).toEqual([ben.session.id]);
+  expect(linksOf(ana)).toContain(keys.id);
+
+  mallory.session.leave('its tab was closed or reloaded');
+  members = members.filter((member) => member !== mallory);
+  const again = await enter(keys, 'Mallory');
+  const why = () => again.mesh.links().find(({ peer }) => peer === ben.session.id)?.why ?? '';
+  await until('Ben refuses it', () => why().includes(mutedWords));
+  await pass(muteMs);
+  await until('Ben listens again', () => linksOf(ben).includes(keys.id));
+});
+
+test('[T5] reports with numbers that a liar has driven beyond their bounds mute nobody', async () => {
+  const end = { cluster: '0'.repeat(16), index: 2 ** 53, state: '0'.repeat(64) };
+  for (let i = 0; i < 30; i++) eve.session.gossip.say(ben.session.id, { type: 'ended', ...end });
+  const { budgets } = ben.session.guard;
+  await until('all are refused', () => budgets.refused.get(eve.session.id) === 30);
+  expect(budgets.isMuted(eve.session.id)).toBe(false);
 });

@@ -97,11 +97,13 @@ export function parse(json: Uint8Array): Decoded<unknown> {
   }
 }
 
+export const misfitError = 'not the agreed format';
+
 /** `value`, if it matches `schema`. */
 export function held<T>(schema: v.GenericSchema<unknown, T>, value: unknown): Decoded<T> {
   const checked = v.safeParse(schema, value, { abortEarly: true });
   if (checked.success) return { ok: true, value: checked.output };
-  return { ok: false, error: 'not the agreed format' };
+  return { ok: false, error: misfitError };
 }
 
 /** Requests and queries of one member's clients for a replica. */

@@ -17,7 +17,7 @@ import { type EpochNews, EpochRun } from './epoch/epoch-run.ts';
 import { Freeze } from './epoch/freeze.ts';
 import { genesisDigest, type Genesis } from './epoch/genesis.ts';
 import { Gossip } from './relays/gossip.ts';
-import { mutedWords, type Refusal } from './guard/budgets.ts';
+import { mutedWords, refusalFor, type Refusal } from './guard/budgets.ts';
 import { Guard } from './guard/guard.ts';
 import { sectionOf, sectionOfBody, type Typed } from './guard/sections.ts';
 import { isOf, roomRows, roomSchemas, traceRows, workerRows } from './guard/table.ts';
@@ -250,15 +250,15 @@ export class RoomSession {
 
   async #onRoom(from: MemberId, type: RoomMessage['type'], body: Uint8Array): Promise<void> {
     const decoded = decodeJson(roomSchemas[type], body, roomRows[type].kB * 1_000);
-    const problem = decoded.ok ? await this.gossip.receive(from, decoded.value) : decoded.error;
-    if (problem !== null) this.#refuse(from, 'invalid');
+    if (!decoded.ok) return this.#refuse(from, refusalFor(decoded.error));
+    if (await this.gossip.receive(from, decoded.value)) this.#refuse(from, 'invalid');
   }
 
   #onTrace(from: MemberId, type: TraceType, body: Uint8Array): void {
     const { run } = this;
     if (!run) return;
     const decoded = run.intake.decode(type, body);
-    if (!decoded.ok) return this.#refuse(from, 'invalid');
+    if (!decoded.ok) return this.#refuse(from, refusalFor(decoded.error));
     const said = decoded.value;
     if (!said) return;
     if (said.type === 'machine') this.relays.reported(from, said);

@@ -4,6 +4,7 @@
  * new ones, and ignores what it sends by relay. Budgets belong to the key, so a new link does not refill them.
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { misfitError } from '../../host/wire.ts';
 import { Allowance } from '../../mesh/allowance.ts';
 import { meshLimits } from '../../mesh/limits.ts';
 import { MemberMap } from '#protocols/kit/member-map.ts';
@@ -14,16 +15,25 @@ export const budgetMs = 30_000;
 
 /** What a refusal costs. A message that is dropped for its rate costs the time that it takes at that rate. */
 export const refusalMs = {
-  /** No honest tab sends this: malformed, too large, or a false signature outside the protocol. */
+  /** No honest tab sends this: unreadable, too large, or a false signature outside the protocol. */
   invalid: 2_000,
   /** An honest tab may send a few: an answer that came too late. */
   unasked: 250,
   /** Its sender never got the role. An honest tab may send some while this one has not heard of a new seat. */
   role: 20,
+  /**
+   * It does not match its schema. A liar can cause that in an honest tab's reports: under Raft it can raise the term
+   * beyond every bound.
+   */
+  misfit: 10,
   /** A worker refused it, but the lies of the menu do that too, as fast as the cluster runs. */
   lie: 0.1,
 } as const;
 export type Refusal = keyof typeof refusalMs;
+
+/** The refusal for an error of decoding. */
+export const refusalFor = (error: string): Refusal =>
+  error === misfitError ? 'misfit' : 'invalid';
 
 /** The first time; each further time doubles it. */
 export const muteMs = 60_000;

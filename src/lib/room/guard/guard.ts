@@ -182,7 +182,7 @@ export class Guard {
   #read(from: MemberId, section: Section): Typed | null {
     if (this.budgets.isMuted(from) || this.#options.rolesOf(from).length === 0) return null;
     const message = typed(section);
-    if (message && bytesOf(message) <= table[message.type].kB * 1_000) return message;
+    if (message && fitsRow(message)) return message;
     this.budgets.refuse(from, 'invalid');
     return null;
   }
@@ -301,6 +301,9 @@ export function isRelayable(type: MessageType, to: MemberId | null): boolean {
   const { travels } = table[type];
   return travels === 'to all' || travels === 'newest' || (travels === 'to one' && to !== null);
 }
+
+export const fitsRow = (message: Typed): boolean =>
+  bytesOf(message) <= table[message.type].kB * 1_000;
 
 /** The larger of its sizes before and after unpacking. The first byte of the relay's messages is no mark of packing. */
 function bytesOf({ type, body }: Typed): number {

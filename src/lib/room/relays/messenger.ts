@@ -15,7 +15,7 @@ import { Allowance } from '../../mesh/allowance.ts';
 import type { Signer, Verify } from '../../mesh/hello.ts';
 import type { MeshTransport, Section } from '../../mesh/transport.ts';
 import type { Clock } from '../../tab/clock.ts';
-import { burstMs, isRelayable, type Guard } from '../guard/guard.ts';
+import { burstMs, fitsRow, isRelayable, type Guard } from '../guard/guard.ts';
 import { typed, type Typed } from '../guard/sections.ts';
 import { costMsOf, table, type MessageType } from '../guard/table.ts';
 import { RelayedLog } from './relayed-log.ts';
@@ -119,7 +119,8 @@ export class Messenger {
   }
 
   /** Sends to one member: over a link if there is one, otherwise by relay. */
-  say(to: MemberId, sections: readonly Section[]): void {
+  say(to: MemberId, all: readonly Section[]): void {
+    const sections = all.filter(isSendable);
     const { mesh, guard } = this.#options;
     for (const section of sections) guard.sent(to, section);
     if (mesh.send(to, sections) !== 'no-link' || !this.fellows) return;
@@ -128,6 +129,7 @@ export class Messenger {
 
   /** Sends to everybody; or only to all linked members, if the table lets the message travel no further. */
   tellAll(section: Section): void {
+    if (!isSendable(section)) return;
     const { mesh, guard } = this.#options;
     const isRelayed = isRelayable(typeOf(section), null);
     for (const peer of isRelayed ? this.#direct() : this.linked()) {
@@ -142,6 +144,7 @@ export class Messenger {
    * that they can show all of it later.
    */
   tellScreens(section: Section): void {
+    if (!isSendable(section)) return;
     const screens = this.#direct();
     const isSmall = screens.length < limits.smallRoomMax;
     const seen = isSmall ? screens : screens.filter((peer) => !this.unseen.has(peer));
@@ -295,6 +298,14 @@ function typeOf(section: Section): MessageType {
   const message = typed(section);
   if (!message) throw new Error('this message has no row in the table');
   return message.type;
+}
+
+/** A liar may make an honest message grow beyond its row. The receiver would refuse it, and blame this tab. */
+function isSendable(section: Section): boolean {
+  const message = typed(section);
+  if (message && fitsRow(message)) return true;
+  console.error(`A message of type ${message?.type} is too large, and was not sent.`);
+  return false;
 }
 
 /** Members of the cluster tell each other over links only: a relay must not bypass a cut link. */

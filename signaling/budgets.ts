@@ -17,8 +17,8 @@ export const costs = {
   text: 1_024,
   /** Stops sockets opened in a loop. */
   connection: 16_384,
-  /** Stops signatures sent to keep the processor busy. */
-  signature: 16_384,
+  /** With the check of its key. Stops signatures sent to keep the processor busy. */
+  signature: 65_536,
 } as const;
 
 /**

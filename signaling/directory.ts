@@ -50,7 +50,7 @@ export function createDirectory(roomsMax: number = signalingLimits.roomsMax): Ro
   return { rooms: new Map(), byCode: new Map(), roomsMax };
 }
 
-const keyOf = ({ code, founder }: RoomName): string => `${code} ${founder}`;
+export const keyOf = ({ code, founder }: RoomName): string => `${code} ${founder}`;
 
 export const roomAt = (directory: RoomDirectory, name: RoomName): Room | undefined =>
   directory.rooms.get(keyOf(name));
@@ -145,12 +145,12 @@ export function expire(directory: RoomDirectory, now: number): string[] {
 }
 
 /**
- * The empty room that a full server gives up; `resume` makes it again. It is the one with the fewest absent members,
+ * The empty one of `rooms` to give up; `resume` makes it again. It is the one with the fewest absent members,
  * as the rooms of a script are, and of those the one that has been empty longest.
  */
-export function leastMissed(directory: RoomDirectory): Room | null {
+export function leastMissed(rooms: Iterable<Room>): Room | null {
   let least: Room | null = null;
-  for (const room of directory.rooms.values()) {
+  for (const room of rooms) {
     if (isUnused(room) && (least === null || isMissedLess(room, least))) least = room;
   }
   return least;

@@ -11,13 +11,14 @@ import { decodeParcel, encodeParcel, parseRoomMessage, topicOf } from './cluster
 import type { Load, Parcel, RoomMessage, RoomState } from './cluster/bus-messages.ts';
 import type { RoomBus } from './cluster/bus.ts';
 import type { Counts } from './counts.ts';
-import { addRoom, dropRoom, expire, leastMissed, mayMakeRoom } from './directory.ts';
+import { addRoom, dropRoom, expire, mayMakeRoom } from './directory.ts';
 import { roomAt, roomsWith, roomTypedAs, step } from './directory.ts';
 import type { DirectoryEvent, Entering, RoomDirectory } from './directory.ts';
 import { deliver, sendMessage, sendRelayed, type Guest } from './guests.ts';
 import { merge, roomOf, stateOf } from './cluster/replica.ts';
 import { drawCode } from './draw-code.ts';
 import type { SignalingError } from './messages.ts';
+import { RoomShares } from './room-shares.ts';
 import { connectionsOf, processOf, refuse } from './room.ts';
 import type { ConnectionId, Outgoing, Room } from './room.ts';
 
@@ -62,9 +63,15 @@ const answerMs = 2_000;
 export class Rooms {
   readonly #topics = new Map<string, Topic>();
   readonly #options: RoomsOptions;
+  readonly #shares: RoomShares;
 
   constructor(options: RoomsOptions) {
     this.#options = options;
+    this.#shares = new RoomShares(options.directory, (room) => {
+      dropRoom(options.directory, room);
+      // Later, since the entry that needs the place may be for the same code.
+      queueMicrotask(() => this.#settle(room.code));
+    });
     options.bus.start({
       told: (bytes) => this.#take(decodeParcel(bytes)),
       lost: (process) => this.#lose(process),
@@ -74,9 +81,8 @@ export class Rooms {
 
   /** Opens a room with a code that no other room has. */
   create(guest: Guest, entry: Entry): void {
-    guest.entering = true;
     const code = drawCode(this.#options.firstLetters);
-    this.#attach(code, () => {
+    this.#lookUp(guest, code, () => {
       if (roomsWith(this.#options.directory, code).length > 0) this.create(guest, entry);
       else this.#ask(guest, { code, founder: entry.member.id }, entry);
     });
@@ -84,14 +90,12 @@ export class Rooms {
 
   /** Admits `guest`, whichever process has its room, or tells it why not. Other rooms with its code do not matter. */
   enter(guest: Guest, name: RoomName, entry: Entry): void {
-    guest.entering = true;
-    this.#attach(name.code, () => this.#ask(guest, name, entry));
+    this.#lookUp(guest, name.code, () => this.#ask(guest, name, entry));
   }
 
   /** Like {@link enter}, for a code that a person typed. Calls `found` first if it names a room. */
   enterTyped(guest: Guest, code: string, entry: Entry, found: (room: Room) => void): void {
-    guest.entering = true;
-    this.#attach(code, () => {
+    this.#lookUp(guest, code, () => {
       const room = roomTypedAs(this.#options.directory, code);
       if (typeof room === 'string') return this.#turnAway(guest, room);
       found(room);
@@ -132,6 +136,7 @@ export class Rooms {
   /** Forgets rooms that have been empty too long. */
   expire(): void {
     for (const code of expire(this.#options.directory, this.#options.now())) this.#settle(code);
+    this.#shares.forgetGone((code) => (this.#topics.get(code)?.entering ?? 0) > 0);
   }
 
   #take(parcel: Parcel | null): void {
@@ -147,7 +152,8 @@ export class Rooms {
     const event = { ...entry, ...name, connection: guest.id, at: Date.now() };
     if (!roomAt(this.#options.directory, name)) {
       if (!mayMakeRoom(event)) return this.#turnAway(guest, 'no-such-room');
-      if (!this.#makePlace(name.code)) return this.#turnAway(guest, 'server-full');
+      if (!this.#shares.makePlace(guest.address)) return this.#turnAway(guest, 'server-full');
+      this.#shares.add(guest.address, name);
     }
     const topic = this.#topics.get(name.code);
     if (topic) topic.entering++;
@@ -159,15 +165,15 @@ export class Rooms {
     this.#deliver(refuse(guest.id, why));
   }
 
-  /** Makes space for one more room with `code` if it can. A full server gives up an empty room. */
-  #makePlace(code: string): boolean {
-    const { directory } = this.#options;
-    if (directory.rooms.size < directory.roomsMax) return true;
-    const room = leastMissed(directory);
-    if (room === null) return false;
-    dropRoom(directory, room);
-    if (room.code !== code) this.#settle(room.code);
-    return true;
+  /** Begins an entry. The rooms that other processes send for it take memory here, so they count for its address. */
+  #lookUp(guest: Guest, code: string, known: () => void): void {
+    guest.entering = true;
+    this.#attach(code, () => {
+      for (const room of roomsWith(this.#options.directory, code)) {
+        this.#shares.add(guest.address, room);
+      }
+      known();
+    });
   }
 
   /** Calls `known` when this process has all rooms with `code`. */

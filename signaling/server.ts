@@ -9,7 +9,7 @@ import type { WebSocket } from 'ws';
 import { Budgets } from './budgets.ts';
 import { MemoryHub, type BusStatus, type RoomBus } from './cluster/bus.ts';
 import { count, createCounts, metricsText, type Levels } from './counts.ts';
-import { createDirectory, roomAt } from './directory.ts';
+import { createDirectory, keyOf, roomAt } from './directory.ts';
 import { createGuest, cut, guestLimits, sendMessage, type Guest, type Joined } from './guests.ts';
 import { hear, type Context } from './hear.ts';
 import { wordsLog, type Log } from './log.ts';
@@ -202,7 +202,7 @@ function addGuest(context: ServerContext, socket: WebSocket, address: string): G
 function onJoined(context: ServerContext, guest: Guest, { code, founder }: Joined): void {
   const member = roomAt(context.directory, { code, founder })?.seats.get(guest.id);
   if (member === undefined) return;
-  guest.meter.enter(`${code} ${founder}`, member);
+  guest.meter.enter(keyOf({ code, founder }), member);
   giveTurn(context, guest, member);
 }
 

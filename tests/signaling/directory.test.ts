@@ -106,11 +106,11 @@ describe('entering', () => {
 
   test('a full server gives up the room that has been empty longest', () => {
     const directory = open();
-    expect(leastMissed(directory)).toBeNull();
+    expect(leastMissed(directory.rooms.values())).toBeNull();
     act(directory, { type: 'create', connection: 2, member: ana, code: '222222' }, 0);
     act(directory, { type: 'disconnect', connection: 2, code: '222222' }, 10);
     act(directory, { type: 'disconnect', connection: 1 }, 20);
-    expect(leastMissed(directory)?.code).toBe('222222');
+    expect(leastMissed(directory.rooms.values())?.code).toBe('222222');
   });
 });
 

@@ -38,17 +38,32 @@ export interface KeeperOptions {
 
 /** Maximum of calls from one place at a time: an old one, the one that replaces it, and one more. */
 const callsPerSlotMax = 3;
+/**
+ * Calls from one place: a tab that reloads and retries. Each costs an RTCPeerConnection, of which Chromium refuses the
+ * 500th of a page.
+ */
+export const callsPerSlot = { burst: 6, perSecond: 0.2 } as const;
+/** Signals are dropped while more bytes than this wait for their receiver, so that no flood gets it cut off. */
+const signalBytesMax = 262_144;
 /** If more bytes than this wait for a tab, it has stopped reading. */
 const bufferedBytesMax = 1_048_576;
+
+/** What belongs to a place, and not to a call from there: calling again refills nothing. */
+interface Slot {
+  readonly calls: Set<PeerCall>;
+  readonly newCalls: Bucket;
+  readonly messages: Bucket;
+  readonly entries: Bucket;
+}
 
 interface Guest {
   /** The place from which it called, according to the PeerServer. */
   readonly slot: number;
   /** New for each guest, so that a proof cannot be used twice. */
   readonly nonce: string;
-  readonly messages: Bucket;
-  readonly entries: Bucket;
   say(text: string): void;
+  /** Bytes that it has not read yet. */
+  waitingBytes(): number;
   end(code: number, why: string): void;
 }
 
@@ -61,7 +76,7 @@ export class SignalingHost {
   readonly #options: KeeperOptions;
   readonly #signaling = createDirectory(1);
   readonly #guests = new Map<ConnectionId, Guest>();
-  readonly #calls = new Map<number, Set<PeerCall>>();
+  readonly #slots = new Map<number, Slot>();
   #opened = 0;
   #closed = false;
 
@@ -69,7 +84,7 @@ export class SignalingHost {
     this.#options = options;
     const { line } = options;
     line.onCall(
-      (from) => slotOf(from) > 0 && this.#callsFrom(slotOf(from)).size < callsPerSlotMax,
+      (from) => slotOf(from) > 0 && this.#takesCall(this.#slot(slotOf(from))),
       (call, from) => this.#onCall(call, slotOf(from)),
     );
     line.onLost((why) => this.close(why));
@@ -83,6 +98,7 @@ export class SignalingHost {
   open(slot: number, events: SignalingLineEvents): SignalingLine {
     const id = this.#receive(slot, {
       say: (text) => queueMicrotask(() => this.#guests.has(id) && events.heard(text)),
+      waitingBytes: () => 0,
       end: (code, why) => events.ended(code, why),
     });
     return {
@@ -100,18 +116,28 @@ export class SignalingHost {
     const guests = [...this.#guests.values()];
     this.#guests.clear();
     for (const guest of guests) guest.end(closeReasons.goingAway, why);
-    for (const calls of this.#calls.values()) for (const call of calls) call.close();
+    for (const { calls } of this.#slots.values()) for (const call of calls) call.close();
     this.#options.line.close();
   }
 
-  #callsFrom(slot: number): Set<PeerCall> {
-    const calls = this.#calls.get(slot) ?? new Set();
-    this.#calls.set(slot, calls);
-    return calls;
+  #slot(number: number): Slot {
+    const now = this.#options.clock.now();
+    const slot = this.#slots.get(number) ?? {
+      calls: new Set(),
+      newCalls: createBucket(callsPerSlot, now),
+      messages: createBucket(rates.messagesPerMember, now),
+      entries: createBucket(rates.entriesPerSocket, now),
+    };
+    this.#slots.set(number, slot);
+    return slot;
+  }
+
+  #takesCall({ calls, newCalls }: Slot): boolean {
+    return calls.size < callsPerSlotMax && take(newCalls, callsPerSlot, this.#options.clock.now());
   }
 
   #onCall(call: PeerCall, slot: number): void {
-    const calls = this.#callsFrom(slot);
+    const { calls } = this.#slot(slot);
     calls.add(call);
     const over = (): void => void calls.delete(call);
     const { clock } = this.#options;
@@ -124,6 +150,7 @@ export class SignalingHost {
             if (call.bufferedAmount > bufferedBytesMax) call.fail('it reads no more');
             else call.send(utf8ToBytes(text) as Uint8Array<ArrayBuffer>);
           },
+          waitingBytes: () => call.bufferedAmount,
           end: () => call.close(),
         });
         call.onMessage((bytes) => this.#hear(id, new TextDecoder().decode(bytes)));
@@ -134,13 +161,10 @@ export class SignalingHost {
     });
   }
 
-  #receive(slot: number, ends: Pick<Guest, 'say' | 'end'>): ConnectionId {
+  #receive(slot: number, ends: Pick<Guest, 'say' | 'waitingBytes' | 'end'>): ConnectionId {
     const id = `tab.${++this.#opened}`;
-    const now = this.#options.clock.now();
     const nonce = bytesToHex(randomBytes(16));
-    const messages = createBucket(rates.messagesPerMember, now);
-    const entries = createBucket(rates.entriesPerSocket, now);
-    this.#guests.set(id, { slot, nonce, messages, entries, ...ends });
+    this.#guests.set(id, { slot, nonce, ...ends });
     this.#tell(id, { type: 'welcome', nonce, iceServers: this.#options.iceServers });
     return id;
   }
@@ -149,7 +173,8 @@ export class SignalingHost {
     const guest = this.#guests.get(id);
     if (!guest) return;
     const now = this.#options.clock.now();
-    if (!take(guest.messages, rates.messagesPerMember, now, messageCost(text.length))) return;
+    const { messages } = this.#slot(guest.slot);
+    if (!take(messages, rates.messagesPerMember, now, messageCost(text.length))) return;
     const message = text.length > signalingLimits.messageBytesMax ? null : parseToServer(text);
     if (message === null) return this.#refuse(id, 'bad-message');
     if (message.type === 'create' || message.type === 'join' || message.type === 'resume') {
@@ -162,7 +187,7 @@ export class SignalingHost {
   #admit(id: ConnectionId, guest: Guest, message: Entry): void {
     const { clock, room } = this.#options;
     const { type, member, proof } = message;
-    if (!take(guest.entries, rates.entriesPerSocket, clock.now())) {
+    if (!take(this.#slot(guest.slot).entries, rates.entriesPerSocket, clock.now())) {
       return this.#refuse(id, 'too-fast');
     }
     const code = type === 'create' ? '' : message.code;
@@ -184,7 +209,7 @@ export class SignalingHost {
   #carry(id: ConnectionId, guest: Guest, order: Order): void {
     const { clock, room } = this.#options;
     if (!this.#room?.seats.has(id)) return this.#refuse(id, 'not-allowed');
-    if (!take(guest.entries, rates.entriesPerSocket, clock.now())) {
+    if (!take(this.#slot(guest.slot).entries, rates.entriesPerSocket, clock.now())) {
       return this.#refuse(id, 'too-fast');
     }
     if (!this.#isNews(order)) return;
@@ -205,9 +230,12 @@ export class SignalingHost {
     const room = this.#room;
     const from = room?.seats.get(id);
     const receiver = room?.present.get(to);
-    if (from !== undefined && receiver)
-      this.#tell(receiver.connection, { type: 'signal', from, data });
-    else this.#tell(id, { type: 'error', error: 'not-there', about: to });
+    if (from === undefined || !receiver) {
+      return this.#tell(id, { type: 'error', error: 'not-there', about: to });
+    }
+    const waitingBytes = this.#guests.get(receiver.connection)?.waitingBytes() ?? 0;
+    if (waitingBytes > signalBytesMax) return;
+    this.#tell(receiver.connection, { type: 'signal', from, data });
   }
 
   #step(connection: ConnectionId, said: Said): void {

@@ -1,0 +1,76 @@
+/** Which rooms a server gives up, over real sockets. */
+import { afterEach, expect, test } from 'vitest';
+import { MemoryHub } from '#signaling/cluster/bus.ts';
+import { signalPath } from '#signaling/messages.ts';
+import { roomsPerAddressMax } from '#signaling/room-shares.ts';
+import { identity } from './identity.ts';
+import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
+
+const [ana, ben, eve] = [identity('Ana'), identity('Ben'), identity('Eve')];
+const [hall, stranger] = ['127.0.0.1', '127.0.0.2'];
+
+const servers: LiveServer[] = [];
+afterEach(() => Promise.all(servers.splice(0).map((server) => server.close())));
+
+/** Its clock is fast, so that one socket may enter room after room. */
+async function open(options: Parameters<typeof openServer>[0]): Promise<LiveServer> {
+  let now = 0;
+  const server = await openServer({ ...options, now: () => (now += 200), pingEveryMs: 600_000 });
+  servers.push(server);
+  return server;
+}
+
+const connect = ({ port }: LiveServer, localAddress: string): Promise<Tab> =>
+  Tab.connect(`ws://127.0.0.1:${port}${signalPath}`, { localAddress });
+
+async function emptyRoom(server: LiveServer): Promise<string> {
+  const anas = await connect(server, hall);
+  const code = codeIn(await anas.create(ana));
+  anas.send({ type: 'leave' });
+  await anas.settle();
+  return code;
+}
+
+/** Opens room after room on one socket, which leaves each for the next. */
+async function openRooms(server: LiveServer, count: number): Promise<string[]> {
+  const eves = await connect(server, stranger);
+  const create = { type: 'create', member: eve.member, proof: eve.prove(eves.nonce, '') };
+  const codes: string[] = [];
+  while (codes.length < count) {
+    eves.send(create);
+    codes.push(codeIn(await eves.next()));
+  }
+  return codes;
+}
+
+test('[T8] an address that opens rooms without end gets its share, and loses only its own', async () => {
+  const server = await open({});
+  const code = await emptyRoom(server);
+  await openRooms(server, roomsPerAddressMax + 10);
+  expect(server.signaling.stats().rooms).toBe(1 + roomsPerAddressMax);
+  expect(codeIn(await (await connect(server, hall)).join(code, ben))).toBe(code);
+}, 60_000);
+
+test('[T8] a full server takes a room from the address that has the most', async () => {
+  const server = await open({ roomsMax: 6 });
+  const code = await emptyRoom(server);
+  await openRooms(server, 20);
+  codeIn(await (await connect(server, hall)).create(ben));
+  expect(server.signaling.stats().rooms).toBe(6);
+  expect(codeIn(await (await connect(server, hall)).join(code, ben))).toBe(code);
+});
+
+test('[T8] rooms that a stranger fetches from another process count as its own', async () => {
+  const hub = new MemoryHub();
+  const [one, two] = [await open({ bus: hub.bus() }), await open({ bus: hub.bus(), roomsMax: 4 })];
+  const code = await emptyRoom(two);
+  const eves = await connect(two, stranger);
+  for (const theirs of await openRooms(one, 3)) {
+    codeIn(await eves.join(theirs, identity('Spare'), { founder: eve.member.id }));
+    eves.send({ type: 'leave' });
+    await eves.settle();
+  }
+  await openRooms(two, 3);
+  expect(two.signaling.stats().rooms).toBe(4);
+  expect(codeIn(await (await connect(two, hall)).join(code, ben))).toBe(code);
+});

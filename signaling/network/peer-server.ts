@@ -23,6 +23,8 @@ import { Sockets, type Upgrade } from './sockets.ts';
 
 /** PeerJS adds its own `/peerjs` to the address that a room names. */
 const upgradePath = '/peerjs/peerjs';
+/** The library wants a key with each connection. That of PeerJS is public, so we ignore it and give this one. */
+const libraryKey = 'synod';
 
 export const peerLimits = {
   /** A description of a session with data channels alone is 1 KiB. */
@@ -67,6 +69,7 @@ export async function mountPeerServer(options: PeerServerOptions): Promise<Mount
   const library = new EventEmitter();
   const unused = createServer();
   const application = ExpressPeerServer(unused, {
+    key: libraryKey,
     concurrent_limit: placeLimits.allMax,
     createWebSocketServer: () => library as WebSocketServer,
   });
@@ -173,7 +176,7 @@ class PeerGate implements MountedPeerServer {
     this.#peers.add(peer);
     this.#places.add(peer);
     peer.socket.once('close', () => this.#onClose(peer));
-    const query = new URLSearchParams({ key: 'peerjs', id, token });
+    const query = new URLSearchParams({ key: libraryKey, id, token });
     this.library.emit('connection', peer, { url: `/?${query.toString()}` });
     // The library closes a socket whose id is held with another token.
     if (peer.socket.readyState !== peer.socket.OPEN) return meter;

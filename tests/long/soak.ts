@@ -17,7 +17,7 @@ const atOnce = 40;
 /** As long as a WebRTC session description. */
 const signal = 'x'.repeat(3_000);
 const relayed = Buffer.alloc(1_000, 7);
-/** A server limits entries per address, so this machine uses several addresses. */
+/** A server limits sockets per address, so this machine uses several addresses. */
 const roomsPerAddress = 25;
 /** Allowed growth of the memory since the second round; the first round fills all bounded tables. */
 const growthMax = 1.3;

@@ -26,6 +26,7 @@ const areas = {
   'signaling/rate.ts': 'signaling rules',
   'signaling/room.ts': 'signaling rules',
   'signaling/': 'signaling',
+  'src/lib/budget/': 'budget',
   'src/lib/host/': 'host',
   'src/lib/simulator/': 'simulator',
   'src/lib/tab/clock': 'clock',
@@ -45,7 +46,7 @@ const areas = {
 
 const pure = ['ids', 'core'];
 const links = ['clock', 'transport', 'mesh'];
-const live = [...pure, ...links, 'host', 'tab', 'registry', 'signaling schema'];
+const live = [...pure, ...links, 'budget', 'host', 'tab', 'registry', 'signaling schema'];
 const seen = [...live, 'simulator', 'room', 'replay', 'lesson engine', 'lessons'];
 
 /**
@@ -64,7 +65,8 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'signaling rules': ['ids', 'signaling schema'],
   signaling: ['ids', 'signaling schema', 'signaling rules'],
   host: pure,
-  simulator: [...pure, 'host', 'registry', 'byzantine'],
+  budget: [],
+  simulator: [...pure, 'budget', 'host', 'registry', 'byzantine'],
   clock: pure,
   transport: pure,
   // A replica's worker gives its messages to the page in the mesh's format.

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { bugsArguments, simulateArguments } from '#lib/simulator/cli/arguments.ts';
-import { BadArguments } from '#lib/simulator/cli/command-line.ts';
+import { BadArguments } from '#lib/budget/command.ts';
 
 test('the defaults are sensible', async () => {
   const { plan, harness, bug, checkers } = await simulateArguments([]);

@@ -12,7 +12,7 @@ test.each([
   ['benor --switches byzantine', 6, /1 of 6 may crash or lie/],
 ])('--protocol %s', async (rest, n, model) => {
   const told = await simulateArguments(`--nodes ${n} --protocol ${rest}`.split(' '));
-  expect(reportOf(told, [emptySummary(n)], { cpu: 1, wall: 1 })).toMatch(model);
+  expect(reportOf(told, [emptySummary(n)], { cpu: 1, wall: 1 }).join('\n')).toMatch(model);
 });
 
 test('a switch can ask for more machines', async () => {

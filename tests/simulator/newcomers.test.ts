@@ -112,7 +112,7 @@ test('snapshots and membership changes are counted in text and in JSON', async (
   const { memberships, snapshotsTaken, snapshotsInstalled } = summary ?? {};
   const spent = { cpu: 1, wall: 1 };
   expect(snapshotsTaken).toBeGreaterThan(0);
-  expect(reportOf(told, summaries, spent)).toContain(
+  expect(reportOf(told, summaries, spent).join('\n')).toContain(
     `${memberships} changes of membership, ${snapshotsTaken} snapshots taken and ${snapshotsInstalled} installed`,
   );
   expect(figuresOf(told, summaries, spent).summaries[0]).toMatchObject({

@@ -149,7 +149,9 @@ export class Network {
   /** The packets between machines, path by path. */
   get transit(): readonly Transit[] {
     const all: Transit[] = [];
-    for (const path of this.#paths) if (this.#isInner(path)) all.push(...path.transit);
+    for (const path of this.#paths) {
+      if (this.#isInner(path)) for (const one of path.transit) all.push(one);
+    }
     return all;
   }
 

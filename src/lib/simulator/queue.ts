@@ -19,6 +19,11 @@ export class EventQueue {
     return this.#heap[0]?.at ?? Infinity;
   }
 
+  /** Number of entries. */
+  get size(): number {
+    return this.#heap.length;
+  }
+
   /** `at` must not lie in the past. */
   at(at: Ticks, run: () => boolean): void {
     const due = { at, order: this.#order++, run };

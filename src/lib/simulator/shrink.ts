@@ -8,6 +8,7 @@
 import type { Script, Step, World } from '#protocols/checking/schedule.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
 import { runScript, type Outcome, type RunOptions } from './run.ts';
+import { stepsFor } from './script-check.ts';
 
 export interface Shrunk {
   readonly script: Script;
@@ -129,7 +130,7 @@ class Search {
   tryWorld(change: (world: World) => World): void {
     const world = change(this.#script.world);
     if (JSON.stringify(world) === JSON.stringify(this.#script.world)) return;
-    this.#try({ ...this.#script, world });
+    this.#try({ ...this.#script, world, steps: stepsFor(world, this.#script.steps) });
   }
 
   /** The healing and all later steps stay: without them, the cluster need not converge. */

@@ -8,6 +8,7 @@ import type { Signed, SigningDomain, Standing } from '#protocols/kit/signed.ts';
 import type { Step, World } from '#protocols/checking/schedule.ts';
 import { Service } from '#protocols/contract/service.ts';
 import { timingOf, type Timing } from '#protocols/contract/timing.ts';
+import { OverBudget } from '#lib/budget/limits.ts';
 import { falseSharesAmong } from '#lib/host/crypto/aggregating.ts';
 import type { Outgoing } from '#lib/host/environment.ts';
 import type { TraceEvent } from '#lib/host/trace.ts';
@@ -20,6 +21,7 @@ import { SimulatedDisk } from './disk.ts';
 import { inject } from './faults/inject.ts';
 import { Liars, type Lied } from './faults/liars.ts';
 import { Machine, replicaNumbered } from './machine.ts';
+import { Meter, type Spend } from './meter.ts';
 import { Network } from './network.ts';
 import type { Transit } from './packets.ts';
 import { continued, RealSignatures } from './past.ts';
@@ -42,6 +44,8 @@ export interface SimulationOptions {
   readonly lied?: Lied;
   /** Gets every packet that reaches its receiver. */
   readonly arrived?: (transit: Transit) => void;
+  /** If it is given, a {@link Meter} watches the run, and each step and event may throw `OverBudget`. */
+  readonly spend?: Spend;
 }
 
 const genesis = '5ca1ab1e'.repeat(8);
@@ -65,6 +69,7 @@ export class Simulation {
   readonly #keys: SymbolicKeys | null;
   readonly #domain: SigningDomain;
   readonly #wire: WireCheck;
+  readonly #meter: Meter | null;
 
   constructor(options: SimulationOptions) {
     this.options = options;
@@ -73,6 +78,7 @@ export class Simulation {
     const timing = (this.timing = timingOf(world.pace ?? 'fast'));
     const { protocol } = harness;
     const { queue, counts } = this;
+    this.#meter = options.spend ? new Meter(queue, options.spend) : null;
     this.#wire = new WireCheck(protocol, (text) => {
       // More than f liars can drive an honest replica's numbers beyond the limits of a message.
       if (this.isChecked) this.watch.found([{ id: 'wire', text }]);
@@ -93,7 +99,7 @@ export class Simulation {
     const diskOf = (id: ReplicaId) => (disks[replicas.indexOf(id)] as SimulatedDisk).records;
     const checker = this.isChecked ? harness.createChecker(diskOf) : null;
     this.watch = new Watch(checker, harness);
-    this.liars = new Liars(harness, options.lied);
+    this.liars = new Liars(harness, options.lied, this.#meter);
     this.texts = new Texts(world);
     this.network = new Network(network, {
       queue,
@@ -151,7 +157,9 @@ export class Simulation {
 
   /** Starts every machine. */
   start(): Violation | null {
-    return this.#watched(() => this.machines.forEach((machine) => machine.start()));
+    const violation = this.#watched(() => this.machines.forEach((machine) => machine.start()));
+    if (this.#meter) this.#meter.isOn = true;
+    return violation;
   }
 
   /** Applies a step; returns the first violation so far. */
@@ -189,8 +197,10 @@ export class Simulation {
 
   #watched(run: () => void): Violation | null {
     try {
+      this.#meter?.count();
       run();
     } catch (error) {
+      if (error instanceof OverBudget) throw error;
       // No input may make a replica throw.
       const text = error instanceof Error ? error.message : String(error);
       this.watch.found([{ id: 'K12', text }]);
@@ -208,7 +218,10 @@ export class Simulation {
     const life = past?.lives[i];
     const self = this.idOf(i);
     const voters = this.#replicas.slice(0, world.nodes - world.newcomers);
-    const { create } = bug ?? harness;
+    const create: AnyHarness['create'] = (...born) => {
+      const core = (bug ?? harness).create(...born);
+      return this.#meter?.overCore(core) ?? core;
+    };
     const clock = new SkewedClock(new Random(seed, `clock/${i}`).between(0, 1_000_000));
     return new Machine({
       self,

@@ -19,6 +19,8 @@
   const free = $derived(frame.transit.filter(({ isHeld }) => !isHeld).length);
   const { terms, instances } = $derived(room.screen);
   const entries = $derived(instances ? [] : logRows(machines, 4));
+  /** Messages that a row shows. A script can put thousands on their way. */
+  const packetsShownMax = 60;
   let table: HTMLElement;
 
   /** The button that was pressed may vanish. The keyboard then continues with the next message. */
@@ -62,9 +64,12 @@
     <section aria-label={seat.name}>
       <HandReplica {world} {seat} {entries} {act} {onOpen} />
       <ul aria-label="Messages for {seat.name}">
-        {#each packets as packet (packet.id)}
+        {#each packets.slice(0, packetsShownMax) as packet (packet.id)}
           <HandPacket {packet} canArrive={frame.replicas[machine]?.condition === 'running'} {act} />
         {/each}
+        {#if packets.length > packetsShownMax}
+          <li class="small soft">and {packets.length - packetsShownMax} more</li>
+        {/if}
       </ul>
       <HandTimers {timers} {act} />
     </section>

@@ -25,6 +25,7 @@
     if (stops.some(({ at }) => at > lookBack.position))
       return 'Press play: it stops where there is something to see.';
     if (isPast) return 'If you act here, a new branch begins.';
+    if (timeline.problem !== '') return `${timeline.problem} Go back, or start a new epoch.`;
     if (timeline.isFull) return 'This branch is full. Go back, or start a new epoch.';
     if (lookBack.isPlaying)
       return 'Choose a replica, and crash it, cut it off or make it lie. You can always go back.';

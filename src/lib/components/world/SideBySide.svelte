@@ -1,7 +1,7 @@
 <script lang="ts">
   import { list } from '#protocols/contract/words.ts';
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-  import { pauses } from '../../room/recording/text.ts';
+  import { pauses } from '../../budget/time.ts';
   import { measure, type Measures } from '../../view/world/comparison.ts';
   import { faults } from '../../view/world/faults.ts';
   import {

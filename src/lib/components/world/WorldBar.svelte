@@ -51,8 +51,10 @@
     <Icon name="link" />Link to this run
   </button>
   <RoomMenu {onSheet} onLeave={onClose} without="vitals" />
-  {#if world.progress !== null}<progress value={world.progress} aria-label="Simulating"
-    ></progress>{/if}
+  {#if world.progress !== null}
+    <progress value={world.progress} aria-label="Simulating"></progress>
+    <button class="small cancel" type="button" onclick={() => world.cancel()}>Cancel</button>
+  {/if}
 </header>
 
 <style>
@@ -92,6 +94,22 @@
     z-index: 5;
     width: 100%;
     height: 6px;
+  }
+
+  /* It appears only if the work lasts, and moves nothing else. */
+  .cancel {
+    position: fixed;
+    top: var(--s3);
+    left: 50%;
+    z-index: 5;
+    translate: -50%;
+    animation: appear 1s step-end;
+  }
+
+  @keyframes appear {
+    from {
+      visibility: hidden;
+    }
   }
 
   @media (max-width: 760px), (max-height: 500px) and (orientation: landscape) {

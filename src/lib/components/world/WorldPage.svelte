@@ -3,6 +3,7 @@
   import { linkTo } from '../../simulator/script-link.ts';
   import { World, type Opening } from '../../view/world/world.svelte.ts';
   import Notice from '../home/Notice.svelte';
+  import Simulating from './Simulating.svelte';
   import WorldScreen from './WorldScreen.svelte';
 
   /** Opens a simulated cluster, or says why it cannot. */
@@ -38,7 +39,5 @@
 {:else if world?.problem}
   <Notice kind="noRun" detail={world.problem} onChoose={onClose} />
 {:else}
-  <p class="entering number" role="status">
-    Simulating: {Math.floor(100 * (world?.progress ?? 0))} %
-  </p>
+  <Simulating share={world?.progress ?? 0} onGoOn={world?.goOn ?? null} onCancel={onClose} />
 {/if}

@@ -5,8 +5,10 @@ import type { AnyHarness, Bug, Variant } from '#protocols/checking/harness.ts';
 import type { Script } from '#protocols/checking/schedule.ts';
 import { switchesProblem, votersMinOf } from '#protocols/contract/switches.ts';
 import { defaultProtocol, protocolNamed, protocolNames } from '#protocols/registry.ts';
+import { budgets } from '#lib/budget/limits.ts';
 import type { Plan } from '../campaign.ts';
-import { BadArguments, integer, oneOf, parsed, range, type Told } from './command-line.ts';
+import { BadArguments } from '#lib/budget/command.ts';
+import { integer, oneOf, parsed, range, type Told } from './command-line.ts';
 import { tacticNames } from '../faults/tactics/strategy.ts';
 import { modes } from '../run.ts';
 import { readScript } from './script-file.ts';
@@ -21,6 +23,8 @@ export interface SimulateArguments {
   readonly checkers: 'on' | 'off' | null;
   /** The script to play instead of seeds. */
   readonly played: { readonly file: string; readonly script: Script } | null;
+  /** Processor time that the script may take. */
+  readonly seconds: number;
   /** Where to write the script of the first failure. */
   readonly save: string | null;
   readonly json: boolean;
@@ -41,7 +45,7 @@ const ofSeeds = [
   'save',
   'jobs',
 ] as const;
-const names = ['protocol', 'bug', 'checkers', 'script', ...ofSeeds] as const;
+const names = ['protocol', 'bug', 'checkers', 'script', 'seconds', ...ofSeeds] as const;
 type SimulateOptions = Told<(typeof names)[number] | 'json'>;
 
 export async function simulateArguments(args: readonly string[]): Promise<SimulateArguments> {
@@ -59,6 +63,7 @@ export async function simulateArguments(args: readonly string[]): Promise<Simula
     plan,
     checkers: checkers === undefined ? null : oneOf('--checkers', checkers, ['on', 'off'] as const),
     played,
+    seconds: integer('--seconds', told.seconds ?? `${budgets.simulation.commandMs / 1_000}`, 1, 1e9),
     save,
     json: told.json !== undefined,
     jobs: integer('--jobs', told.jobs ?? '1', 1, 64),
@@ -68,6 +73,7 @@ export async function simulateArguments(args: readonly string[]): Promise<Simula
 /** A script belongs to one protocol and has its own world, so these options must not contradict it. */
 function playedBy(told: SimulateOptions): SimulateArguments['played'] {
   const { script: file, protocol } = told;
+  if (file === undefined && told.seconds) throw new BadArguments('--seconds goes with --script.');
   if (file === undefined) return null;
   const idle = ofSeeds.find((name) => told[name] !== undefined);
   if (idle) throw new BadArguments(`--${idle} is for seeds; a script has its own value.`);

@@ -11,7 +11,7 @@
 import { bugsArguments } from './arguments.ts';
 import type { Finder } from '../bug-lab.ts';
 import type { Hunted } from './bugs-job.ts';
-import { runCommand } from './command-line.ts';
+import { runCommand } from '#lib/budget/command.ts';
 import { workOver } from './jobs.ts';
 import { shortIds } from '../story.ts';
 

@@ -12,6 +12,7 @@
  *                       consecutive seeds try every combination of them. By default, some can still send or receive
  *   --bug NAME          runs the protocol with this planted bug
  *   --script FILE       plays a script instead of seeds, with the protocol that it names
+ *   --seconds 5         processor time that the script may take
  *   --save FILE         writes the script of the first failure to this file
  *   --liars 2           number of liars; by default, a random number that the protocol tolerates
  *   --jobs 2            number of processes
@@ -21,11 +22,12 @@
  *   --json              one JSON object instead of text
  */
 import { writeFileSync } from 'node:fs';
+import { print, runCommand, warn } from '#lib/budget/command.ts';
 import { simulateArguments, type SimulateArguments } from './arguments.ts';
-import { campaign, explainFirst, replay } from '../campaign.ts';
-import { runCommand } from './command-line.ts';
+import { campaign, explainFirst } from '../campaign.ts';
 import { campaignOver } from './jobs.ts';
 import { figuresOf, reportOf, type Spent } from './report.ts';
+import { playScript } from './script-file.ts';
 import type { Summary } from '../summary.ts';
 
 const reportEveryMs = 3_000;
@@ -43,7 +45,8 @@ async function main(): Promise<number> {
     writeFileSync(told.save, `${JSON.stringify(failure.script, null, 2)}\n`);
   }
   const figures = figuresOf(told, summaries, took);
-  console.log(told.json ? JSON.stringify(figures) : reportOf(told, summaries, took));
+  const lines = told.json ? [JSON.stringify(figures)] : reportOf(told, summaries, took);
+  lines.forEach(print);
   return figures.failed > 0 ? 1 : 0;
 }
 
@@ -52,9 +55,9 @@ async function run(
   told: SimulateArguments,
   args: readonly string[],
 ): Promise<{ readonly summaries: readonly Summary[]; readonly cpu: number }> {
-  const { harness, bug, plan, checkers, played, jobs } = told;
+  const { harness, bug, plan, checkers, played, seconds, jobs } = told;
   const options = { harness, bug, ...(checkers && { checkers }) };
-  if (played) return { summaries: [replay(options, played.script)], cpu: 0 };
+  if (played) return { summaries: [await playScript(options, played.script, seconds)], cpu: 0 };
   const ran =
     jobs === 1
       ? { summaries: campaign(options, plan, reporter(told)), cpu: 0 }
@@ -71,7 +74,7 @@ function reporter({ plan, json }: SimulateArguments): (summary: Summary) => void
     if (json || Date.now() - reported < reportEveryMs) return;
     reported = Date.now();
     const failed = failures.length > 0 ? `, ${failures.length} failed` : '';
-    console.error(`${nodes} nodes: ${runs} of ${total} seeds, ${events} events${failed}`);
+    warn(`${nodes} nodes: ${runs} of ${total} seeds, ${events} events${failed}`);
   };
 }
 

@@ -1,19 +1,6 @@
 /** Parses command lines. An invalid one gets a clear sentence. */
 import { parseArgs } from 'node:util';
-
-/** The command line is invalid; the message is a sentence that says why. */
-export class BadArguments extends Error {}
-
-/** Runs a command and sets its exit status. An invalid command line prints its error and gives 2. */
-export async function runCommand(main: () => number | Promise<number>): Promise<void> {
-  try {
-    process.exitCode = await main();
-  } catch (error) {
-    if (!(error instanceof BadArguments)) throw error;
-    console.error(error.message);
-    process.exitCode = 2;
-  }
-}
+import { BadArguments } from '#lib/budget/command.ts';
 
 /** The given options and their values. The value of a flag is its own name. */
 export type Told<Name extends string> = Readonly<Partial<Record<Name, string>>>;

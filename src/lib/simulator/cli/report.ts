@@ -51,11 +51,12 @@ export function figuresOf(
   };
 }
 
+/** The lines of the report. */
 export function reportOf(
   told: SimulateArguments,
   summaries: readonly Summary[],
   took: Spent,
-): string {
+): readonly string[] {
   const figures = figuresOf(told, summaries, took);
   const { protocol } = told.harness;
   const what = told.bug ? `${protocol.title} with the bug ${told.bug.name}` : protocol.title;
@@ -63,7 +64,7 @@ export function reportOf(
   const how =
     told.played?.file ??
     `seeds ${seeds.join('..')}, ${mode ?? 'all modes in turn'}, up to ${eventsMax} events each`;
-  const lines = [
+  return [
     `${what}: ${how}, checkers ${told.checkers ?? 'on'}`,
     `${figures.events} events in ${figures.wallSeconds.toFixed(1)} s: ` +
       `${figures.eventsPerSecond} a second, ${figures.eventsPerProcessorSecond} a second of processor time`,
@@ -86,7 +87,6 @@ export function reportOf(
     ),
     `${figures.passed} passed, ${figures.failed} failed`,
   ];
-  return lines.join('\n');
 }
 
 const timingWords: Readonly<Record<AnyHarness['timing'], string>> = {
@@ -154,9 +154,12 @@ function failureLines(
   told: SimulateArguments,
   { nodes, seed, violation, script, trace }: Failure,
 ): string[] {
+  const [first, ...more] = shortIds(violation.text).split('\n');
   const lines = [
     '',
-    `FAILED: seed ${seed}, ${nodes} nodes: ${violation.id}: ${shortIds(violation.text)}`,
+    `FAILED: seed ${seed}, ${nodes} nodes: ${violation.id}: ${first}`,
+    // Indented, because a value of the script may contain a line break.
+    ...more.map((line) => `  ${line}`),
   ];
   if (!script) return lines;
   if (script.world.disk.lieTicks > 0) {

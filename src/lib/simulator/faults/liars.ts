@@ -4,6 +4,7 @@ import type { Behaviour, LiarContext } from '#protocols/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Effect, Event, Replica } from '#protocols/contract/replica.ts';
 import type { AnyHarness } from '#protocols/checking/harness.ts';
+import type { Meter } from '../meter.ts';
 
 type AnyReplica = Replica<unknown, unknown, unknown>;
 type Tools = Omit<LiarContext<unknown, unknown, unknown>, 'state'>;
@@ -25,8 +26,10 @@ export class Liars {
   readonly #told = new Map<ReplicaId, Behaviour[]>();
   readonly #lives = new Map<ReplicaId, Life>();
   readonly #lied: Lied | undefined;
+  readonly #meter: Meter | null;
 
-  constructor(harness: AnyHarness, lied?: Lied) {
+  constructor(harness: AnyHarness, lied?: Lied, meter: Meter | null = null) {
+    this.#meter = meter;
     this.#lied = lied;
     this.#harness = harness;
   }
@@ -73,7 +76,7 @@ export class Liars {
     const { behaviours, protocol } = this.#harness;
     const kind = behaviours.find(({ id }) => id === behaviour.what);
     if (!kind) return;
-    life.current = byzantine(life.current, {
+    const liar = byzantine(life.current, {
       kind,
       behaviour,
       context: life.tools,
@@ -84,5 +87,6 @@ export class Liars {
         this.lies[kind.id] = (this.lies[kind.id] ?? 0) + told;
       },
     });
+    life.current = this.#meter?.overLie(liar) ?? liar;
   }
 }

@@ -153,11 +153,11 @@ function* differenceOf(timeline: Timeline, other: Timeline): Work<End | null> {
 
 function* played(timeline: Timeline, from: Ticks, future: Future, share: number): Work<Simulation> {
   const script = scriptOf(timeline, from, future);
-  const playback = playbackOf(script, timeline.harness);
+  const playback = playbackOf(script, timeline.harness, { spend: () => undefined });
   playback.simulation.start();
-  for (let events = 0; playback.next <= script.until || playback.convergence; events++) {
+  while (playback.next <= script.until || playback.convergence) {
     playback.runNext();
-    if (events % 1_024 === 0) yield share;
+    yield share;
   }
   return playback.simulation;
 }

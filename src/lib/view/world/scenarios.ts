@@ -3,7 +3,9 @@ import type { AnyHarness } from '#protocols/checking/harness.ts';
 import type { Scenario, Version } from '#protocols/checking/scenario.ts';
 import { quietWorld, type Script, type Step } from '#protocols/checking/schedule.ts';
 import { familyOf, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { threadOf } from '../../budget/supervisor.ts';
 import { scriptIn } from '../../simulator/script-link.ts';
+import { checkPast } from '../../simulator/trial.ts';
 import type { StoreView } from '../store.ts';
 import type { Run } from '../time/run.ts';
 import type { EpochPlan } from '../types.ts';
@@ -71,8 +73,13 @@ export async function linked(version: string, code: string): Promise<Opening> {
     scenario: { ...scenarioOf(script), ...(versions && { ...origin, script, versions }) },
     at: 'end',
     warning,
+    check: (supervision) =>
+      checkPast(script, (input, hear) => threadOf(trialWorker(), input, hear), supervision),
   };
 }
+
+const trialWorker = (): Worker =>
+  new Worker(new URL('./trial.worker.ts', import.meta.url), { type: 'module' });
 
 export const aloneNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa', 'Uma', 'Zoe', 'Kim'];
 

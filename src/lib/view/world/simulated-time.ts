@@ -1,5 +1,7 @@
 /** The time bar's view of a simulated cluster: its future is computed when somebody asks for it. */
 import type { Stop } from '#protocols/checking/scenario.ts';
+import { budgets } from '../../budget/limits.ts';
+import { Stopwatch } from '../../budget/time.ts';
 import type { SimulatedTime } from '../time/look-back.svelte.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -29,7 +31,8 @@ export function simulatedTime(world: Shown, extended: () => void): SimulatedTime
     const { timeline } = world;
     const before = look(timeline);
     const limit = timeline.now + timeoutsMax * timeline.simulation.timing.electionTicksMax;
-    timeline.advance(limit, () => look(timeline) !== before);
+    const spent = new Stopwatch();
+    timeline.advance(limit, () => look(timeline) !== before || spent.read() > budgets.stallMsMax);
     return timeline.now;
   }
 

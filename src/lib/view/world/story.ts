@@ -97,10 +97,11 @@ export class Story {
     const effect = news.findLast(({ tone }) => tone === 'election' || tone === 'commit')?.text;
     const cause = (this.#cause || 'A client takes a step') + (effect ? `. ${effect}` : '');
     [this.#cause, this.#toldAt] = ['', this.book.now()];
+    const waiting = new Set([...this.#open.values()].map(({ client }) => client));
     return {
       cause,
       commands: this.#commands.lines,
-      waiting: [...this.#open.values()].map(({ client }) => simulation.clients.seatOf(client)),
+      waiting: [...waiting].map((client) => simulation.clients.seatOf(client)),
       convictions: this.#convictions,
       fork: forensics?.fork ?? null,
       asked: this.fold.asked.text,

@@ -9,10 +9,13 @@ import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
+import { budgets, grouped, OverBudget } from '../../budget/limits.ts';
+import { pauses, Stopwatch } from '../../budget/time.ts';
 import { sumOf } from '../../host/tally.ts';
 import type { TraceEvent } from '../../host/trace.ts';
 import { tookIn, type RecordedStep } from '../../replay/recorded-step.ts';
 import type { Genesis } from '../../room/epoch/genesis.ts';
+import { tooBusy } from '../../simulator/meter.ts';
 import type { Transit } from '../../simulator/packets.ts';
 import { playbackOf, type Playback } from '../../simulator/playback.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
@@ -29,6 +32,7 @@ const framesMax = 150_000;
 const ticksMax = 86_400_000;
 /** A frozen cluster gets this long to come to rest after a step. Some lies never let it. */
 const restTicksMax = 500;
+const { packetsMax } = budgets.simulation;
 
 export class Timeline {
   readonly harness: AnyHarness;
@@ -41,6 +45,10 @@ export class Timeline {
   now: Ticks = 0;
   /** Called with every step of a replica from now on. */
   onEvent?: (event: TraceEvent<unknown, unknown>) => void;
+  /** Why the run has ended before its time, in a sentence; empty if it has not. */
+  problem = '';
+  /** Times the work since the page could last do something else. */
+  readonly #stall = new Stopwatch();
   readonly #script: Script;
   readonly #playback: Playback;
   readonly #replicas: ReadonlyMap<ReplicaId, ReplicaFrames>;
@@ -54,7 +62,7 @@ export class Timeline {
   #lastLine = 0;
 
   /**
-   * Plays tick 0.
+   * Starts the machines. The steps of tick 0 are played like all later ones.
    *
    * @param same another timeline with the same past up to `until`. Its frames need not be made again
    * @throws if this version does not have the script's bug
@@ -67,6 +75,10 @@ export class Timeline {
     const { protocol } = harness;
     this.#playback = playbackOf(this.#script, harness, {
       hasForensics: true,
+      spend: (now) => {
+        if (this.#stall.read() <= budgets.stallMsMax) return;
+        throw tooBusy(now, 'one moment takes too long to simulate');
+      },
       trace: (event) => {
         this.#replicas.get(event.replica)?.add(event);
         this.story.addEvent(event);
@@ -92,7 +104,6 @@ export class Timeline {
     simulation.start();
     // A replica that the script crashes at once still shows its state, and its start is told before the first step.
     this.#capture();
-    this.advance(0);
   }
 
   /** With all steps so far; it ends now. */
@@ -110,7 +121,7 @@ export class Timeline {
   }
 
   get isFull(): boolean {
-    return this.frames.length >= framesMax || this.now >= ticksMax;
+    return this.problem !== '' || this.frames.length >= framesMax || this.now >= ticksMax;
   }
 
   /** The index of the frame that shows `time`. */
@@ -133,17 +144,24 @@ export class Timeline {
     return true;
   }
 
-  /** Plays the whole script. It yields the share that is done from time to time, so that a page can draw. */
+  /**
+   * Plays the whole script. After each event, it yields the share that is done, so that a page can draw.
+   *
+   * @throws OverBudget
+   */
   *play(): Generator<number> {
     const { until, steps } = this.#script;
     const end = Math.max(until, steps.at(-1)?.at ?? 0);
-    let ticks = 0;
-    while (!this.isFull && !this.advance(end, () => ++ticks % 64 === 0)) yield this.now / end;
-    while (!this.isFull && this.#playback.convergence) {
-      this.#tick();
-      yield 1;
+    const isGoingOn = () =>
+      this.#playback.next <= end || this.#playback.convergence !== null || this.#isSettling;
+    while (!this.isFull && isGoingOn()) {
+      for (const tick = this.#events(); ; ) {
+        this.#stall.reset();
+        if (tick.next().done) break;
+        yield Math.min(1, this.now / Math.max(1, end));
+      }
     }
-    this.#rest();
+    if (!this.isFull) this.now = Math.max(this.now, end);
     this.story.judge();
   }
 
@@ -162,6 +180,7 @@ export class Timeline {
     if (!event) return null;
     const again = playbackOf(this.#script, this.harness, {
       checkers: 'off',
+      spend: () => undefined,
       trace: ({ replica, number, cause, ...life }) => {
         if (replica !== seat || life.incarnation !== incarnation) return;
         const after = number >= event.number - 1 ? again.simulation.summary(machine) : null;
@@ -171,7 +190,11 @@ export class Timeline {
       },
     });
     again.simulation.start();
-    while (again.next <= event.at) again.runNext();
+    const pause = pauses();
+    while (!found && again.next <= event.at) {
+      again.runNext();
+      await pause();
+    }
     return found;
   };
 
@@ -195,7 +218,19 @@ export class Timeline {
     while (!this.isFull && this.#isSettling) this.#tick();
   }
 
+  /** Plays the next tick at once. */
   #tick(): void {
+    this.#stall.reset();
+    try {
+      for (const tick = this.#events(); !tick.next().done; );
+    } catch (error) {
+      if (!(error instanceof OverBudget)) throw error;
+      this.problem = error.message;
+    }
+  }
+
+  /** Plays the next tick, and yields after each of its events. */
+  *#events(): Generator<void> {
     const { simulation } = this;
     const { machines, counts } = simulation;
     const [events, lost] = [simulation.events, counts.cut];
@@ -203,9 +238,12 @@ export class Timeline {
     this.now = this.#playback.next;
     while (this.#playback.next === this.now) {
       const step = this.#playback.runNext();
-      if (!step) continue;
-      this.story.addStep(step);
-      [this.#change, this.#steppedAt] = ['a step', this.now];
+      if (step) {
+        this.story.addStep(step);
+        this.#change = 'a step';
+        this.#steppedAt = this.now;
+      }
+      yield;
     }
     const written = writing.find(({ isBusy }) => !isBusy);
     if (written) this.story.addCause(`${this.story.name(written.self)} has written to its disk`);
@@ -241,13 +279,17 @@ export class Timeline {
       one.next(before?.replicas[i], change ?? 'events'),
     );
     if (isKnown) return;
+    const { transit } = network;
+    if (transit.length > packetsMax) {
+      throw tooBusy(at, `more than ${grouped(packetsMax)} messages are on their way`);
+    }
     if (at === 0) this.frames.length = this.#moments.length = 0;
     const [isFrozen, isFlowing] = [network.frozenAt !== null, this.#isFlowing];
     const reports = this.#reports(replicas, before, told);
     const frame = {
       at,
       replicas,
-      transit: network.transit,
+      transit,
       arrived,
       isFrozen,
       isFlowing,

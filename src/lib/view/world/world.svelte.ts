@@ -5,7 +5,9 @@
 import type { Scenario, Stop, Version } from '#protocols/checking/scenario.ts';
 import { stepsAt, type Action, type Script } from '#protocols/checking/schedule.ts';
 import type { Ticks } from '#protocols/contract/replica.ts';
-import { pauses } from '../../room/recording/text.ts';
+import { budgets } from '../../budget/limits.ts';
+import type { Supervision } from '../../budget/supervisor.ts';
+import { isTooLong, pauses, Stopwatch } from '../../budget/time.ts';
 import type { StoreView } from '../store.ts';
 import { LookBack } from '../time/look-back.svelte.ts';
 import type { PastPicture } from '../time/run.ts';
@@ -23,7 +25,12 @@ export interface Opening {
   readonly at: 'running' | 'start' | 'end';
   /** A sentence that people must read first. */
   readonly warning?: string;
+  /** Set for a stranger's script: it rejects with the reason if the page must not play it. */
+  readonly check?: (supervision: Supervision<number>) => Promise<void>;
 }
+
+/** Events before the progress says anything about the rest: the first ones run in code that is not compiled yet. */
+const sampleEvents = 2_000;
 
 export class World {
   /** The scenario of each epoch. */
@@ -43,9 +50,12 @@ export class World {
   /** The share of long work that is done, from 0 to 1; `null`: there is none. */
   progress = $state<number | null>(null);
   problem = $state('');
+  /** Set while a stranger's script has used up its time, and waits: this function lets it go on. */
+  goOn = $state.raw<(() => void) | null>(null);
   /** Changes take place in the order in which they were asked for. */
   #changes: Promise<void> = Promise.resolve();
-  #isClosed = false;
+  /** Aborted to end the long work that is going on. */
+  #work = new AbortController();
 
   readonly scenario = $derived(this.epochs[this.branch.epoch] as Scenario);
   readonly version = $derived(
@@ -84,9 +94,10 @@ export class World {
   /** Begins the first or a further epoch. Until the first has begun, only `progress` and `problem` can be read. */
   open(opening: Opening | Promise<Opening>): Promise<void> {
     return this.#change(async () => {
-      const { scenario, at, warning = '' } = await opening;
+      const { scenario, at, warning = '', check } = await opening;
       const { script, versions } = scenario;
-      const timeline = await this.#played(script);
+      await check?.({ signal: this.#work.signal, told: (share) => (this.progress = share) });
+      const timeline = await this.#played(script, check ? budgets.simulation.pageMs : Infinity);
       const epoch = this.epochs.length;
       this.epochs = [...this.epochs, scenario];
       this.machine = 0;
@@ -163,23 +174,43 @@ export class World {
     return number === this.branch.number ? this.timeline : this.#played(script);
   }
 
-  /** Does `work` piece by piece, and shows its progress. Time stands still meanwhile. */
-  async during<T>(work: Generator<number, T>): Promise<T> {
-    const pause = pauses();
+  /**
+   * Does `work` piece by piece, and shows its progress. Time stands still meanwhile.
+   *
+   * @param budgetMs after so much work, it waits for {@link goOn}
+   */
+  async during<T>(work: Generator<number, T>, budgetMs = Infinity): Promise<T> {
+    const pause = pauses(this.#work.signal);
+    const spent = new Stopwatch();
+    let mayAsk = budgetMs < Infinity;
+    this.progress = 0;
     try {
-      for (let next = work.next(); !this.#isClosed; next = work.next()) {
+      for (let events = 0; ; events++) {
+        const next = work.next();
         if (next.done) return next.value;
+        const spentMs = spent.read();
+        if (!(await pause())) continue;
         this.progress = next.value;
-        await pause();
+        if (mayAsk && isTooLong(spentMs, events < sampleEvents ? 1 : next.value, budgetMs)) {
+          mayAsk = false;
+          await new Promise<void>((resolve) => (this.goOn = resolve));
+          this.goOn = null;
+        }
+        spent.resume();
       }
-      throw new Error('The simulation was closed.');
     } finally {
       this.progress = null;
     }
   }
 
+  /** Ends the long work that is going on. The stage stays as it was. */
+  cancel(): void {
+    this.#work.abort(new Error('You have cancelled the simulation.'));
+    this.#work = new AbortController();
+  }
+
   close(): void {
-    this.#isClosed = true;
+    this.#work.abort(new Error('The simulation was closed.'));
     this.lookBack?.close();
   }
 
@@ -206,7 +237,7 @@ export class World {
     this.lookBack.seek(timeline.frames.find((one) => one.at >= at && !one.isFlowing)?.at ?? at);
   }
 
-  async #played(script: Script): Promise<Timeline> {
+  async #played(script: Script, budgetMs = Infinity): Promise<Timeline> {
     const harness = await protocolOf(script).harness();
     const shown = this.timeline?.script;
     const isAlike = shown?.world === script.world && shown.bug === script.bug;
@@ -216,7 +247,7 @@ export class World {
       harness,
       until > 0 ? { of: this.timeline, until } : undefined,
     );
-    await this.during(timeline.play());
+    await this.during(timeline.play(), budgetMs);
     return timeline;
   }
 

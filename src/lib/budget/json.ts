@@ -1,0 +1,57 @@
+/** Parses foreign JSON. `JSON.parse` cannot be interrupted, so a cheap scan first finds out what it would cost. */
+import { budgets, grouped, mebibytes, OverBudget } from './limits.ts';
+
+const { charactersMax, valuesMax, depthMax } = budgets.json;
+
+/** Schemas overlook these keys, because every object has them. Synod never writes them. */
+const prototypeKey = /"(__proto__|constructor|prototype)"\s*:/;
+
+const [quote, backslash, comma] = [0x22, 0x5c, 0x2c];
+const [openList, closeList, openObject, closeObject] = [0x5b, 0x5d, 0x7b, 0x7d];
+
+/**
+ * @throws OverBudget if `text` is too long, has too many values or is nested too deeply
+ * @throws SyntaxError if it is no JSON, or has a key of the prototype. No message repeats foreign text
+ */
+export function parseJson(text: string): unknown {
+  if (text.length > charactersMax) throw tooLong();
+  scan(text);
+  const [, key] = prototypeKey.exec(text) ?? [];
+  if (key !== undefined) throw new SyntaxError(`the key "${key}" is not allowed`);
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new SyntaxError('not JSON');
+  }
+}
+
+export const tooLong = (): OverBudget =>
+  new OverBudget(`the JSON is longer than ${mebibytes(charactersMax)}`);
+
+function scan(text: string): void {
+  let depth = 0;
+  let values = 0;
+  for (let at = 0; at < text.length; at++) {
+    const sign = text.charCodeAt(at);
+    if (sign === quote) at = endOfString(text, at);
+    else if (sign === closeList || sign === closeObject) depth--;
+    else if (sign === comma) values++;
+    else if (sign === openList || sign === openObject) {
+      values++;
+      if (++depth > depthMax) throw new OverBudget(`the JSON has more than ${depthMax} levels`);
+    }
+    if (values > valuesMax) {
+      throw new OverBudget(`the JSON has more than ${grouped(valuesMax)} values`);
+    }
+  }
+}
+
+/** The position of the quote that ends the string which begins at `start`. */
+function endOfString(text: string, start: number): number {
+  for (let at = text.indexOf('"', start + 1); at >= 0; at = text.indexOf('"', at + 1)) {
+    let escapes = 0;
+    while (text.charCodeAt(at - escapes - 1) === backslash) escapes++;
+    if (escapes % 2 === 0) return at;
+  }
+  return text.length;
+}

@@ -1,0 +1,116 @@
+/**
+ * Every limit on links and files, with the attack that it stops (T9). Numbers are counts unless their name says bytes,
+ * characters, ticks or ms.
+ */
+
+/** A link or a file needs more than its budget. The message is one sentence for people. */
+export class OverBudget extends Error {}
+
+export const budgets = {
+  /** One piece of work that nothing can interrupt, such as a step of a core: an endless loop must not hang the page. */
+  stallMsMax: 2_000,
+
+  /** One JSON text: a script, or a line of a file. */
+  json: {
+    /** A replica's whole disk is one line. Without a limit, a small file could unpack to fill the memory. */
+    charactersMax: 33_554_432,
+    /** Values in it: 90 kB unpack to 30 million empty objects, which take a minute to parse. */
+    valuesMax: 2_000_000,
+    /** Levels of nesting: deeper values overflow the stack of code that walks them. */
+    depthMax: 64,
+  },
+
+  /** A link to a run: its letters, and its script after unpacking. */
+  link: { lettersMax: 100_000, bytesMax: 4_194_304 },
+
+  /** A script, before it plays. */
+  script: {
+    stepsMax: 50_000,
+    /** Two days, twice as long as a run in the page: a script must end. */
+    ticksMax: 172_800_000,
+    /** Commands of all its steps, and the characters of their values: one `flood` stands for a thousand. */
+    commandsMax: 100_000,
+    valueCharactersMax: 134_217_728,
+    /** Lies of one machine at a time, which is more than a menu has. Each wraps the others. */
+    liesMax: 64,
+    /** How much faster a clock may run. A clock of any speed lets all timers expire in every tick. */
+    driftMillionthsMax: 100_000_000,
+    /** Screens show the title as a heading. */
+    titleCharactersMax: 300,
+  },
+
+  /** A script, while it plays. */
+  simulation: {
+    /** Events and steps of replicas in one tick: without delays, a cluster can work for ever while no time passes. */
+    workPerTickMax: 30_000,
+    /** Effects of one step: lies that repeat messages multiply each other. */
+    effectsMax: 50_000,
+    /** Events that wait for their time: one `echo` adds hundreds. */
+    queuedMax: 200_000,
+    /** Packets on their way in a page, which keeps a list of them with every frame. */
+    packetsMax: 10_000,
+    /** Work in all, in a page and in a command. The person who opens the script can allow more. */
+    pageMs: 10_000,
+    commandMs: 5_000,
+  },
+
+  /** The recordings of one member. Its own page stops recording at these limits. */
+  recording: {
+    bytesMax: 33_554_432,
+    /** After unpacking. */
+    charactersMax: 536_870_912,
+    /** Starts of its replica: each needs a core. */
+    livesMax: 256,
+    /** Evidence in one life, and its size: it stays in the memory, and its signatures are verified. */
+    proofsMax: 1_024,
+    proofCharactersMax: 16_777_216,
+    /** Work on it, at first and for each packed MiB. A small recording cannot use up the time of the others. */
+    work: { ms: 3_000, msPerMebibyte: 10_000 },
+  },
+
+  /** *Save this run*. */
+  saving: {
+    /** How long to wait for one part of a recording. */
+    partMs: 5_000,
+    /** How long to wait for a whole one, at first and for each part that came: a slow sender must not hold the saver. */
+    askingMs: 15_000,
+    askingMsPerPart: 1_000,
+    askingMsMax: 120_000,
+    /** Work on all answers together. */
+    checkingMsMax: 120_000,
+  },
+
+  /** A saved run. */
+  run: {
+    /** The recordings of a full cluster, and a little more. */
+    bytesMax: 1_140_850_688,
+    /** To put steps in order, every step is compared with the next one of each member. */
+    membersMax: 256,
+    livesMax: 4_096,
+    /** Lines, at first and for each packed byte. An honest line needs several bytes; a repeated one needs none. */
+    lines: { count: 20_000, perByte: 1 },
+    /** Packed bytes that give no text: an endless gzip header takes quadratic time. */
+    emptyBytesMax: 262_144,
+    /** Work on it, at first and for each packed MiB. */
+    work: { ms: 8_000, msPerMebibyte: 10_000 },
+    /** Recordings that may hang their cores. After each, the replay begins again. */
+    stallsMax: 4,
+  },
+
+  /** A file of signed statements. */
+  transcript: {
+    bytesMax: 268_435_456,
+    /** Twice the statements that a room keeps. */
+    linesMax: 32_768,
+    /** Invalid lines that are reported. Then the check ends: a false signature costs an attacker nothing. */
+    problemsMax: 100,
+    /** Work in all. The signatures of a full file take about a minute. */
+    commandMs: 180_000,
+  },
+} as const;
+
+/** `1,204`. */
+export const grouped = (count: number): string => count.toLocaleString('en');
+
+/** `32 MiB`. */
+export const mebibytes = (bytes: number): string => `${grouped(Math.round(bytes / 2 ** 20))} MiB`;

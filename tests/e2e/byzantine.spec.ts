@@ -77,7 +77,7 @@ test('[V2] two liars of four fork the two honest ones, and the evidence names ex
   expect(report).toMatch(/the evidence names (Ana, Ben|Ben, Ana):/);
   expect(status).toBe(0);
 
-  const file = await saveRun(dan.page);
+  const file = await saveRun(ana.page);
   const page = await dan.page.context().newPage();
   await playInPage(page, file);
   await watchRoom(page);

@@ -161,8 +161,8 @@ test('a wall and three phones play three lessons, and take one file home', async
   await test.step('a partition', () => splitting(wall));
 
   await tap(wall, 'Finish');
-  const saved = dan.waitForEvent('download', slowly);
-  await tap(dan, 'Save the workshop');
+  const saved = wall.waitForEvent('download', slowly);
+  await tap(wall, 'Save the workshop');
   await (await saved).saveAs(`${outputDir}/workshop.html`);
   await tap(wall, 'Play freely');
   await expect(lever(dan, 'Crash')).toBeVisible(slowly);

@@ -259,7 +259,7 @@ describe('roles', () => {
     expect(new Set(casts.flat()).size).toBe(40);
   });
 
-  test('the facilitator can give the card to anybody', () => {
+  test('the facilitator can give the card to anybody', async () => {
     const cast = names(findTheLiar, { ...draw, people: persons(20), holder: replicaNumbered(15) });
     expect([cast[0], new Set(cast).size]).toEqual(['P15', 7]);
   });
@@ -279,6 +279,7 @@ test('the file of a workshop contains the run, and no markup of a guest', async 
   expect(page).not.toContain('<img>');
   expect(page).toContain('Eva and Ida will crash.');
   expect(page).toContain(`https://example.org/#/moment/${record.results[0]?.at}`);
-  expect(runIn(new TextEncoder().encode(page))).toEqual(run);
-  expect(runIn(run)).toBe(run);
+  const pause = () => Promise.resolve();
+  expect(await runIn(new TextEncoder().encode(page), pause)).toEqual(run);
+  expect(await runIn(run, pause)).toBe(run);
 });

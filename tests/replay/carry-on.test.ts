@@ -24,7 +24,7 @@ test.each(withLog)('%s has the recorded logs, and replaces a leader after that',
   const { file, replayed } = await opened(name, recorded(name, { eventsMax: 1_000 }));
   const run = await savedRun(file, replayed, () => undefined);
   const at = (run.moments[run.moments.length >> 1]?.at ?? 0) + 0.2;
-  const { script } = carriedOn(file, replayed, wallClockOf(run, at)).scenario;
+  const { script } = (await carriedOn(file, replayed, wallClockOf(run, at))).scenario;
   // Another seed gives other keys than the recorded replicas had. Client 8 is none of the recorded ones.
   const text = JSON.stringify({ ...script, world: { ...script.world, seed: 99, clients: 9 } });
   const timeline = await played(v.parse(scriptSchema, JSON.parse(text)));
@@ -52,7 +52,7 @@ test.each(withoutLog)(
     const { file, replayed } = await opened(name, recorded(name, { eventsMax: 1_000 }));
     const run = await savedRun(file, replayed, () => undefined);
     const at = (run.moments[run.moments.length >> 1]?.at ?? 0) + 0.2;
-    const { script } = carriedOn(file, replayed, wallClockOf(run, at)).scenario;
+    const { script } = (await carriedOn(file, replayed, wallClockOf(run, at))).scenario;
     const { frames } = await played(script);
     for (const { id, summary } of pictureAt(run, at)?.seats ?? []) {
       const replica = frames[0]?.replicas.find((one) => one.id === id);
@@ -73,5 +73,5 @@ test('a file without values says why nothing can carry on', async () => {
   const { file, replayed } = await opened('raft', recorded('raft', { eventsMax: 50 }), {
     run: { anonymous: true },
   });
-  expect(() => carriedOn(file, replayed, Infinity)).toThrow('Names and values were left out');
+  await expect(carriedOn(file, replayed, Infinity)).rejects.toThrow('Names and values were left out');
 });

@@ -24,8 +24,8 @@ function step(at: number, bytes = 100): string {
   return textOf({ type: 'step', at, event: { type: noise.join('') }, effects: [] });
 }
 
-const linesIn = (packed: Bytes | null): Line[] =>
-  packed ? [...readLines(packed)].flatMap(({ lines }) => lines as Line[]) : [];
+const linesIn = (packed: Bytes): Line[] =>
+  [...readLines(packed)].flatMap(({ lines }) => lines.map((text) => JSON.parse(text) as Line));
 const shown = (line: Line): string =>
   line.type === 'life' ? `life ${line.incarnation}` : line.type === 'end' ? line.why : line.type;
 
@@ -83,10 +83,10 @@ describe('the recordings of a replica', () => {
     const asked = bens.of(ana);
     await expect.poll(() => told.length).toBeGreaterThan(2);
     anas.lives.add(1, step(8));
-    const got = await asked;
-    expect(got?.byteLength).toBeGreaterThan(2 * partBytesMax);
+    const got = (await asked).packed;
+    expect(got.byteLength).toBeGreaterThan(2 * partBytesMax);
     expect(linesIn(got)).toHaveLength(9);
-    expect(linesIn(await bens.of(ana))).toHaveLength(10);
+    expect(linesIn((await bens.of(ana)).packed)).toHaveLength(10);
   });
 
   test('are found after more than their whole space has made room', async () => {
@@ -96,7 +96,7 @@ describe('the recordings of a replica', () => {
     const bens: Recordings = recordings(
       () => void bens.take(ana, { type: 'recording', ...answer }),
     );
-    expect(linesIn(await bens.of(ana)).map(shown)).toEqual(['life 7']);
+    expect(linesIn((await bens.of(ana)).packed).map(shown)).toEqual(['life 7']);
   });
 
   test('are not waited for if their tab does not answer', async () => {
@@ -110,7 +110,7 @@ describe('the recordings of a replica', () => {
     };
     const keeper = { newest: null } as CharterKeeper;
     const alone = new Recordings({ clock: impatient }, keeper, () => undefined);
-    expect(await alone.of(ben)).toBeNull();
+    expect(await alone.of(ben)).toEqual({ packed: new Uint8Array(), isWhole: false });
   });
 
   test('stay within their space: old lives make room, and one that fills it alone ends', async () => {

@@ -65,10 +65,17 @@ export function readFile(file: string, bytesMax: number): Buffer<ArrayBuffer> {
   return Buffer.concat(pieces);
 }
 
-/** Processor time, so that other programs cannot use up a budget. */
+const lastReading = { at: -Infinity, ms: 0 };
+
+/** Processor time, so that other programs cannot use up a budget. It asks the system once a millisecond at most. */
 export const processorNow: Now = () => {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1_000;
+  const at = performance.now();
+  if (at - lastReading.at >= 1) {
+    const { user, system } = process.cpuUsage();
+    lastReading.at = at;
+    lastReading.ms = (user + system) / 1_000;
+  }
+  return lastReading.ms;
 };
 
 const progressEveryMs = 3_000;

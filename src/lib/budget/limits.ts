@@ -65,7 +65,7 @@ export const budgets = {
     proofsMax: 1_024,
     proofCharactersMax: 16_777_216,
     /** Work on it, at first and for each packed MiB. A small recording cannot use up the time of the others. */
-    work: { ms: 3_000, msPerMebibyte: 10_000 },
+    work: { ms: 3_000, msPerMebibyte: 20_000 },
   },
 
   /** *Save this run*. */
@@ -92,7 +92,7 @@ export const budgets = {
     /** Packed bytes that give no text: an endless gzip header takes quadratic time. */
     emptyBytesMax: 262_144,
     /** Work on it, at first and for each packed MiB. */
-    work: { ms: 8_000, msPerMebibyte: 10_000 },
+    work: { ms: 8_000, msPerMebibyte: 20_000 },
     /** Recordings that may hang their cores. After each, the replay begins again. */
     stallsMax: 4,
   },

@@ -5,6 +5,7 @@ import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { PeerPlace } from '../room/entry/rendezvous.ts';
 import type { Invitation } from '../room/invitations.ts';
+import type { RunLine } from '../room/recording/lines.ts';
 import type { SaveOptions } from '../room/recording/saved-run.ts';
 import type { HandStep } from '../tab/replica/waiting.ts';
 import type { Orders } from '../view/controls/orders.ts';
@@ -69,7 +70,7 @@ export interface RoomActions extends Orders, MoveActions, ControlActions {
   saveTranscript(): void;
   /** What the replica of a point in the diagram knew at that step, from its recording. */
   readonly findStep: FindStep;
-  /** Saves the recordings of all replicas as a file. */
-  saveRun(options: SaveOptions): Promise<void>;
+  /** Saves recordings as a file, and resolves to those that are missing. */
+  saveRun(options: SaveOptions): Promise<RunLine['missing']>;
   leave(): void;
 }

@@ -44,7 +44,7 @@ const kindsCountedMax = 32;
 /** Commands that a step shows of the requests that caused it. */
 const requestsShown = 2;
 
-const causeSchema = v.variant('type', [
+export const causeSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('start'),
     incarnation: integerSchema,
@@ -86,7 +86,7 @@ const causeSchema = v.variant('type', [
   v.strictObject({ type: v.literal('answer'), found: textSchema(16) }),
 ]);
 
-const effectSchema = <N>(note: v.GenericSchema<unknown, N>) =>
+export const effectSchema = <N>(note: v.GenericSchema<unknown, N>) =>
   v.variant('type', [
     v.strictObject({ type: v.literal('send'), to: idsSchema, message: messageSummarySchema }),
     v.strictObject({ type: v.literal('setTimer'), timer: textSchema(64), ticks: integerSchema }),

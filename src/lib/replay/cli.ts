@@ -4,34 +4,30 @@
  *
  * Exit status 0: all are equal. 1: some are not. 2: the file or a part of it could not be replayed.
  */
-import { readFileSync } from 'node:fs';
+import {
+  BadArguments,
+  print,
+  progressOf,
+  readFile,
+  runCommand,
+  threadsFor,
+} from '../budget/command.ts';
+import { budgets } from '../budget/limits.ts';
 import { codeVersionNow } from './code-version.ts';
-import { replay } from './replay.ts';
-import { replayWords, type ReplayWords } from './words.ts';
+import { tryRun } from './trial.ts';
+import type { ReplayWords } from './words.ts';
 
-/** Replaces control characters in names and values, which could move the terminal's cursor. */
-const printable = (text: string): string => text.replace(/\p{C}/gu, '?');
-
-async function main(args: readonly string[]): Promise<number> {
-  const [file, ...rest] = args;
-  if (file === undefined || file.startsWith('-') || rest.length > 0) {
-    console.error('Name one file: npm run replay -- synod-K7PQ2X.run.gz');
-    return 2;
+async function main(): Promise<number> {
+  const [name, ...rest] = process.argv.slice(2);
+  if (name === undefined || name.startsWith('-') || rest.length > 0) {
+    throw new BadArguments('Name one file: npm run replay -- synod-K7PQ2X.run.gz');
   }
-  let bytes: Uint8Array<ArrayBuffer>;
-  try {
-    bytes = new Uint8Array(readFileSync(file));
-  } catch (error) {
-    console.error(`${file} cannot be read: ${(error as Error).message}`);
-    return 2;
-  }
-  const outcome = await replay(bytes, () => undefined);
-  if (!outcome.ok) {
-    console.error(printable(outcome.error));
-    return 2;
-  }
-  const words = replayWords(outcome, codeVersionNow());
-  for (const line of reportOf(words)) console.log(printable(line));
+  const input = { file: readFile(name, budgets.run.bytesMax), code: codeVersionNow() };
+  const start = threadsFor(new URL('./jobs.ts', import.meta.url), 'replayJob');
+  const { words } = await tryRun(start, input, { told: progressOf('Playing') }).catch(
+    (error: Error) => Promise.reject(new BadArguments(error.message)),
+  );
+  for (const line of reportOf(words)) print(line);
   return { equal: 0, different: 1, 'not replayed': 2 }[words.state];
 }
 
@@ -51,4 +47,4 @@ function* reportOf({ title, lives, gaps, difference }: ReplayWords): Generator<s
   yield title;
 }
 
-process.exitCode = await main(process.argv.slice(2));
+await runCommand(main);

@@ -1,8 +1,11 @@
 /** Plays one life of a replica again: steps a new core through its events, and compares every effect. */
+import * as v from 'valibot';
+import { replicaIdSchema } from '#protocols/contract/client.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import type { DurableState } from '#protocols/contract/replica.ts';
 import { Service } from '#protocols/contract/service.ts';
 import { protocolNamed } from '#protocols/registry.ts';
+import { budgets } from '../budget/limits.ts';
 import { settingOf } from '../room/epoch/genesis.ts';
 import type { LifeEnd, LifeLine, Line } from '../room/recording/lines.ts';
 import { coresOf, type CreateCore } from '../tab/replica/cores.ts';
@@ -43,12 +46,15 @@ export class ReplayedLife implements MarkedLife {
   isLater = false;
   difference: Difference | null = null;
   /** Why it cannot be replayed, in words; `null` if it can. */
-  readonly problem: string | null;
+  problem: string | null;
+  /** Whether its recording is false or too much work, so that no stage may show it. */
+  isRefused = false;
   /** The replicated state that it holds. */
   readonly service = new Service();
   readonly #create: CreateCore | null;
-  readonly #honest: AnyReplica | null;
+  #honest: AnyReplica | null;
   #current: AnyReplica | null;
+  #proofCount = 0;
   /** The content of the disk, for the next lie that reads it. */
   #disk: DurableState = new Map();
 
@@ -71,7 +77,26 @@ export class ReplayedLife implements MarkedLife {
     const { member: self, genesis, base } = head;
     const create = await coresOf({ self, epoch: settingOf(genesis), base });
     const unknown = `It has the bug “${genesis.bug}”, which this version does not know.`;
-    return new ReplayedLife(head, place, { create, problem: create ? null : unknown });
+    try {
+      return new ReplayedLife(head, place, { create, problem: create ? null : unknown });
+    } catch {
+      return ReplayedLife.refused(head, 'No replica can start from its head.');
+    }
+  }
+
+  static refused(head: LifeLine, why: string): ReplayedLife {
+    const life = new ReplayedLife(head, first, { create: null, problem: why });
+    life.refuse(why);
+    return life;
+  }
+
+  /** @param why a sentence */
+  refuse(why: string): void {
+    this.problem = why;
+    this.isRefused = true;
+    this.difference = null;
+    this.#honest = null;
+    this.#current = null;
   }
 
   get member(): MarkedLife['member'] {
@@ -89,21 +114,33 @@ export class ReplayedLife implements MarkedLife {
   /** Its present state; `null` if it cannot be replayed. */
   get summary(): ReplicaSummary | null {
     const { protocol } = this.head.genesis;
-    return this.#honest && protocolNamed(protocol).summarize(this.#honest.state);
+    try {
+      return this.#honest && protocolNamed(protocol).summarize(this.#honest.state);
+    } catch {
+      // A forged disk can give a core a state that no run reaches.
+      return null;
+    }
   }
 
+  /** Never rejects: a line that cannot be taken spoils only this life. */
   async take(line: Exclude<Line, { type: 'run' | 'life' }>): Promise<void> {
-    if (line.type === 'step') this.#step(line);
-    else if (line.type === 'lies') await this.#behave(line.behaviours);
-    else if (line.type === 'disk') this.#disk = mapOf(line.records);
-    else if (line.type === 'end') this.end = line.why;
-    else this.proofs.set(this.steps, [...(this.proofs.get(this.steps) ?? []), line.message]);
+    try {
+      if (line.type === 'step') this.#step(line);
+      else if (line.type === 'lies') await this.#behave(line.behaviours);
+      else if (line.type === 'disk') this.#disk = mapOf(line.records);
+      else if (line.type === 'end') this.end = line.why;
+      else if (++this.#proofCount <= budgets.recording.proofsMax) {
+        this.proofs.set(this.steps, [...(this.proofs.get(this.steps) ?? []), line.message]);
+      }
+    } catch {
+      this.refuse(`It is damaged after step ${this.steps}.`);
+    }
   }
 
   #step(recorded: Step): void {
     const { at, event, effects, clock } = recorded;
     const given = eventOf(event);
-    const from = 'from' in given ? given.from : null;
+    const from = 'from' in given && v.is(replicaIdSchema, given.from) ? given.from : null;
     const seat = this.head.genesis.roster.findIndex(({ id }) => id === from);
     this.marks.push({ at, heard: from && { from, steps: clock?.[seat] ?? 0 } });
     if (given.type === 'start') this.isLater = given.durable.size > 0;
@@ -117,7 +154,7 @@ export class ReplayedLife implements MarkedLife {
       if (isEqual) this.effects = now;
       else this.difference = { step, recorded, now: { effects: now } };
     } catch (error) {
-      this.difference = { step, recorded, now: { failure: String(error) } };
+      this.difference = { step, recorded, now: { failure: String(error).slice(0, failureMax) } };
     }
   }
 
@@ -133,6 +170,8 @@ export class ReplayedLife implements MarkedLife {
   }
 }
 
+/** Characters of a core's exception that are kept. */
+const failureMax = 1_000;
 const first: Place = { start: 0, lives: 0 };
 
 const withoutValues =

@@ -32,11 +32,19 @@ export interface Turn {
 const patienceMs = 100;
 /** A round trip that seems longer than this, in ms, is probably wrong: messages in one direction tell more. */
 const tripMsMax = 1_500;
+/** Steps from which the clocks are estimated, about. Nothing else runs meanwhile. */
+const samplesMax = 200_000;
 
 /** @param lives the lives of each replica, oldest first */
 export function* inOrder(lives: readonly MarkedLife[]): Generator<Turn> {
   const ahead = clocksOf(lives);
+  const notBefore = epochStartsOf(lives, ahead);
   const next = lives.map(() => 0);
+  /** By replica: the indices of its lives that have steps left, the oldest last. */
+  const left = new Map<ReplicaId, number[]>(lives.map(({ member }) => [member, []]));
+  for (const [life, { member, marks }] of lives.entries()) {
+    if (marks.length > 0) left.get(member)?.unshift(life);
+  }
   /** By replica: how many steps it has taken in its present life. */
   const taken = new Map<ReplicaId, number>();
   /** When a step is due, even without its cause: the last steps before a crash may not be recorded. */
@@ -44,21 +52,51 @@ export function* inOrder(lives: readonly MarkedLife[]): Generator<Turn> {
     !heard || (taken.get(heard.from) ?? 0) >= heard.steps ? at : at + patienceMs;
   for (let last = -Infinity; ;) {
     let best: { life: number; at: number; due: number } | null = null;
-    for (const [life, { member, marks }] of lives.entries()) {
-      const mark = marks[next[life] ?? 0];
-      if (!mark) continue;
+    for (const [member, open] of left) {
+      const life = open.at(-1);
+      if (life === undefined) continue;
+      const { marks, epoch } = lives[life] as MarkedLife;
+      const mark = marks[next[life] ?? 0] as Mark;
       const early = ahead.get(member) ?? 0;
-      const due = dueAt(mark) - early;
+      const due = Math.max(dueAt(mark) - early, notBefore.get(epoch) ?? -Infinity);
       if (!best || due < best.due) best = { life, at: mark.at - early, due };
     }
     if (!best) return;
     const { life } = best;
     const steps = (next[life] ?? 0) + 1;
     next[life] = steps;
-    taken.set((lives[life] as MarkedLife).member, steps);
+    const { member, marks } = lives[life] as MarkedLife;
+    if (steps === marks.length) left.get(member)?.pop();
+    taken.set(member, steps);
     last = Math.max(last, best.at);
     yield { life, at: last };
   }
+}
+
+/**
+ * By epoch: when most replicas had ended the epoch before it. A stage leaves an epoch at the first step of the next, so
+ * one recording with false times must not begin that early (T4).
+ */
+function epochStartsOf(
+  lives: readonly MarkedLife[],
+  ahead: ReadonlyMap<ReplicaId, number>,
+): ReadonlyMap<number, number> {
+  const ends = new Map<number, Map<ReplicaId, number>>();
+  for (const { member, epoch, marks } of lives) {
+    const last = marks.at(-1);
+    if (!last) continue;
+    const ofEpoch = ends.get(epoch) ?? new Map<ReplicaId, number>();
+    ends.set(epoch, ofEpoch.set(member, last.at - (ahead.get(member) ?? 0)));
+  }
+  const starts = new Map<number, number>();
+  let start = -Infinity;
+  for (const [epoch, ofEpoch] of [...ends].sort(([a], [b]) => a - b)) {
+    starts.set(epoch, start);
+    const times = [...ofEpoch.values()].sort((a, b) => a - b);
+    // The end of an epoch that only one member recorded could be false, too.
+    if (times.length > 1) start = Math.max(start, times[(times.length - 1) >> 1] as number);
+  }
+  return starts;
 }
 
 /**
@@ -89,18 +127,25 @@ function clocksOf(lives: readonly MarkedLife[]): ReadonlyMap<ReplicaId, number> 
 /** By `epoch sender receiver`: the shortest time of a message, in ms, by the clocks of both. */
 function quickestOf(lives: readonly MarkedLife[]) {
   const quickest = new Map<string, { epoch: number; from: ReplicaId; to: ReplicaId; ms: number }>();
+  const steps = lives.reduce((sum, { marks }) => sum + marks.length, 0);
+  const stride = Math.ceil(steps / samplesMax);
+  // By `epoch member`: its first life in that epoch, and its first later one.
+  const firsts = new Map<string, MarkedLife>();
+  const laters = new Map<string, MarkedLife>();
+  for (const life of lives) {
+    const key = `${life.epoch} ${life.member}`;
+    if (laters.has(key)) continue;
+    (life.isLater || firsts.has(key) ? laters : firsts).set(key, life);
+  }
   for (const isLater of [false, true]) {
+    const senders = isLater ? laters : firsts;
     for (const { member: to, epoch, marks } of lives) {
-      const all = lives.filter((life) => life.epoch === epoch);
-      const firsts = all.filter(
-        (life) => !life.isLater && all.find(({ member }) => member === life.member) === life,
-      );
-      const senders = isLater ? all.filter((life) => !firsts.includes(life)) : firsts;
-      for (const { at, heard } of marks) {
+      for (let i = 0; i < marks.length; i += stride) {
+        const { at, heard } = marks[i] as Mark;
         if (!heard || heard.from === to) continue;
-        const { from, steps } = heard;
+        const { from } = heard;
         // If it sent the message in a later life, this step was earlier, and the message only seems slower.
-        const sent = senders.find((life) => life.member === from)?.marks[steps - 1];
+        const sent = senders.get(`${epoch} ${from}`)?.marks[heard.steps - 1];
         if (!sent) continue;
         const [pair, ms] = [`${epoch} ${from} ${to}`, at - sent.at];
         // A step of a later life cannot have sent it if a round trip would then take less than no time.

@@ -1,7 +1,6 @@
 /** Finds one step in a recording, and the state of the replica before and after it. */
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
-import * as v from 'valibot';
-import { lineSchema } from '../room/recording/lines.ts';
+import { isHead, parseLine } from '../room/recording/lines.ts';
 import { readLines, type Bytes } from '../room/recording/text.ts';
 import { requestWords, wordsOf } from '../tab/message-words.ts';
 import type { ClientMessage } from '#protocols/contract/client.ts';
@@ -23,15 +22,23 @@ export interface StepPlace {
   readonly number: number;
 }
 
-/** `null` if `recording` does not have the step. */
+/**
+ * `null` if `recording` does not have the step. A stranger's recording needs a worker: see `workers.ts`.
+ *
+ * @param pause called between the lines
+ */
 export async function recordedStep(
   recording: Bytes,
   { member, incarnation, number }: StepPlace,
+  pause: () => Promise<void> | void = () => undefined,
 ): Promise<RecordedStep | null> {
   let life: ReplayedLife | null = null;
   for (const { lines } of readLines(recording)) {
-    for (const value of lines) {
-      const line = v.parse(lineSchema, value, { abortEarly: true });
+    await pause();
+    for (const text of lines) {
+      if (!life && !isHead(text)) continue;
+      await pause();
+      const line = parseLine(text);
       if (line.type === 'run') continue;
       if (line.type === 'life') {
         const isIt = line.member === member && line.incarnation === incarnation;

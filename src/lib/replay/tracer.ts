@@ -1,8 +1,11 @@
 /** Plays one recorded life step by step, and traces each step as its host did then. */
+import * as v from 'valibot';
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { Effect, Event, Ticks } from '#protocols/contract/replica.ts';
-import type { ReplicaSummary } from '#protocols/contract/summary.ts';
+import { summarySchema, type ReplicaSummary } from '#protocols/contract/summary.ts';
+import { protocolNamed, type AnyProtocol } from '#protocols/registry.ts';
+import { causeSchema, effectSchema, show, type ShownEvent } from '../host/trace-wire.ts';
 import type { TracedCause, TracedEffect, TraceEvent } from '../host/trace.ts';
 import type { Genesis } from '../room/epoch/genesis.ts';
 import type { Line } from '../room/recording/lines.ts';
@@ -13,23 +16,35 @@ import type { ReplayedLife } from './life.ts';
 type StepLine = Extract<Line, { type: 'step' }>;
 
 export interface Played {
-  readonly event: TraceEvent<unknown, unknown>;
+  /** `null` if the step is malformed. */
+  readonly event: ShownEvent<unknown> | null;
+  /** Whether it wrote, executed or noted something. */
+  readonly isNews: boolean;
   /** In which ways the replica lies from this step on; `null`: as before. */
   readonly behaviours: readonly Behaviour[] | null;
 }
 
+const malformed = { event: null, isNews: false };
+
 export class Tracer {
   readonly #life: ReplayedLife;
   readonly store: StorePublisher;
-  readonly #lines: Iterator<Line>;
+  readonly #lines: AsyncIterator<Line>;
+  readonly #protocol: AnyProtocol;
+  /** A stage gets only what a screen in a room would accept as a trace. */
+  readonly #effectSchema: v.GenericSchema;
+  readonly #summarySchema: v.GenericSchema;
   /** When each running timer was set. */
   readonly #timers = new Map<string, number>();
 
   /** @param lines those of `life` after its head */
-  constructor(life: ReplayedLife, lines: Iterator<Line>) {
+  constructor(life: ReplayedLife, lines: AsyncIterator<Line>) {
     this.#life = life;
     this.store = new StorePublisher(life.service, 0);
     this.#lines = lines;
+    this.#protocol = protocolNamed(life.head.genesis.protocol);
+    this.#effectSchema = effectSchema(this.#protocol.events.schema);
+    this.#summarySchema = summarySchema(this.#protocol.detail);
   }
 
   get member(): ReplicaId {
@@ -54,23 +69,36 @@ export class Tracer {
 
   /** `null` if it cannot be stepped, or no longer does what was recorded. */
   get summary(): ReplicaSummary | null {
-    return this.#life.difference ? null : this.#life.summary;
+    const summary = this.#life.difference ? null : this.#life.summary;
+    return v.is(this.#summarySchema, summary) ? summary : null;
   }
 
   /** Takes the next step, which happened at `at`. `order`: its number among the steps of all replicas. */
   async step(at: number, order: number): Promise<Played> {
     let behaviours: Played['behaviours'] = null;
     for (;;) {
-      const { value: line, done } = this.#lines.next();
+      const { value: line, done } = await this.#lines.next();
       if (done) throw new Error('a step is missing');
       if (line.type === 'run' || line.type === 'life')
         throw new Error('lines are in the wrong order');
       await this.#life.take(line);
       if (line.type === 'lies') behaviours = line.behaviours;
       if (line.type !== 'step') continue;
-      const event = this.#traced(line, at, order);
-      this.store.add(event);
-      return { event, behaviours };
+      return { ...this.#shown(line, at, order), behaviours };
+    }
+  }
+
+  #shown(line: StepLine, at: number, order: number): Pick<Played, 'event' | 'isNews'> {
+    try {
+      const traced = this.#traced(line, at, order);
+      const shown = show(this.#protocol, traced);
+      if (!v.is(causeSchema, shown.cause)) return malformed;
+      this.store.add(traced);
+      const effects = shown.effects.filter((effect) => v.is(this.#effectSchema, effect));
+      const isNews = traced.effects.some(({ type }) => ['persist', 'apply', 'note'].includes(type));
+      return { event: { ...shown, effects }, isNews };
+    } catch {
+      return malformed;
     }
   }
 
@@ -96,7 +124,7 @@ export class Tracer {
   #cause(event: Event<unknown>, at: number): TracedCause<unknown> {
     switch (event.type) {
       case 'start':
-        return { ...event, records: event.durable.size };
+        return { type: 'start', incarnation: event.incarnation, records: event.durable.size };
       case 'timeout': {
         const silentTicks = Math.round(at - (this.#timers.get(event.timer) ?? at));
         return { ...event, silentTicks };

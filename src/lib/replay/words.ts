@@ -2,7 +2,7 @@
 import type { ClientMessage } from '#protocols/contract/client.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { shownMessage } from '../host/shown-message.ts';
-import type { LifeLine, RunLine } from '../room/recording/lines.ts';
+import { missingWords, type LifeLine } from '../room/recording/lines.ts';
 import { requestWords, wordsOf } from '../tab/message-words.ts';
 import { isRecordedAs } from '../tab/replica/recorder.ts';
 import type { ReplayedLife } from './life.ts';
@@ -11,12 +11,8 @@ import type { Replayed } from './replay.ts';
 /** Characters of an effect that are shown, and of those how many before the first difference. */
 const shownMax = 600;
 const beforeMax = 200;
-
-const missing: Readonly<Record<RunLine['missing'][number]['why'], string>> = {
-  left: 'had left the room',
-  silent: 'did not answer',
-  unrecorded: 'had no recording',
-};
+/** Characters of an effect that are compared: a forged one may have millions. */
+const comparedMax = 262_144;
 
 const ends = {
   crashed: 'At the end, the replica stopped; steps after its last message may be missing.',
@@ -78,12 +74,10 @@ export function replayWords({ run, lives }: Replayed, code: string): ReplayWords
   };
   return {
     state,
-    title: `Room ${run.room}, ${results[state]}`,
+    title: `${run.anonymous ? 'An anonymous room' : `Room ${run.room}`}, ${results[state]}`,
     steps,
     lives: all,
-    gaps: run.missing.map(
-      ({ name, why }) => `The recording of ${name} is missing: the tab ${missing[why]}.`,
-    ),
+    gaps: run.missing.map(missingWords),
     difference: different ? differenceWords(different, code) : null,
   };
 }
@@ -122,7 +116,7 @@ function differenceWords({ head, difference }: ReplayedLife, code: string): Diff
   if (!difference) return null;
   const { step, recorded, now } = difference;
   const named = (text: string): string =>
-    head.genesis.roster.reduce((all, { id, name }) => all.replaceAll(id, name), text);
+    head.genesis.roster.reduce((all, { id, name }) => all.replaceAll(id, () => name), text.slice(0, comparedMax));
   const time = new Date(recorded.at).toISOString().slice(11, 23);
   const place = 'effects' in now ? firstDifferent(recorded.effects, now.effects) : 0;
   const effectOf = (effects: readonly unknown[]): string =>
@@ -139,7 +133,7 @@ function differenceWords({ head, difference }: ReplayedLife, code: string): Diff
   const isOther = head.code !== code;
   return {
     title: `${titleOf(head)}, step ${step} at ${time} UTC, effect ${place + 1}`,
-    event: named(eventWords(head.genesis.protocol, recorded.event)),
+    event: named(eventWords(head.genesis.protocol, recorded.event)).slice(0, shownMax),
     recorded: cut(then),
     now: cut(instead),
     because: isOther
@@ -157,12 +151,16 @@ function eventWords(
   protocol: ProtocolName,
   event: { readonly type: string; readonly [key: string]: unknown },
 ): string {
-  if (event.type === 'receive' || event.type === 'unverified') {
-    const { name } = shownMessage(protocolNamed(protocol), event['message']);
-    return `${name} from ${String(event['from'])}: ${wordsOf(event['message'])}`;
+  try {
+    if (event.type === 'receive' || event.type === 'unverified') {
+      const { name } = shownMessage(protocolNamed(protocol), event['message']);
+      return `${name} from ${String(event['from'])}: ${wordsOf(event['message'])}`;
+    }
+    if (event.type === 'operate') return `an operation: ${wordsOf(event['operation'])}`;
+    if (event.type === 'request')
+      return `requests: ${requestWords(event['requests'] as ClientMessage[])}`;
+    return wordsOf({ ...event, event: event.type });
+  } catch {
+    return 'a malformed event';
   }
-  if (event.type === 'operate') return `an operation: ${wordsOf(event['operation'])}`;
-  if (event.type === 'request')
-    return `requests: ${requestWords(event['requests'] as ClientMessage[])}`;
-  return wordsOf({ ...event, event: event.type });
 }

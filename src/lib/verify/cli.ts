@@ -2,30 +2,46 @@
  * `npm run verify -- trace.ndjson`: checks every signature, certificate and piece of evidence in a room's export,
  * without trusting the room.
  *
+ * After the file, `--seconds 600` allows more processor time.
+ *
  * Exit status 0: all lines are valid. 1: some are not. 2: nothing could be checked.
  */
-import { readFileSync } from 'node:fs';
+import {
+  BadArguments,
+  print,
+  processorNow,
+  progressOf,
+  readFile,
+  runCommand,
+} from '../budget/command.ts';
+import { budgets, grouped, OverBudget } from '../budget/limits.ts';
 import { facilitatorOf } from './genesis-line.ts';
 import { checkTranscript, nameOf, type Findings } from './transcript.ts';
 
-/** Replaces control characters in names, which could move the terminal's cursor. */
-const printable = (text: string): string => text.replace(/\p{C}/gu, '?');
+const { bytesMax, linesMax, commandMs } = budgets.transcript;
 
-function main(args: readonly string[]): number {
-  const [file, ...rest] = args;
-  if (file === undefined || file.startsWith('-') || rest.length > 0) {
-    console.error('Name one file: npm run verify -- trace.ndjson');
-    return 2;
+function main(): number {
+  const [file, option = '--seconds', given = `${commandMs / 1_000}`, ...rest] = process.argv.slice(2);
+  const seconds = Number(given);
+  const isOption = option === '--seconds' && seconds > 0 && rest.length === 0;
+  if (file === undefined || file.startsWith('-') || !isOption) {
+    throw new BadArguments('Name one file: npm run verify -- trace.ndjson [--seconds 600]');
   }
-  let text: string;
-  try {
-    text = readFileSync(file, 'utf8');
-  } catch (error) {
-    console.error(`${file} cannot be read: ${(error as Error).message}`);
-    return 2;
+  const text = readFile(file, bytesMax).toString();
+  const lines = text.split('\n', linesMax + 1);
+  if (lines.length > linesMax) {
+    throw new OverBudget(`${file} has more than ${grouped(linesMax)} lines.`);
   }
-  const findings = checkTranscript(text.split('\n'));
-  for (const line of reportOf(findings)) console.log(printable(line));
+  const progress = progressOf('Checking');
+  const begun = processorNow();
+  const findings = checkTranscript(lines, (line) => {
+    progress(line / lines.length);
+    if (processorNow() - begun <= 1_000 * seconds) return;
+    throw new OverBudget(
+      `${file} needs more than ${seconds} s. To allow more, add --seconds ${10 * seconds}.`,
+    );
+  });
+  for (const line of reportOf(findings)) print(line);
   if (!findings.opening) return 2;
   return findings.problems.length > 0 ? 1 : 0;
 }
@@ -51,4 +67,4 @@ function* reportOf(findings: Findings): Generator<string> {
   yield problems.length === 0 ? 'every line is valid' : `invalid lines: ${problems.length}`;
 }
 
-process.exitCode = main(process.argv.slice(2));
+await runCommand(main);

@@ -1,5 +1,6 @@
 /** Checks a transcript line by line: which lines are valid, why others are not, and who is convicted of what. */
 import * as v from 'valibot';
+import { limits } from '#protocols/contract/limits.ts';
 import {
   evidenceProblem,
   prove,
@@ -16,6 +17,8 @@ import {
   type TranscriptLine,
 } from '#protocols/kit/transcript.ts';
 import { protocolNamed } from '#protocols/registry.ts';
+import { parseJson } from '../budget/json.ts';
+import { budgets } from '../budget/limits.ts';
 import type { Genesis } from '../room/epoch/genesis.ts';
 import { verificationContextOf } from '../room/accountability/verification.ts';
 import { genesisLineSchema, genesisProblem, type GenesisLine } from './genesis-line.ts';
@@ -43,13 +46,24 @@ export interface Findings {
   readonly forks: readonly Fork[];
 }
 
+/** Called between two pieces of work, with the number of the line that is checked. It may throw to end the check. */
+export type Spend = (line: number) => void;
+
+const { problemsMax } = budgets.transcript;
+/** Of a reason, which may quote its line. */
+const reasonCharactersMax = 300;
+
 /** Checks `lines`. Without a valid genesis, no other line can be checked. */
-export function checkTranscript(lines: Iterable<string>): Findings {
+export function checkTranscript(lines: Iterable<string>, spend: Spend = () => undefined): Findings {
   let line = 0;
   let check: Check | null = null;
   for (const text of lines) {
-    line++;
+    spend(++line);
     if (text.trim() === '') continue;
+    if (check && check.problems.length >= problemsMax) {
+      check.problems.push({ line, reason: `not checked from here on: ${problemsMax} lines are invalid` });
+      break;
+    }
     const value = parse(text);
     if (typeof value === 'string') {
       if (!check) return nothing({ line, reason: value });
@@ -60,7 +74,7 @@ export function checkTranscript(lines: Iterable<string>): Findings {
       check.add(line, value.json);
       continue;
     }
-    const opened = open(value.json);
+    const opened = open(value.json, () => spend(line));
     if (typeof opened === 'string') return nothing({ line, reason: opened });
     check = opened;
   }
@@ -79,13 +93,13 @@ const nothing = (problem: Problem): Findings => ({
 function parse(text: string): { readonly json: unknown } | string {
   if (text.length > lineCharactersMax) return 'longer than any honest line';
   try {
-    return { json: JSON.parse(text) as unknown };
-  } catch {
-    return 'not JSON';
+    return { json: parseJson(text) };
+  } catch (error) {
+    return (error as Error).message;
   }
 }
 
-function open(value: unknown): Check | string {
+function open(value: unknown, spend: () => void): Check | string {
   const opening = v.safeParse(genesisLineSchema, value, { abortEarly: true });
   if (!opening.success) return `not a genesis: ${issueText(opening.issues[0])}`;
   const problem = genesisProblem(opening.output);
@@ -93,12 +107,13 @@ function open(value: unknown): Check | string {
   const { genesis } = opening.output;
   const { accountability, title } = protocolNamed(genesis.protocol);
   if (!accountability) return `in ${title} nobody signs messages: there is nothing to check`;
-  return new Check(opening.output, accountability);
+  return new Check(opening.output, accountability, spend);
 }
 
 function issueText(issue: v.BaseIssue<unknown>): string {
   const place = v.getDotPath(issue);
-  return place === null ? issue.message : `${place}: ${issue.message}`;
+  const text = place === null ? issue.message : `${place}: ${issue.message}`;
+  return text.slice(0, reasonCharactersMax);
 }
 
 class Check {
@@ -106,15 +121,25 @@ class Check {
   readonly #opening: GenesisLine;
   readonly #rules: Accountability;
   readonly #verification: VerificationContext;
+  readonly #spend: () => void;
   readonly #schema;
   readonly #statements: Signed[] = [];
   readonly #certificates: { readonly line: number; readonly votes: Certificate }[] = [];
   readonly #convictions = new Map<string, Evidence>();
 
-  constructor(opening: GenesisLine, rules: Accountability) {
+  constructor(opening: GenesisLine, rules: Accountability, spend: () => void) {
     this.#opening = opening;
     this.#rules = rules;
-    this.#verification = verificationContextOf(opening.genesis);
+    this.#spend = spend;
+    const verification = verificationContextOf(opening.genesis);
+    this.#verification = {
+      ...verification,
+      // One line may hold thousands of signatures.
+      isSigned: (statement) => {
+        spend();
+        return verification.isSigned(statement);
+      },
+    };
     this.#schema = transcriptLineSchema(rules);
   }
 
@@ -129,10 +154,11 @@ class Check {
   findings(): Findings {
     const watch = this.#rules.createWatch(this.#verification);
     for (const statement of this.#statements) {
+      this.#spend();
       for (const evidence of watch.see(statement)) this.#convict(evidence);
     }
     // A suspicious share is checked again alone before it counts against its signer.
-    for (const statement of this.#verification.falseShares(this.#statements)) {
+    for (const statement of this.#falseShares()) {
       for (const kind of this.#rules.kinds) {
         const evidence = prove(kind, [statement], this.#verification);
         if (evidence) this.#convict(evidence);
@@ -149,6 +175,25 @@ class Check {
       convictions: [...this.#convictions.values()],
       forks,
     };
+  }
+
+  /** The shares of one body are checked together, in batches: nothing can end the check of a batch. */
+  *#falseShares(): Generator<Signed> {
+    const batches = new Map<string, Signed[]>();
+    for (const statement of this.#statements) {
+      if (statement.share === undefined) continue;
+      const body = JSON.stringify(statement.body);
+      const batch = batches.get(body) ?? [];
+      batches.set(body, batch);
+      if (batch.push(statement) < limits.votersMax) continue;
+      batches.delete(body);
+      this.#spend();
+      yield* this.#verification.falseShares(batch);
+    }
+    for (const batch of batches.values()) {
+      this.#spend();
+      yield* this.#verification.falseShares(batch);
+    }
   }
 
   #problemOf(line: number, content: TranscriptLine): string | null {
@@ -209,6 +254,7 @@ class Check {
     const atHand = [...this.#statements, ...parts];
     for (const [i, later] of this.#certificates.entries()) {
       for (const earlier of this.#certificates.slice(0, i)) {
+        this.#spend();
         const what = this.#rules.conflictOf(earlier.votes, later.votes);
         if (what === null || told.has(what)) continue;
         told.add(what);

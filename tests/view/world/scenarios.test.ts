@@ -416,7 +416,7 @@ describe('a link', () => {
       await expect(linked(version, broken)).rejects.toThrow('incomplete or damaged');
     }
     const steps = figureEight.steps.toReversed();
-    await expect(linked(...partsOf({ ...figureEight, steps }))).rejects.toThrow('not in order');
+    expect(linkTo({ ...figureEight, steps })).toBeNull();
     await expect(played({ ...figureEight, bug: 'none-such' })).rejects.toThrow(
       'no bug “none-such”',
     );

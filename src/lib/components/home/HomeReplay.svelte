@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PlayedFile, SavedRoom } from '../../view/played/saved-room.ts';
+  import type { PlayedFile, Progress, SavedRoom } from '../../view/played/saved-room.ts';
   import Icon from '../parts/Icon.svelte';
 
   /** Plays a saved run again. People choose the file, or drop it anywhere on the page. */
@@ -16,6 +16,8 @@
   let played = $state.raw<PlayedFile | null>(null);
   /** Why the file cannot be played; empty if it can. */
   let problem = $state('');
+  let running: AbortController | null = null;
+  $effect(() => () => running?.abort());
   const result = $derived(played?.words);
 
   const tones = { equal: 'ok', different: 'fail', 'not replayed': 'unknown' } as const;
@@ -24,17 +26,17 @@
     if (!file || work) return;
     [name, played] = [file.name, null];
     section?.scrollIntoView();
-    await during('Playing', async () => {
+    await during('Playing', async (progress) => {
       const { playFile } = await import('../../view/played/saved-room.ts');
-      played = await playFile(file, (done) => (share = done));
+      played = await playFile(file, progress);
     });
     // The scenarios above it may have loaded meanwhile.
     section?.scrollIntoView();
   }
 
   const show = () =>
-    during('Drawing', async () => {
-      if (played) onShow(await played.show((done) => (share = done)));
+    during('Drawing', async (progress) => {
+      if (played) onShow(await played.show(progress));
     });
 
   export async function watch(file: File) {
@@ -42,12 +44,15 @@
     if (played) await show();
   }
 
-  async function during(what: 'Playing' | 'Drawing', doIt: () => Promise<void>) {
+  async function during(what: 'Playing' | 'Drawing', doIt: (progress: Progress) => Promise<void>) {
     [work, share, problem] = [what, 0, ''];
+    running = new AbortController();
+    const { signal } = running;
     try {
-      await doIt();
+      await doIt({ signal, told: (done) => (share = done) });
     } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
+      const why = error instanceof Error ? error.message : String(error);
+      problem = signal.aborted ? 'Cancelled.' : why;
     }
     work = null;
   }
@@ -84,6 +89,7 @@
       <p><strong class="tone-{tones[result.state]}">{result.title}.</strong></p>
     {/if}
   </div>
+  {#if work}<button type="button" onclick={() => running?.abort()}>Cancel</button>{/if}
   {#if result && !work}
     <button class="primary" type="button" onclick={show}>
       <Icon name="play" />Watch this room
@@ -119,6 +125,7 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s2);
+    overflow-wrap: anywhere;
   }
 
   label {
@@ -155,6 +162,5 @@
 
   dd {
     margin: 0;
-    overflow-wrap: anywhere;
   }
 </style>

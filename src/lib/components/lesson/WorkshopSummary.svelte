@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { Workshop } from '../../lesson/messages.ts';
   import { saveWorkshop } from '../../view/controls/export.ts';
+  import { Saving } from '../../view/controls/saving.svelte.ts';
   import type { RoomScreen } from '../../view/room-screen.svelte.ts';
   import Explained from '../parts/Explained.svelte';
   import Slide from '../stage/Slide.svelte';
@@ -15,13 +16,12 @@
   }
   const { screen, workshop, isWall, notes, foot }: Props = $props();
   const { conducting, summary } = $derived(screen.lessons);
-  let saving = $state('');
+  const saving = new Saving('Saved.');
+  const recordings = $derived(screen.session.isFacilitator ? 'the recording' : 'your own recording');
 
-  async function save() {
-    saving = 'Collecting the recordings…';
-    const told = (answered: number, asked: number) =>
-      (saving = `Collecting the recordings: ${answered} of ${asked}`);
-    await saveWorkshop(screen.session, summary.past, told).finally(() => (saving = ''));
+  function press() {
+    if (saving.isBusy) saving.cancel();
+    else void saving.run((progress) => saveWorkshop(screen.session, summary.past, progress));
   }
 </script>
 
@@ -40,11 +40,11 @@
     <div class="row">
       {#if summary.past.length > 0}
         <p role="status">
-          {saving ||
-            'What surprised you? One file has the predictions, the results and the recording.'}
+          {saving.text ||
+            `What surprised you? One file has the predictions, the results and ${recordings}.`}
         </p>
-        <button class="primary" type="button" disabled={saving !== ''} onclick={save}>
-          Save the workshop
+        <button class="primary" type="button" onclick={press}>
+          {saving.isBusy ? 'Cancel' : 'Save the workshop'}
         </button>
       {/if}
       {#if conducting}<button type="button" onclick={() => conducting.leave()}>

@@ -1,30 +1,24 @@
 <script lang="ts">
+  import type { RunLine } from '../../room/recording/lines.ts';
   import type { SaveOptions } from '../../room/recording/saved-run.ts';
+  import { Saving } from '../../view/controls/saving.svelte.ts';
   import Icon from '../parts/Icon.svelte';
 
-  /** Says whether the room is recorded, and saves the recordings of all replicas. */
+  /** Says whether the room is recorded, and saves recordings: all for a facilitator, else the own one. */
   interface Props {
     readonly recorded: boolean;
-    readonly onSave: (options: SaveOptions) => Promise<void>;
+    readonly isFacilitator: boolean;
+    /** Resolves to the recordings that are missing. */
+    readonly onSave: (options: SaveOptions) => Promise<RunLine['missing']>;
   }
-  const { recorded, onSave }: Props = $props();
+  const { recorded, isFacilitator, onSave }: Props = $props();
 
   let anonymous = $state(false);
-  /** What the last press did, or does now. */
-  let text = $state('');
-  let saving = $state(false);
+  const saving = new Saving('Saved. To play it again, drop the file on the first page.');
 
-  async function save() {
-    [saving, text] = [true, 'Asking all tabs for their recordings.'];
-    const told = (answered: number, asked: number) =>
-      (text = `${answered} of ${asked} tabs have answered.`);
-    try {
-      await onSave({ anonymous, told });
-      text = 'Saved. To play it again, drop the file on the first page.';
-    } catch (error) {
-      text = `It could not be saved: ${String(error)}`;
-    }
-    saving = false;
+  function press() {
+    if (saving.isBusy) saving.cancel();
+    else void saving.run((progress) => onSave({ ...progress, anonymous }));
   }
 </script>
 
@@ -32,13 +26,19 @@
   <p class="small">
     Every tab records all that its replica takes in, writes and sends. A saved run can be played
     again, step by step.
+    {#if !isFacilitator}
+      You save only your own replica’s recording. A facilitator can save those of all.
+    {/if}
   </p>
   <label class="small">
-    <input type="checkbox" bind:checked={anonymous} disabled={saving} />
-    Leave out names and values. The file then shows what was sent, but cannot be played again.
+    <input type="checkbox" bind:checked={anonymous} disabled={saving.isBusy} />
+    Leave out names, values and the room’s code. The file then shows what was sent, but cannot be played
+    again.
   </label>
-  <button type="button" disabled={saving} onclick={save}><Icon name="disk" />Save this run</button>
-  <p class="small number" role="status">{text}</p>
+  <button type="button" onclick={press}>
+    {#if saving.isBusy}Cancel{:else}<Icon name="disk" />Save this run{/if}
+  </button>
+  <p class="small number" role="status">{saving.text}</p>
 {:else}
   <p class="small">The facilitator has switched off recording. Nothing is kept.</p>
 {/if}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { FindStep } from '../../view/space-time/recorded-steps.ts';
+  import { NotAllowed, type FindStep } from '../../view/space-time/recorded-steps.ts';
   import type { Point } from '../../view/space-time/chart.ts';
   import { factsOf } from '../facts.ts';
   import { roomProtocol } from '../protocol.ts';
@@ -55,8 +55,12 @@
     {:else}
       <p class="soft" role="status">Unknown: nobody here has a recording of this step.</p>
     {/if}
-  {:catch}
-    <p class="soft" role="status">Unknown: its recording cannot be read.</p>
+  {:catch error}
+    <p class="soft" role="status">
+      {error instanceof NotAllowed
+        ? 'Only a facilitator can read the recording of another replica. Choose a step of your own.'
+        : 'Unknown: its recording cannot be read.'}
+    </p>
   {/await}
 {/if}
 

@@ -76,6 +76,8 @@
         </section>
       {/each}
     </div>
+  {:catch error}
+    <p role="alert">{error.message}</p>
   {/await}
 </div>
 

@@ -58,15 +58,19 @@ function urlOf(text: string, base: string): URL | null {
   }
 }
 
-const icePattern = /^(stun|turns?):(?:([^:@\s]+):([^@\s]+)@)?([\w.:[\]-]+(?:\?transport=\w+)?)$/;
+const icePattern =
+  /^(stun|turns?):(?:([^:@\s]+):([^@\s]+)@)?((?:[\w.-]+|\[[\da-fA-F:]+\])(?::([1-9]\d{0,4}))?(\?transport=(?:udp|tcp))?)$/;
 const iceServersMax = 8;
 
 function iceServersOf(text: string): IceServers | null {
   const found: IceServers = [];
   for (const part of text.split(',').map((each) => each.trim())) {
     if (part === '') continue;
-    const [, scheme, username, credential, host] = icePattern.exec(part) ?? [];
+    const [, scheme, username, credential, host, port, transport] = icePattern.exec(part) ?? [];
     if (scheme === undefined || found.length >= iceServersMax) return null;
+    // A browser would refuse these with an exception, at each attempt to link.
+    if (Number(port) > 65_535) return null;
+    if (scheme === 'stun' ? transport !== undefined : username === undefined) return null;
     const urls = `${scheme}:${host}`;
     found.push(username === undefined ? { urls } : { urls, username, credential });
   }

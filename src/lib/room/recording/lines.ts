@@ -5,8 +5,11 @@
 import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/checking/behaviour.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
+import { limits } from '#protocols/contract/limits.ts';
 import { serviceSnapshotSchema } from '#protocols/contract/service.ts';
 import { nameSchema } from '#signaling/names.ts';
+import { parseJson } from '../../budget/json.ts';
+import { budgets } from '../../budget/limits.ts';
 import { codeSchema, genesisSchema } from '../epoch/genesis.ts';
 
 /** Set by the build (`vite.config.ts`). */
@@ -14,23 +17,43 @@ declare const __CODE_VERSION__: string | undefined;
 /** Names the version of the protocols' code in this page: the first digits of a digest over its files. */
 export const codeVersion = typeof __CODE_VERSION__ === 'string' ? __CODE_VERSION__ : '';
 
-/**
- * - `left`: its tab is not in the room any more
- * - `silent`: its tab did not answer
- * - `unrecorded`: its tab has no recording
- */
-const whyMissing = v.picklist(['left', 'silent', 'unrecorded']);
+/** Why a recording is missing, in whole or in part. */
+const whyMissing = {
+  left: 'is missing: the tab had left the room',
+  silent: 'is missing: the tab did not answer',
+  unrecorded: 'is missing: the tab had no recording',
+  unasked: 'is missing: only a facilitator can save it',
+  late: 'is incomplete: it took too long',
+  invalid: 'is missing or incomplete: the tab sent lines that are invalid, too large or not its own',
+} as const;
+
+const missingSchema = v.strictObject({
+  member: replicaIdSchema,
+  name: nameSchema,
+  why: v.picklist(Object.keys(whyMissing) as (keyof typeof whyMissing)[]),
+});
+
+export const missingWords = ({ name, why }: v.InferOutput<typeof missingSchema>): string =>
+  `The recording of ${name} ${whyMissing[why]}.`;
+
+/** A list whose length is checked before its items are. */
+const listOf = <T>(item: v.GenericSchema<unknown, T>, lengthMax: number) =>
+  v.pipe(
+    v.custom<unknown[]>((value) => Array.isArray(value) && value.length <= lengthMax),
+    v.array(item),
+  );
 
 const runSchema = v.strictObject({
   type: v.literal('run'),
   version: v.literal(1),
+  /** Empty if the file is anonymous. */
   room: codeSchema,
   /** Milliseconds since 1970 on the machine that saved the run. */
   savedAt: integerSchema,
   /** Whether names and values were left out. Then cores compute other digests, so the run cannot be replayed. */
   anonymous: v.boolean(),
-  /** Seats of the last epoch without a recording. */
-  missing: v.array(v.strictObject({ member: replicaIdSchema, name: nameSchema, why: whyMissing })),
+  /** Seats of the last epoch without a whole recording, and other members whose answers were cut. */
+  missing: listOf(missingSchema, budgets.run.membersMax),
 });
 export type RunLine = v.InferOutput<typeof runSchema>;
 
@@ -72,7 +95,7 @@ const typed = v.custom<{ readonly type: string; readonly [key: string]: unknown 
  * Any line. Events and effects are not checked in detail: the cores of a replay only read them, and a core that fails
  * is reported.
  */
-export const lineSchema = v.variant('type', [
+const lineSchema = v.variant('type', [
   runSchema,
   lifeSchema,
   v.strictObject({
@@ -80,14 +103,14 @@ export const lineSchema = v.variant('type', [
     at: integerSchema,
     event: typed,
     /** Of a busy replica: the checksum of each. */
-    effects: v.array(v.union([typed, v.number()])),
-    clock: v.optional(v.array(integerSchema)),
-    ticks: v.optional(v.array(integerSchema)),
+    effects: listOf(v.union([typed, v.number()]), budgets.simulation.effectsMax),
+    clock: v.optional(listOf(integerSchema, limits.votersMax)),
+    ticks: v.optional(listOf(integerSchema, budgets.simulation.effectsMax)),
   }),
   v.strictObject({
     type: v.literal('lies'),
     at: integerSchema,
-    behaviours: v.array(behaviourSchema),
+    behaviours: listOf(behaviourSchema, budgets.script.liesMax),
   }),
   v.strictObject({
     type: v.literal('disk'),
@@ -99,3 +122,16 @@ export const lineSchema = v.variant('type', [
   endSchema,
 ]);
 export type Line = v.InferOutput<typeof lineSchema>;
+
+/** @throws OverBudget, or another error if `text` is no line. No message repeats foreign text */
+export function parseLine(text: string): Line {
+  const value = parseJson(text);
+  const line = v.safeParse(lineSchema, value, { abortEarly: true });
+  if (line.success) return line.output;
+  const { type, version } = Object(value) as Readonly<Record<string, unknown>>;
+  const isNewer = type === 'run' && typeof version === 'number' && version > 1;
+  throw new Error(isNewer ? 'a newer version of Synod wrote it' : 'a line has the wrong form');
+}
+
+/** Whether a line that Synod wrote is the head of a life. It needs no parsing. */
+export const isHead = (text: string): boolean => text.startsWith('{"type":"life"');

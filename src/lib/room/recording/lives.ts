@@ -5,11 +5,12 @@
  * A worker hands over plain text. Compression takes more time than recording itself, so under load the page puts it
  * off until plain text takes half of the space.
  */
+import { budgets } from '../../budget/limits.ts';
 import type { LifeEnd, LifeLine } from './lines.ts';
 import { gzip, textOf, type Bytes } from './text.ts';
 
 /** Space for the recordings of one replica in its page, in bytes. */
-export const recordedBytesMax = 33_554_432;
+export const recordedBytesMax = budgets.recording.bytesMax;
 /** Text that is compressed at once, in characters. */
 const pieceCharacters = 262_144;
 /** New lines are collected until they have this many characters. Under load, that takes less than so many ms. */
@@ -38,6 +39,8 @@ interface Life {
   plain: string[];
   /** The newest lines. They come with every message that the replica sends. */
   fresh: string;
+  /** Of all its text. */
+  characters: number;
   ended: boolean;
 }
 
@@ -68,7 +71,9 @@ export class Lives {
     const { incarnation } = head;
     const last = this.#lives.at(-1);
     if (last) this.#makeRoom(last);
-    this.#lives.push({ incarnation, packed: [], plain: [textOf(head)], fresh: '', ended: false });
+    if (this.#lives.length >= budgets.recording.livesMax) this.#drop();
+    const plain = [textOf(head)];
+    this.#lives.push({ incarnation, packed: [], plain, fresh: '', characters: 0, ended: false });
     return this.#mayKeep();
   }
 
@@ -77,6 +82,7 @@ export class Lives {
     const life = this.#lives.find((one) => one.incarnation === incarnation);
     if (!this.#mayKeep() || !life || life.ended) return false;
     life.fresh += text;
+    life.characters += text.length;
     if (life.fresh.length < freshMax) return true;
     collect(life);
     const now = performance.now();
@@ -122,8 +128,11 @@ export class Lives {
   #makeRoom(newest: Life): boolean {
     const size = (): number =>
       this.#lives.reduce((sum, { packed, plain }) => sum + sizeOf(packed) + sizeOf(plain), 0);
-    while (size() > recordedBytesMax && this.#lives[0] !== newest) this.#drop();
-    if (size() <= recordedBytesMax) return true;
+    const isFull = (): boolean =>
+      size() > recordedBytesMax ||
+      this.#lives.reduce((sum, life) => sum + life.characters, 0) > budgets.recording.charactersMax;
+    while (isFull() && this.#lives[0] !== newest) this.#drop();
+    if (!isFull()) return true;
     this.end('full');
     return false;
   }

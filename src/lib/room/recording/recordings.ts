@@ -6,13 +6,13 @@ import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { budgets } from '../../budget/limits.ts';
 import type { Clock } from '../../tab/clock.ts';
 import type { CharterKeeper } from '../charter-keeper.ts';
 import { Lives, partBytesMax, recordedBytesMax, type Part } from './lives.ts';
 import { joined, type Bytes } from './text.ts';
 
-/** How long to wait for one part, in ms. */
-const partMsMax = 5_000;
+const { partMs, askingMs, askingMsPerPart, askingMsMax } = budgets.saving;
 
 /** Asks for the receiver's recordings, from byte `first` on. */
 export const recordingWantedSchema = v.strictObject({
@@ -37,6 +37,20 @@ export type RecordingMessage =
   | v.InferOutput<typeof recordingWantedSchema>
   | v.InferOutput<typeof recordingSchema>;
 
+/** What has come of a member's recordings, compressed and not yet checked. */
+export interface Answer {
+  readonly packed: Bytes;
+  /** `false`: the member did not send the rest in time. */
+  readonly isWhole: boolean;
+}
+
+export interface Asking {
+  /** Ends the waiting. */
+  readonly signal?: AbortSignal;
+  /** Whether there is space for so many more bytes. */
+  readonly mayTake?: (bytes: number) => boolean;
+}
+
 export class Recordings {
   readonly lives: Lives;
   readonly #clock: Clock;
@@ -49,7 +63,8 @@ export class Recordings {
     say: (to: MemberId, message: RecordingMessage) => void,
   ) {
     this.lives = new Lives(() => keeper.newest?.charter.recorded ?? false);
-    [this.#clock, this.#say] = [clock, say];
+    this.#clock = clock;
+    this.#say = say;
   }
 
   /** Handles a question of `from`, or an answer. Answers that were not asked for are ignored. */
@@ -62,46 +77,61 @@ export class Recordings {
   }
 
   /** The recordings of this tab's replica up to now, compressed. */
-  own(): Promise<Bytes | null> {
-    return this.#whole((first) => this.lives.read(first));
+  async own(): Promise<Bytes> {
+    return (await gathered((first) => this.lives.read(first))).packed;
   }
 
-  /** Those of another member; `null` if it does not answer. */
-  of(member: MemberId): Promise<Bytes | null> {
-    return this.#whole((first) => this.#ask(member, first));
+  /** Those of another member, which answers only a facilitator. The wait has a total limit, and ends with what has come. */
+  of(member: MemberId, { signal, mayTake }: Asking = {}): Promise<Answer> {
+    const askedAt = this.#clock.now();
+    let bytes = 0;
+    return gathered(async (first) => {
+      const allowedMs = Math.min(askingMsMax, askingMs + (askingMsPerPart * bytes) / partBytesMax);
+      const leftMs = askedAt + allowedMs - this.#clock.now();
+      if (leftMs <= 0 || signal?.aborted) return null;
+      const part = await this.#ask(member, first, Math.min(partMs, leftMs), signal);
+      if (!part || mayTake?.(part.bytes.byteLength) === false) return null;
+      bytes += part.bytes.byteLength;
+      return part;
+    });
   }
 
-  async #whole(read: (first: number) => Promise<Part | null>): Promise<Bytes | null> {
-    let parts: Bytes[] = [];
-    let next = 0;
-    let until = Infinity;
-    while (next < until) {
-      const part = await read(next);
-      // A member that has dropped much begins far from 0, but never has more than this.
-      if (!part || part.first < next || part.total - part.first > recordedBytesMax) return null;
-      // Ignores steps that are recorded after the first answer.
-      until = Math.min(until, part.total);
-      // If lives were dropped meanwhile, the first life that is left begins here.
-      if (part.first > next) parts = [];
-      parts.push(part.bytes);
-      next = part.first + part.bytes.byteLength;
-      if (part.bytes.byteLength === 0) break;
-    }
-    return joined(parts);
-  }
-
-  #ask(member: MemberId, first: number): Promise<Part | null> {
+  #ask(member: MemberId, first: number, ms: number, signal?: AbortSignal): Promise<Part | null> {
     return new Promise((resolve) => {
       const settle = (part: Part | null): void => {
         this.#clock.clear(late);
+        signal?.removeEventListener('abort', giveUp);
         this.#waiting.delete(member);
         resolve(part);
       };
-      const late = this.#clock.setTimeout(() => settle(null), partMsMax);
+      const giveUp = (): void => settle(null);
+      const late = this.#clock.setTimeout(giveUp, ms);
+      signal?.addEventListener('abort', giveUp);
       this.#waiting.set(member, (part) => {
         if (part.first >= first) settle(part);
       });
       this.#say(member, { type: 'recordingWanted', first });
     });
   }
+}
+
+/** Reads part after part, until `read` gives `null` or the end. */
+async function gathered(read: (first: number) => Promise<Part | null>): Promise<Answer> {
+  let parts: Bytes[] = [];
+  let next = 0;
+  let until = Infinity;
+  while (next < until) {
+    const part = await read(next);
+    // A member that has dropped much begins far from 0, but never has more than this.
+    if (!part || part.total - part.first > recordedBytesMax) break;
+    // Ignores steps that are recorded after the first answer.
+    until = Math.min(until, part.total);
+    // If lives were dropped meanwhile, the first life that is left begins here.
+    if (part.first > next) parts = [];
+    parts.push(part.bytes.subarray(0, Math.max(0, until - part.first)));
+    next = part.first + part.bytes.byteLength;
+    // Only the last part is short. Otherwise each byte could cost a question.
+    if (part.bytes.byteLength < partBytesMax) break;
+  }
+  return { packed: await joined(parts), isWhole: next >= until };
 }

@@ -1,78 +1,107 @@
-/** *Save this run*: collects the recordings of all tabs that are here into one file (lines.ts). */
-import * as v from 'valibot';
+/** *Save this run*: collects recordings into one file (lines.ts). Only a facilitator gets those of other tabs. */
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { budgets } from '../../budget/limits.ts';
 import type { RoomSession } from '../session.ts';
-import { anonymous } from './anonymous.ts';
-import { lineSchema, type RunLine } from './lines.ts';
-import { gzip, joined, lineOf, pauses, readLines, type Bytes } from './text.ts';
+import { Anonymizer } from './anonymous.ts';
+import { Filing, type Filed } from './filing.ts';
+import type { RunLine } from './lines.ts';
+import type { Answer } from './recordings.ts';
+import { gzip, joined, lineOf, type Bytes } from './text.ts';
 
-export interface SaveOptions {
-  /** Whether to leave out names, keys and values. */
-  readonly anonymous: boolean;
-  /** Called with the number of tabs that have answered, and of all that were asked. */
-  readonly told: (answered: number, asked: number) => void;
+export interface SaveProgress {
+  readonly step: 'asking' | 'checking';
+  /** Of `all` tabs. */
+  readonly done: number;
+  readonly all: number;
 }
 
-export async function savedRun(session: RoomSession, options: SaveOptions): Promise<Bytes> {
-  const { gossip, run, id: self } = session;
-  const { recordings, members } = gossip;
-  const asked = members.present().map(({ id }) => id);
-  const seats = run?.membership.members ?? [];
-  const numbers = [...new Set([...(run?.setting.voters ?? []), ...seats, ...asked])];
-  const nameOf = (id: MemberId): string =>
-    (!options.anonymous && members.get(id)?.name) || `Replica ${numbers.indexOf(id) + 1}`;
-  let answered = 0;
-  const given = await Promise.all(
-    asked.map(async (id) => {
-      const packed = await (id === self ? recordings.own() : recordings.of(id));
-      const checked = packed && (await check(packed, id, options.anonymous ? nameOf : null));
-      options.told(++answered, asked.length);
-      return checked;
-    }),
+export interface SaveOptions {
+  /** Whether to leave out the room's code, names, keys and values. */
+  readonly anonymous: boolean;
+  readonly told: (progress: SaveProgress) => void;
+  /** Cancels the saving, which then rejects. */
+  readonly signal: AbortSignal;
+}
+
+export interface SavedRun {
+  readonly file: Bytes;
+  /** With their true names, also for an anonymous file. */
+  readonly missing: RunLine['missing'];
+}
+
+type Why = RunLine['missing'][number]['why'];
+
+export async function savedRun(session: RoomSession, options: SaveOptions): Promise<SavedRun> {
+  const { told, signal } = options;
+  const { members } = session.gossip;
+  const seats = session.run?.membership.members ?? [];
+  const numbers = [...(session.run?.setting.voters ?? [])];
+  const numbered = (id: MemberId): string =>
+    `Replica ${numbers.indexOf(id) + 1 || numbers.push(id)}`;
+  const nameOf = (id: MemberId): string => members.get(id)?.name || numbered(id);
+  const anonymizer = options.anonymous ? new Anonymizer(numbered) : null;
+
+  const answers = await answersTo(session, options);
+  const filing = new Filing({ current: () => session.run?.genesis ?? null, anonymizer, signal });
+  const parts: Bytes[] = [];
+  const whys = new Map<MemberId, Why | null>(
+    seats.map((id) => [id, session.isFacilitator ? 'left' : 'unasked']),
   );
-  const missing = seats.flatMap((member): RunLine['missing'] => {
-    const packed = given[asked.indexOf(member)];
-    if (packed && packed.byteLength > 0) return [];
-    const why = packed === undefined ? 'left' : packed === null ? 'silent' : 'unrecorded';
-    return [{ member, name: nameOf(member), why }];
-  });
+  for (const [i, [id, answer]] of answers.entries()) {
+    told({ step: 'checking', done: i, all: answers.length });
+    const sender = { id, name: nameOf(id), isSelf: id === session.id };
+    const filed = await filing.file(sender, answer.packed);
+    for (const piece of filed.packed) parts.push(piece);
+    const why = whyMissing(answer, filed);
+    // A watcher need not have a recording.
+    if (seats.includes(id) || answer.packed.byteLength > 0) whys.set(id, why);
+  }
+
+  const missing = [...whys].flatMap(([member, why]) =>
+    why === null ? [] : { member, name: nameOf(member), why },
+  );
   const head: RunLine = {
     type: 'run',
     version: 1,
-    room: session.options.code,
+    room: anonymizer ? '' : session.options.code,
     savedAt: Date.now(),
     anonymous: options.anonymous,
-    missing,
+    missing: missing.map(({ member, name, why }) =>
+      anonymizer
+        ? { member: anonymizer.idOf(member), name: numbered(member), why }
+        : { member, name, why },
+    ),
   };
-  return joined([await gzip([lineOf(head)]), ...given.flatMap((packed) => packed ?? [])]);
+  const file = await joined([await gzip([lineOf(head)]), ...parts]);
+  signal.throwIfAborted();
+  return { file, missing };
 }
 
-/**
- * The recordings that `from` sent, with other names and without values if `nameOf` is given; `null` if they are not in
- * the agreed format, which would make the whole file unreadable, or in the name of somebody else.
- */
-async function check(
-  packed: Bytes,
-  from: MemberId,
-  nameOf: ((id: MemberId) => string) | null,
-): Promise<Bytes | null> {
-  const parts: Bytes[] = [];
-  const pause = pauses();
-  try {
-    for (const { lines } of readLines(packed)) {
-      const valid = lines.map((line) => v.parse(lineSchema, line, { abortEarly: true }));
-      if (valid.some((line) => line.type === 'run')) return null;
-      if (valid.some((line) => line.type === 'life' && line.member !== from)) return null;
-      if (nameOf) {
-        const changed = valid.map((line) =>
-          lineOf(anonymous(line, (id) => nameOf(id as MemberId))),
-        );
-        parts.push(await gzip(changed));
-      }
-      await pause();
-    }
-    return nameOf ? await joined(parts) : packed;
-  } catch {
-    return null;
-  }
+/** The saver's own answer comes first, then the others by size: a large one cannot use up the time of small ones. */
+async function answersTo(
+  { gossip: { recordings, members }, id: self, isFacilitator }: RoomSession,
+  { told, signal }: SaveOptions,
+): Promise<readonly (readonly [MemberId, Answer])[]> {
+  const others = isFacilitator ? members.present().filter(({ id }) => id !== self) : [];
+  let done = 0;
+  let bytes = 0;
+  const tell = (): void => told({ step: 'asking', done: ++done, all: others.length + 1 });
+  const mayTake = (more: number): boolean => (bytes += more) <= budgets.run.bytesMax;
+  const asked = others.map(async ({ id }) => {
+    const answer = await recordings.of(id, { signal, mayTake });
+    if (!signal.aborted) tell();
+    return [id, answer] as const;
+  });
+  const own = { packed: await recordings.own(), isWhole: true };
+  mayTake(own.packed.byteLength);
+  tell();
+  const answers = await Promise.all(asked);
+  signal.throwIfAborted();
+  return [[self, own], ...answers.sort(([, a], [, b]) => a.packed.length - b.packed.length)];
+}
+
+function whyMissing({ packed, isWhole }: Answer, { end }: Filed): Why | null {
+  if (!isWhole) return packed.byteLength === 0 ? 'silent' : 'late';
+  if (packed.byteLength === 0) return 'unrecorded';
+  return end === 'whole' ? null : end;
 }

@@ -1,10 +1,10 @@
 /** The text of recordings: lines of JSON, compressed with gzip. Several gzip files after each other are one, too. */
 import { Gunzip } from 'fflate';
+import { tooLong } from '../../budget/json.ts';
+import { budgets, OverBudget } from '../../budget/limits.ts';
 
 /** Compressed bytes that are read at once. They may expand to a thousand times as many. */
-const sliceBytes = 16_384;
-/** A replica's whole disk is one line. Without this limit, a small file could fill the memory. */
-const lineCharactersMax = 268_435_456;
+const sliceBytes = 8_192;
 
 export type Bytes = Uint8Array<ArrayBuffer>;
 
@@ -29,50 +29,56 @@ export async function gzip(text: Bytes[]): Promise<Bytes> {
   return new Uint8Array(await packed.arrayBuffer());
 }
 
-/** How long a page may be busy before it draws and answers again, in ms. */
-const busyMsMax = 40;
-
-/** Creates a function for long loops: it lets the page do its other work when that is due. */
-export function pauses(): () => Promise<void> {
-  let pausedAt = performance.now();
-  return async () => {
-    if (performance.now() - pausedAt < busyMsMax) return;
-    await new Promise((resolve) => setTimeout(resolve));
-    pausedAt = performance.now();
-  };
-}
-
 export interface Slice {
-  /** The lines that end in this slice, parsed. */
-  readonly lines: readonly unknown[];
+  /** The lines that end in this slice. */
+  readonly lines: readonly string[];
   /** How many of the compressed bytes have been read. */
   readonly read: number;
   /** Where the gzip file with these lines begins: the text can be read from there, too. */
   readonly start: number;
 }
 
-/** Reads `packed` in small slices, from the gzip file that begins at `start`. Throws if it is no such text. */
+/**
+ * Reads `packed` in small slices, from the gzip file that begins at `start`.
+ *
+ * @throws OverBudget, or another error if it is no such text
+ */
 export function* readLines(packed: Bytes, start = 0): Generator<Slice> {
   const decoder = new TextDecoder('utf-8', { fatal: true });
   const slices: Slice[] = [];
-  let [text, read, from] = ['', start, start];
+  let read = start;
+  let from = start;
+  /** The beginning of a line, and the text that came after the last cut. */
+  let open = '';
+  let fresh = '';
+  let textAt = start;
+  let count = 0;
   const cut = (): void => {
-    const lines = text.split('\n');
-    text = lines.pop() ?? '';
-    slices.push({ lines: lines.map((line) => JSON.parse(line) as unknown), read, start: from });
+    const lines = fresh.split('\n');
+    if (fresh !== '') textAt = read;
+    lines[0] = open + lines[0];
+    fresh = '';
+    open = lines.pop() ?? '';
+    count += lines.length;
+    slices.push({ lines, read, start: from });
   };
-  const gunzip = new Gunzip((plain) => (text += decoder.decode(plain, { stream: true })));
+  const gunzip = new Gunzip((plain) => (fresh += decoder.decode(plain, { stream: true })));
   gunzip.onmember = (offset) => {
     cut();
     from = start + offset;
   };
+  const { lines, emptyBytesMax } = budgets.run;
   while (read < packed.byteLength) {
     const slice = packed.subarray(read, read + sliceBytes);
     read += slice.byteLength;
     gunzip.push(slice, read === packed.byteLength);
-    if (text.length > lineCharactersMax) throw new Error('a line is too long');
     cut();
+    if (open.length > budgets.json.charactersMax) throw tooLong();
+    if (read - textAt > emptyBytesMax) throw new Error('a part of it has no text');
+    if (count > lines.count + lines.perByte * read) {
+      throw new OverBudget('it has far more lines than a run of its size');
+    }
     yield* slices.splice(0);
   }
-  if (text !== '') throw new Error('the end is missing');
+  if (open !== '') throw new Error('the end is missing');
 }

@@ -1,4 +1,5 @@
 /** Files that a person can save. */
+import type { RunLine } from '../../room/recording/lines.ts';
 import { savedRun, type SaveOptions } from '../../room/recording/saved-run.ts';
 import type { RoomSession } from '../../room/session.ts';
 import type { LessonRecord } from '../../lesson/messages.ts';
@@ -14,23 +15,29 @@ export async function saveTranscript({ forensics, gossip, options }: RoomSession
   download(file, `synod-${options.code}-epoch-${epoch}.ndjson`);
 }
 
-/** Saves the recordings of all replicas, for the first page and for `npm run replay`. */
-export async function saveRun(session: RoomSession, options: SaveOptions): Promise<void> {
-  const file = new Blob([await savedRun(session, options)], { type: 'application/gzip' });
-  download(file, `synod-${session.options.code}.run.gz`);
+/** Saves recordings for the first page and for `npm run replay`. Resolves to those that are missing. */
+export async function saveRun(
+  session: RoomSession,
+  options: SaveOptions,
+): Promise<RunLine['missing']> {
+  const { file, missing } = await savedRun(session, options);
+  const name = `synod-${options.anonymous ? 'anonymous' : session.options.code}.run.gz`;
+  download(new Blob([file], { type: 'application/gzip' }), name);
+  return missing;
 }
 
-/** Saves the lessons of a workshop, with the recordings of all replicas. */
+/** Saves the lessons of a workshop with the recordings. Resolves to those that are missing. */
 export async function saveWorkshop(
   session: RoomSession,
   past: readonly LessonRecord[],
-  told: SaveOptions['told'],
-): Promise<void> {
+  progress: Pick<SaveOptions, 'told' | 'signal'>,
+): Promise<RunLine['missing']> {
   const run = session.charter?.recorded
-    ? await savedRun(session, { anonymous: false, told })
+    ? await savedRun(session, { ...progress, anonymous: false })
     : null;
-  const page = workshopPage(past, location.origin + location.pathname, run);
+  const page = workshopPage(past, location.origin + location.pathname, run?.file ?? null);
   download(new Blob([page], { type: 'text/html' }), `synod-${session.options.code}-workshop.html`);
+  return run?.missing ?? [];
 }
 
 export function download(file: Blob, name: string): void {

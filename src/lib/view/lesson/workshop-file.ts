@@ -52,9 +52,39 @@ ${runTag}${run ? btoa(strFromU8(run, true)) : ''}</script>
 };</script></html>`;
 }
 
-/** The saved run in `bytes`, which are such a page or the run itself. */
-export function runIn(bytes: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
-  if (bytes[0] !== '<'.charCodeAt(0)) return bytes;
-  const [, rest = ''] = new TextDecoder().decode(bytes).split(runTag);
-  return new Uint8Array(strToU8(atob(rest.slice(0, rest.indexOf('<'))), true));
+/** Bytes of a page that are decoded at once; a multiple of 4, as base64 needs. */
+const pieceBytes = 262_144;
+/** The run begins within so many bytes of the page. */
+const textBytesMax = 4_194_304;
+
+/**
+ * The saved run in `bytes`, which are such a page or the run itself.
+ *
+ * @param pause called between the pieces
+ * @throws if the page has no run
+ */
+export async function runIn(
+  bytes: Uint8Array<ArrayBuffer>,
+  pause: () => Promise<unknown>,
+): Promise<Uint8Array<ArrayBuffer>> {
+  const tagBegin = '<'.charCodeAt(0);
+  if (bytes[0] !== tagBegin) return bytes;
+  const tag = strFromU8(bytes.subarray(0, textBytesMax), true).indexOf(runTag);
+  const start = tag + runTag.length;
+  const letters = bytes.subarray(start, bytes.indexOf(tagBegin, start));
+  const noRun = new Error('This page contains no saved run of Synod, or it is damaged.');
+  if (tag < 0 || letters.length === 0) throw noRun;
+  const run = new Uint8Array(Math.ceil((3 * letters.length) / 4));
+  let length = 0;
+  for (let at = 0; at < letters.length; at += pieceBytes) {
+    try {
+      const piece = strToU8(atob(strFromU8(letters.subarray(at, at + pieceBytes), true)), true);
+      run.set(piece, length);
+      length += piece.length;
+    } catch {
+      throw noRun;
+    }
+    await pause();
+  }
+  return run.subarray(0, length);
 }

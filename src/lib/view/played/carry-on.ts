@@ -1,6 +1,7 @@
 /** Turns a moment of a saved run into a script, so that a simulated cluster can carry on from there. */
 import { stepsAt, type Action, type PastLife, type Script } from '#protocols/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
+import { pauses } from '../../budget/time.ts';
 import type { ReplayedLife } from '../../replay/life.ts';
 import { inOrder } from '../../replay/order.ts';
 import type { Replayed } from '../../replay/replay.ts';
@@ -23,8 +24,9 @@ interface Progress {
  * @param moment in ms since 1970, on the clock of {@link inOrder}
  * @throws an error that says why the replicas cannot be brought to that moment
  */
-export function carriedOn(file: Bytes, { run, lives }: Replayed, moment: number): Opening {
-  const begun = progressAt(lives, moment).filter(({ taken }) => taken > 0);
+export async function carriedOn(file: Bytes, replayed: Replayed, moment: number): Promise<Opening> {
+  const lives = replayed.lives.filter(({ isRefused }) => !isRefused);
+  const begun = (await progressAt(lives, moment)).filter(({ taken }) => taken > 0);
   const epoch = Math.max(...begun.map(({ life }) => life.head.genesis.epoch));
   const current = begun.filter(({ life }) => life.head.genesis.epoch === epoch);
   const newest = new Map(current.map((one) => [one.life.head.member, one]));
@@ -51,12 +53,12 @@ export function carriedOn(file: Bytes, { run, lives }: Replayed, moment: number)
     return end === 'crashed' ? { type: 'crash', machine, write: 'kept' } : [];
   });
   const { script: plain } = alone(genesis.protocol, { ...genesis, nodes: ids.length }).scenario;
-  const past = { base: base ?? null, lives: pastsOf(file, ids, newest) };
+  const past = { base: base ?? null, lives: await pastsOf(file, ids, newest) };
   const newcomers = ids.length - genesis.roster.length;
   const world = { ...plain.world, names: [...names.values()], newcomers, past };
   const script: Script = {
     ...plain,
-    title: `Room ${run.room}, carried on`,
+    title: `Room ${replayed.run.room}, carried on`,
     world,
     steps: stepsAt(0, ...down),
   };
@@ -69,7 +71,8 @@ export function carriedOn(file: Bytes, { run, lives }: Replayed, moment: number)
   };
 }
 
-function progressAt(lives: readonly ReplayedLife[], moment: number): readonly Progress[] {
+async function progressAt(lives: readonly ReplayedLife[], moment: number): Promise<Progress[]> {
+  const pause = pauses();
   const all = lives.map((life) => ({ life, taken: 0, soon: 0 }));
   for (const { life, at } of inOrder(lives)) {
     const one = all[life] as Progress;
@@ -78,22 +81,24 @@ function progressAt(lives: readonly ReplayedLife[], moment: number): readonly Pr
     if (at > moment + flightMsMax || (at > moment && isRestart)) break;
     one.soon++;
     if (at <= moment) one.taken++;
+    await pause();
   }
   return all;
 }
 
-function pastsOf(
+async function pastsOf(
   file: Bytes,
   ids: readonly ReplicaId[],
   newest: ReadonlyMap<ReplicaId, Progress>,
-): PastLife[] {
+): Promise<PastLife[]> {
+  const pause = pauses();
   const pasts = ids.map((id): PastLife => {
     return { id, incarnation: newest.get(id)?.life.head.incarnation ?? 1, inputs: [], sent: [] };
   });
   for (const [to, { life, taken, soon }] of newest) {
     const { inputs } = pasts[ids.indexOf(to)] as PastLife;
     let step = 0;
-    for (const line of linesOf(file, life.place)) {
+    for await (const line of linesOf(file, life.place, pause)) {
       if (step === soon) break;
       if (line.type === 'lies' && step < taken) inputs.push({ lies: line.behaviours });
       if (line.type !== 'step') continue;

@@ -1,6 +1,7 @@
 /** One moment of a saved run, as a stage draws it. */
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
+import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { timingOf } from '#protocols/contract/timing.ts';
 import type { Genesis } from '../../room/epoch/genesis.ts';
@@ -54,13 +55,19 @@ export function pictureOf(genesis: Genesis, scene: Scene): Picture {
   };
 }
 
-/** The members of the cluster by the newest committed configuration: first those of the roster, then newcomers. */
+/** The members of the cluster by the configuration that most replicas have (T4): first those of the roster, then newcomers. */
 function membersOf({ roster }: Genesis, { seats }: ClusterFold) {
   const founders = roster.map(({ id }) => id);
-  const summaries = seats.all().flatMap(({ summary }) => summary ?? []);
-  const [newest] = summaries.sort((a, b) => b.commitIndex - a.commitIndex);
   const first = { voters: founders, votersOld: [], learners: [] };
-  const { voters, votersOld, learners } = newest?.configuration ?? first;
+  const known = seats.all().flatMap(({ summary }) => summary?.configuration ?? []);
+  // The roster wins a tie, so one recording against another changes nothing.
+  const votes = new Map([[JSON.stringify(first), 0]]);
+  for (const { voters, votersOld, learners } of known) {
+    const key = JSON.stringify({ voters, votersOld, learners });
+    votes.set(key, (votes.get(key) ?? 0) + 1);
+  }
+  const [[most]] = [...votes].sort(([, a], [, b]) => b - a) as [[string, number]];
+  const { voters, votersOld, learners } = JSON.parse(most) as ReplicaSummary['configuration'];
   const members = new Set([...voters, ...votersOld, ...learners]);
   const inOrder = [...new Set([...founders, ...members])].filter((id) => members.has(id));
   return { voters, learners, members: inOrder };

@@ -50,8 +50,13 @@ export class Proofs {
   async offer(from: MemberId, message: unknown): Promise<readonly Proved[]> {
     const { success, output } = v.safeParse(roomMessageSchema, message);
     if (!success) return [];
-    if (output.type === 'evidence') this.#archive?.offer(from, output.evidence);
-    if (output.type === 'fork') this.#archive?.offerFork(from, output);
+    try {
+      if (output.type === 'evidence') this.#archive?.offer(from, output.evidence);
+      if (output.type === 'fork') this.#archive?.offerFork(from, output);
+    } catch {
+      // Nobody has checked the keys in the genesis of a file.
+      return [];
+    }
     // Forensics on a fork wait for no replica here, so they have ended before the next task.
     if (this.#archive?.fork) await new Promise((resolve) => setTimeout(resolve));
     return this.#news.splice(0);

@@ -1,21 +1,27 @@
 /** Plays a saved run again in a page. Loaded only for that. */
-import { codeVersion } from '../../room/recording/lines.ts';
-import { pauses } from '../../room/recording/text.ts';
+import { budgets, mebibytes, OverBudget } from '../../budget/limits.ts';
+import { pauses } from '../../budget/time.ts';
+import { replay } from '../../replay/replay.ts';
+import type { ReplayWords } from '../../replay/words.ts';
+import { stepInWorker, tryInWorker } from '../../replay/workers.ts';
 import { runIn } from '../lesson/workshop-file.ts';
 import type { FindStep } from '../space-time/recorded-steps.ts';
 import type { Opening } from '../world/world.svelte.ts';
 import { carriedOn } from './carry-on.ts';
 import { savedRun } from './saved-run.ts';
 import type { PlayedRun } from './stage.ts';
-import { recordedStep } from '../../replay/recorded-step.ts';
-import { replay } from '../../replay/replay.ts';
-import { replayWords, type ReplayWords } from '../../replay/words.ts';
 
-/** Gets the share that is done, from 0 to 1. */
-type Told = (share: number) => void;
+/** Long work. */
+export interface Progress {
+  /** Gets the share that is done, from 0 to 1. */
+  readonly told: (share: number) => void;
+  /** Cancels the work, which then rejects. */
+  readonly signal: AbortSignal;
+}
 
 /** A saved room, ready to be shown on a stage. */
 export interface SavedRoom {
+  /** Empty if the file is anonymous. */
   readonly code: string;
   readonly run: PlayedRun;
   readonly findStep: FindStep;
@@ -25,31 +31,34 @@ export interface SavedRoom {
 
 export interface PlayedFile {
   readonly words: ReplayWords;
-  readonly show: (told: Told) => Promise<SavedRoom>;
+  readonly show: (progress: Progress) => Promise<SavedRoom>;
 }
 
-/** Throws an error that says why `file` is no saved run. */
-export async function playFile(file: Blob, told: Told): Promise<PlayedFile> {
-  const bytes = runIn(new Uint8Array(await file.arrayBuffer()));
-  const outcome = await replay(bytes, inSteps(told));
-  if (!outcome.ok) throw new Error(outcome.error);
-  return {
-    words: replayWords(outcome, codeVersion),
-    show: async (told) => ({
+/** The share of showing a run that comes before the first picture. */
+const readingShare = 0.25;
+
+/** Throws an error that says why `file` is no saved run, or is too much to play. */
+export async function playFile(file: Blob, progress: Progress): Promise<PlayedFile> {
+  if (file.size > budgets.run.bytesMax) {
+    throw new OverBudget(`The file is larger than ${mebibytes(budgets.run.bytesMax)}.`);
+  }
+  const bytes = await runIn(new Uint8Array(await file.arrayBuffer()), pauses(progress.signal));
+  const { words, skipped } = await tryInWorker(bytes, progress);
+  async function show({ told, signal }: Progress): Promise<SavedRoom> {
+    const pause = pauses(signal);
+    const part = (from: number, to: number) => async (share: number) => {
+      if (await pause()) told(from + share * (to - from));
+    };
+    const outcome = await replay(bytes, part(0, readingShare), { skipped });
+    signal.throwIfAborted();
+    if (!outcome.ok) throw new Error(outcome.error);
+    return {
       code: outcome.run.room,
-      run: await savedRun(bytes, outcome, inSteps(told)),
-      carryOn: async (moment) => carriedOn(bytes, outcome, moment),
+      run: await savedRun(bytes, outcome, part(readingShare, 1)),
+      carryOn: (moment) => carriedOn(bytes, outcome, moment),
       findStep: async ({ seat: member, event, incarnation }) =>
-        event && recordedStep(bytes, { member, incarnation, number: event.number }),
-    }),
-  };
-}
-
-/** Lets the page draw between the steps. */
-function inSteps(told: Told): (share: number) => Promise<void> {
-  const pause = pauses();
-  return (share) => {
-    told(share);
-    return pause();
-  };
+        event && stepInWorker(bytes, { member, incarnation, number: event.number }),
+    };
+  }
+  return { words, show };
 }

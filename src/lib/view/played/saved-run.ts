@@ -1,5 +1,5 @@
 /** Plays all replicas of a saved run together, for a stage. */
-import type { Line } from '../../room/recording/lines.ts';
+import { isHead, parseLine, type Line } from '../../room/recording/lines.ts';
 import { readLines, type Bytes } from '../../room/recording/text.ts';
 import { Tracer } from '../../replay/tracer.ts';
 import { ReplayedLife, type Place } from '../../replay/life.ts';
@@ -10,46 +10,61 @@ import { Stage, type PlayedRun } from './stage.ts';
 /**
  * @param file a saved run that was replayed to `replayed`
  * @param done called many times a second with the share of the steps that is done, from 0 to 1
+ * @throws if no recording can be shown
  */
 export async function savedRun(
   file: Bytes,
-  { run, lives }: Replayed,
+  { run, lives: all }: Replayed,
   done: (share: number) => Promise<void> | void,
 ): Promise<PlayedRun> {
-  const tracers = await Promise.all(
-    lives.map(async ({ head, place }) => {
-      return new Tracer(await ReplayedLife.begin(head, run.anonymous), linesOf(file, place));
-    }),
-  );
+  const lives = all.filter(({ isRefused }) => !isRefused);
+  const tracers = new Map<ReplayedLife, Tracer>();
   const stage = new Stage();
   const steps = lives.reduce((sum, life) => sum + life.steps, 0);
   const origin = Date.now() - performance.now();
   let order = 0;
-  for (const { life, at } of inOrder(lives)) {
-    const tracer = tracers[life] as Tracer;
-    const { event, behaviours } = await tracer.step(at - origin, ++order);
+  const pause = async (): Promise<void> => done(order / steps);
+  for (const { life: index, at } of inOrder(lives)) {
+    const life = lives[index] as ReplayedLife;
+    const tracer =
+      tracers.get(life) ??
+      new Tracer(await ReplayedLife.begin(life.head, run.anonymous), linesOf(file, life.place, pause));
+    tracers.set(life, tracer);
+    const { event, isNews, behaviours } = await tracer.step(at - origin, ++order);
     if (behaviours) stage.lie(tracer, behaviours);
-    stage.take(tracer, event);
-    const whole = lives[life] as ReplayedLife;
-    for (const proof of whole.proofs.get(tracer.steps) ?? []) await stage.prove(tracer, proof);
-    if (tracer.steps === whole.steps) {
-      stage.end(tracer);
-      if (whole.end === 'crashed') stage.report(tracer, 'crashed');
+    if (event) stage.take(tracer, { event, isNews });
+    for (const proof of life.proofs.get(tracer.steps) ?? []) {
+      await stage.prove(tracer, proof);
+      await pause();
     }
-    await done(order / steps);
+    if (tracer.steps === life.steps) {
+      stage.end(tracer);
+      if (life.end === 'crashed') stage.report(tracer, 'crashed');
+      tracers.delete(life);
+    }
+    await pause();
   }
-  return { ...stage.run(), zeroAt: origin };
+  const played = stage.run();
+  if (played.moments.length === 0) throw new Error('The file has no step that can be shown.');
+  return { ...played, zeroAt: origin };
 }
 
-/** The lines of one life after its head. */
-export function* linesOf(file: Bytes, { start, lives }: Place): Generator<Line> {
+/** The lines of one life after its head. It calls `pause` often, also while it passes the lines before them. */
+export async function* linesOf(
+  file: Bytes,
+  { start, lives }: Place,
+  pause: () => Promise<unknown>,
+): AsyncGenerator<Line> {
   let life = -1;
-  // They were checked before.
-  for (const { lines } of readLines(file, start) as Generator<{ lines: readonly Line[] }>) {
-    for (const line of lines) {
-      if (line.type === 'life') life++;
-      else if (life === lives) yield line;
+  for (const { lines } of readLines(file, start)) {
+    for (const text of lines) {
+      if (isHead(text)) life++;
+      else if (life === lives) {
+        yield parseLine(text);
+        await pause();
+      }
       if (life > lives) return;
     }
+    await pause();
   }
 }

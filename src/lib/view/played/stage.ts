@@ -1,9 +1,7 @@
 /** Keeps the pictures of a saved run. It gets each step of each replica, in the order in which things happened. */
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
-import { protocolNamed } from '#protocols/registry.ts';
-import type { TraceEvent } from '../../host/trace.ts';
-import { show } from '../../host/trace-wire.ts';
+import type { ShownEvent } from '../../host/trace-wire.ts';
 import { settingOf, type Genesis } from '../../room/epoch/genesis.ts';
 import type { Tracer } from '../../replay/tracer.ts';
 import { ClusterFold } from '../cluster-fold.ts';
@@ -33,6 +31,8 @@ const momentsMax = 12_000;
 /** Steps without news get a picture this often, in ms, and times without steps this often. */
 const quietMs = 100;
 const idleMs = 2_000;
+/** Pictures of one time without steps: a false time may lie centuries ahead. */
+const idlePicturesMax = 300;
 /** The shortest time between two pictures, in ms. */
 const instantMs = 0.001;
 /** Dots in one picture: more are confusing. */
@@ -62,25 +62,24 @@ export class Stage {
   #sent = 0;
 
   /** `player` takes a step. All times are ms of `performance.now()`. */
-  take(player: Tracer, event: TraceEvent<unknown, unknown>): void {
+  take(player: Tracer, { event, isNews }: { event: ShownEvent<unknown>; isNews: boolean }): void {
     const { genesis, member, name, incarnation } = player;
     this.#names.set(member, name);
     if (genesis.epoch > (this.#genesis?.epoch ?? 0)) this.#begin(genesis, event.at);
     if (genesis.epoch !== this.#genesis?.epoch) return;
     this.#pass(event.at);
-    const protocol = protocolNamed(genesis.protocol);
-    const shown = show(protocol, event);
-    if (shown.cause.type === 'start') this.#start(player);
-    this.#flights.add(member, shown);
-    this.#sent += sentBy(member, shown).length;
-    this.#news.push({ from: member, incarnation, event: shown, isLate: false });
-    const isNews = event.effects.some(({ type }) => ['persist', 'apply', 'note'].includes(type));
+    if (event.cause.type === 'start') this.#start(player);
+    if (!this.#hasSeat(player)) return;
+    this.#flights.add(member, event);
+    this.#sent += sentBy(member, event).length;
+    this.#news.push({ from: member, incarnation, event, isLate: false });
     const sinceMs = this.#now - (this.#moments.at(-1)?.at ?? -Infinity);
     if (sinceMs >= Math.max(this.#apartMs, isNews ? 0 : quietMs)) this.#draw();
   }
 
   /** From now on `player` lies in these ways. */
   lie(player: Tracer, behaviours: readonly Behaviour[]): void {
+    if (!this.#hasSeat(player)) return;
     const declaration = { behaviours: [...behaviours], lostDisk: false };
     const before = { behaviours: [], lostDisk: false };
     this.#now = this.#after(this.#now);
@@ -99,7 +98,9 @@ export class Stage {
   }
 
   /** The machine of a player crashed, or runs again. */
-  report({ member: from, incarnation }: Tracer, condition: 'crashed' | 'running'): void {
+  report(player: Tracer, condition: 'crashed' | 'running'): void {
+    if (!this.#hasSeat(player)) return;
+    const { member: from, incarnation } = player;
     this.#now = this.#after(this.#now);
     const report = { cluster: this.#cluster, condition, incarnation, faults: [], pace: null };
     const news = { type: 'machine', from, report: { type: 'machine', ...report } } as const;
@@ -157,6 +158,12 @@ export class Stage {
     });
   }
 
+  /** Only seats speak on a stage (T4). */
+  #hasSeat({ member, genesis }: Tracer): boolean {
+    const seats = [...genesis.roster, ...(this.#moments.at(-1)?.picture.seats ?? [])];
+    return seats.some(({ id }) => id === member);
+  }
+
   #start(player: Tracer): void {
     const isBack = this.#players.has(player.member);
     this.#players.set(player.member, { player, endedAt: null });
@@ -165,10 +172,12 @@ export class Stage {
 
   /** Time goes on to `at`. Long times without steps have pictures, too. */
   #pass(at: number): void {
-    for (;;) {
-      const last = this.#moments.at(-1);
-      if (!last || at - last.at < idleMs) break;
-      this.#moments.push({ ...last, at: last.at + idleMs });
+    const last = this.#moments.at(-1);
+    if (last) {
+      const apartMs = Math.max(idleMs, this.#apartMs, (at - last.at) / idlePicturesMax);
+      for (let i = 1; i <= idlePicturesMax && last.at + i * apartMs <= at; i++) {
+        this.#keep({ ...last, at: last.at + i * apartMs });
+      }
     }
     this.#now = this.#after(at);
   }
@@ -194,7 +203,11 @@ export class Stage {
     );
     const lies = { lying, convictions, isForked: fork !== null };
     const picture = pictureOf(genesis, { fold, now, endedAt, ...lies, nameOf: this.#name });
-    this.#moments.push({ at: now, picture: this.#sharing.share(picture), sent: this.#sent });
+    this.#keep({ at: now, picture: this.#sharing.share(picture), sent: this.#sent });
+  }
+
+  #keep(moment: Moment): void {
+    this.#moments.push(moment);
     if (this.#moments.length < momentsMax) return;
     this.#moments = this.#moments.filter((_, i) => i % 2 === 1);
     this.#apartMs = Math.max(20, 2 * this.#apartMs);

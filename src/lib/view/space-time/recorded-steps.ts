@@ -1,10 +1,13 @@
-/** Asks the members of the room for their recordings, to show the state of a replica at one of its steps. */
+/** Shows the state of a replica at one of its steps, from its recording. Only a facilitator gets that of another tab. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { RecordedStep } from '../../replay/recorded-step.ts';
 import type { Bytes } from '../../room/recording/text.ts';
 import type { RoomSession } from '../../room/session.ts';
 import type { Point } from './chart.ts';
 import { Tagging } from '../foreign/tagging.ts';
+
+/** This tab may not ask for the recording. */
+export class NotAllowed extends Error {}
 
 export type FindStep = (point: Point) => Promise<RecordedStep | null>;
 
@@ -15,19 +18,21 @@ export function recordedSteps(session: RoomSession): FindStep {
   return async (point) => tagging.data(await find(point), point.seat);
 }
 
-function finderOf({ gossip, id: self }: RoomSession): FindStep {
+function finderOf(session: RoomSession): FindStep {
   const known = new Map<MemberId, Bytes>();
   return async ({ seat, event, incarnation }) => {
     if (!event) return null;
-    const { recordedStep } = await import('../../replay/recorded-step.ts');
+    const isOwn = seat === session.id;
+    if (!isOwn && !session.isFacilitator) throw new NotAllowed();
+    const { stepInWorker } = await import('../../replay/workers.ts');
     const step = { member: seat, incarnation, number: event.number };
     const old = known.get(seat);
-    const found = old ? await recordedStep(old, step) : null;
+    const found = old ? await stepInWorker(old, step) : null;
     if (found) return found;
-    const { recordings } = gossip;
-    const recording = await (seat === self ? recordings.own() : recordings.of(seat));
-    if (!recording) return null;
+    const { recordings } = session.gossip;
+    const recording = isOwn ? await recordings.own() : (await recordings.of(seat)).packed;
+    if (recording.byteLength === 0) return null;
     known.set(seat, recording);
-    return recordedStep(recording, step);
+    return stepInWorker(recording, step);
   };
 }

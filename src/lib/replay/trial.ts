@@ -1,0 +1,42 @@
+/**
+ * A stranger's recording first plays in a thread that can be ended (T9). If a core hangs there, its member's recordings
+ * are skipped, and the others play again. A page then plays only what has passed.
+ */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { budgets, OverBudget } from '../budget/limits.ts';
+import { Stalled, supervise, type StartThread, type Supervision } from '../budget/supervisor.ts';
+import type { replayJob, Tried } from './jobs.ts';
+
+/**
+ * @param code the version of the protocols' code
+ * @throws an error whose message says why the file cannot be played
+ */
+export async function tryRun(
+  start: StartThread<typeof replayJob>,
+  { file, code }: { readonly file: Uint8Array<ArrayBuffer>; readonly code: string },
+  { told, signal }: Supervision<number>,
+): Promise<Tried> {
+  const skipped: MemberId[] = [];
+  for (;;) {
+    let playing = null as MemberId | null;
+    try {
+      return await supervise(
+        start,
+        { file, code, skipped },
+        {
+          signal,
+          told: ({ share, member }) => {
+            playing = member;
+            told?.(share);
+          },
+        },
+      );
+    } catch (error) {
+      if (!(error instanceof Stalled)) throw error;
+      if (!playing || skipped.includes(playing) || skipped.length >= budgets.run.stallsMax) {
+        throw new OverBudget('The file is too much to play: some of its steps do not end.');
+      }
+      skipped.push(playing);
+    }
+  }
+}

@@ -81,8 +81,10 @@ function tellDifference<M, N>(
   { heard, taken, honest, effects }: Step<M, N>,
   tell: (told: LieTold<M, N>) => void,
 ): void {
-  const instead = honest.filter(isSaid).filter((effect) => !effects.includes(effect));
-  const sent = effects.filter(isSaid).filter((effect) => !honest.includes(effect));
+  const said = new Set(effects);
+  const due = new Set(honest);
+  const instead = honest.filter(isSaid).filter((effect) => !said.has(effect));
+  const sent = effects.filter(isSaid).filter((effect) => !due.has(effect));
   if (instead.length + sent.length + heard.length > 0) tell({ instead, sent, heard, taken });
 }
 

@@ -1,4 +1,5 @@
 /** Scripts of strangers. */
+import { gzipSync } from 'node:zlib';
 import { quietWorld, type Script, type Step, type World } from '#protocols/checking/schedule.ts';
 import { r } from '../protocols/fixtures/ids.ts';
 
@@ -22,17 +23,31 @@ export const wide = script(
   { nodes: 31 },
 );
 
-/** A record that makes Raft's `start` loop for ever. */
-export const endlessStart = {
-  type: 'start',
-  incarnation: 1,
-  durable: [['commit', 2 ** 52]],
+export const start = { type: 'start', incarnation: 1, durable: [] };
+
+/** No host would pass this message on. A core of Multi-Paxos takes its values for a list, and loops for ever. */
+export const endless = {
+  type: 'receive',
+  from: r(2),
+  message: {
+    type: 'Accept',
+    ballot: 2,
+    slot: 2,
+    values: { length: 2 ** 52 },
+    decidedUpTo: 0,
+    round: 1,
+    anyFrom: 0,
+  },
 };
 
-/** Continues a room whose first replica had taken `event`. */
-export const withPast = (event: { type: string }): Script => {
+/** Continues a room whose first replica had taken `events`. */
+export function withPast(...events: readonly { type: string }[]): Script {
   const lives = [0, 1, 2].map((i) => {
-    return { id: r(i), incarnation: 1, inputs: i === 0 ? [{ event }] : [], sent: [] };
+    const inputs = i === 0 ? events.map((event) => ({ event })) : [];
+    return { id: r(i), incarnation: 1, inputs, sent: [] };
   });
-  return script({}, { past: { base: null, lives } });
-};
+  return script({ protocol: 'multipaxos' }, { past: { base: null, lives } });
+}
+
+export const codeOf = (text: string | object): string =>
+  gzipSync(typeof text === 'string' ? text : JSON.stringify(text)).toString('base64url');

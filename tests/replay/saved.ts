@@ -25,7 +25,7 @@ function dealFor(n: number): NonNullable<Genesis['deal']> {
   return { commitments, dealerKey: '0'.repeat(64), sealed: zeros(n, 160) };
 }
 
-function genesisOf(protocol: ProtocolName, { born: [context] }: Life): Genesis {
+export function genesisOf(protocol: ProtocolName, { born: [context] }: Life): Genesis {
   return {
     version: 1,
     room: run.room,

@@ -198,6 +198,23 @@ test('an archive keeps each statement once, and a flood displaces only the sende
   expect([...archive.statements()][0]).toBe(calm);
 });
 
+test('[T9] the check ends after a hundred invalid lines', () => {
+  const { problems } = checkTranscript([...transcript({}), ...Array<string>(5_000).fill('{}')]);
+  expect(problems).toHaveLength(101);
+  expect(problems.at(-1)?.reason).toContain('not checked from here on');
+});
+
+test('[T9] JSON that is dear to parse is not parsed', () => {
+  expect(checkTranscript(['['.repeat(1e6)]).problems[0]?.reason).toContain('600 levels');
+});
+
+test('[T9] the check can be ended between the signatures of one line', () => {
+  const lines = transcript({ certificates: [votes([0, 2, 3], 'a')] });
+  const spent: number[] = [];
+  checkTranscript(lines, (line) => spent.push(line));
+  expect(spent.filter((line) => line === 2).length).toBeGreaterThan(3);
+});
+
 describe('the command', () => {
   const folder = mkdtempSync(join(tmpdir(), 'verify-'));
   afterAll(() => rmSync(folder, { recursive: true }));

@@ -36,9 +36,9 @@ const deliverAll: Action = { type: 'deliverAll' };
 const dropAll: Action = { type: 'dropAll' };
 
 /** So much time has passed that nobody relies on a leader, and the election timer of `machine` expires first. */
-const stands = (machine: number): Action[] => [
+const stands = (machine: number, all = [S1, S2, S3, S4, S5]): Action[] => [
   ...[timers.lease, timers.leaderHeard].flatMap((timer) =>
-    [S1, S2, S3, S4, S5].map((machine): Action => ({ type: 'ring', machine, timer })),
+    all.map((machine): Action => ({ type: 'ring', machine, timer })),
   ),
   { type: 'ring', machine, timer: timers.election },
 ];
@@ -295,8 +295,7 @@ const splitVote = scriptOf(
         10,
         { type: 'clog', from: S1, to: S4, ticks: 20 },
         { type: 'clog', from: S2, to: S3, ticks: 20 },
-        ...stands(S1),
-        ...stands(S2),
+        ...[S1, S2].flatMap((machine) => stands(machine, [S1, S2, S3, S4])),
       ),
     ],
     until: 700,

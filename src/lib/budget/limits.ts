@@ -16,8 +16,8 @@ export const budgets = {
     charactersMax: 33_554_432,
     /** Values in it: 90 kB unpack to 30 million empty objects, which take a minute to parse. */
     valuesMax: 2_000_000,
-    /** Levels of nesting: deeper values overflow the stack of code that walks them. */
-    depthMax: 64,
+    /** Levels of nesting: deeper values overflow the stack of code that walks them. The lie G6 has 500. */
+    depthMax: 600,
   },
 
   /** A link to a run: its letters, and its script after unpacking. */

@@ -116,7 +116,7 @@ export const roomRows: Readonly<Record<RoomMessage['type'], Row>> = {
     travels: 'to one',
     answers: 'historyWanted',
   },
-  recordingWanted: { from: all, kB: 0.2, rate: [20, 4], travels: 'to one' },
+  recordingWanted: { from: facilitators, kB: 0.2, rate: [20, 4], travels: 'to one' },
   recording: {
     from: all,
     kB: 300,

@@ -1,0 +1,76 @@
+/** The commands answer a stranger's file with one sentence: no stack trace, and no control character. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { afterAll, expect, test } from 'vitest';
+import { printable } from '#lib/budget/command.ts';
+import { textOf } from '#lib/room/recording/text.ts';
+import type { Life } from '../protocols/fixtures/lives.ts';
+import { fileOf, recorded, run } from '../replay/saved.ts';
+import { endless, script, start, wide, withPast } from './scripts.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'budget-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+/** Each starts a process or two. */
+const timeout = 120_000;
+
+const entries = {
+  replay: ['src/lib/replay/cli.ts'],
+  verify: ['src/lib/verify/cli.ts'],
+  simulate: ['src/lib/simulator/cli/cli.ts', '--script'],
+};
+
+function command(name: keyof typeof entries, content: string | Uint8Array, ...more: string[]) {
+  const file = join(folder, 'file');
+  writeFileSync(file, content);
+  const node = ['--max-old-space-size=512', '--import', '@oxc-node/core/register'];
+  const args = [...node, ...entries[name], file, ...more];
+  const { stdout, stderr, status } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+  const lines = `${stdout}${stderr}`.split('\n').filter((line) => line && !line.endsWith(' %'));
+  return { lines, status };
+}
+
+const json = JSON.stringify;
+
+test.each<[keyof typeof entries, string, () => string | Uint8Array, string]>([
+  ['simulate', 'a day of 31 replicas', () => json(wide), 'To allow more, add --seconds'],
+  ['simulate', 'escapes', () => json(script({ protocol: '\x1b[2J\nraft' })), '\\u001b[2J\\u000a'],
+  ['simulate', 'a past that hangs', () => json(withPast(start, endless)), 'does not end'],
+  ['replay', 'one huge line', () => gzipSync(textOf(run) + ' '.repeat(5e7)), 'longer than 32 MiB'],
+  ['verify', 'many lines', () => '\n'.repeat(1e7), 'more than 32,768 lines'],
+])(
+  '[T9] %s answers %s with one sentence',
+  (name, _, content, sentence) => {
+    const { lines, status } = command(name, content());
+    expect(lines).toEqual([expect.stringContaining(sentence)]);
+    expect(status).toBe(2);
+  },
+  timeout,
+);
+
+test('[T9] simulate plays a script that continues a room', { timeout }, () => {
+  const { lines } = command('simulate', json(withPast(start)), '--seconds', '60');
+  expect(lines.at(-1)).toBe('1 passed, 0 failed');
+});
+
+test('[T4] a step that hangs its core spoils only its own recording', { timeout }, async () => {
+  const [ana, eve, ben] = recorded('multipaxos', { eventsMax: 300 }) as [Life, Life, Life];
+  const step = textOf({ type: 'step', at: 0, event: endless, effects: [] });
+  const hostile = { ...eve, text: `${eve.text.split('\n')[0]}\n${step}` };
+  const { lines } = command('replay', await fileOf('multipaxos', [ana, hostile, ben]));
+  expect(lines).toEqual([
+    expect.stringMatching(/^Replica 0.*all equal/),
+    expect.stringMatching(/^Replica 1.*one of them does not end/),
+    expect.stringMatching(/^Replica 2.*all equal/),
+    expect.stringContaining('not all could be replayed'),
+  ]);
+});
+
+test('[T9] control characters are written out, and a line of JSON keeps its value', () => {
+  const hostile = '\x1b[2J\r\x9b\x7f\u202e\u2028';
+  expect(printable(hostile)).toMatch(/^[ -~]+$/);
+  expect(JSON.parse(printable(json(hostile)))).toBe(hostile);
+  expect(printable('Zoë 👩‍💻 مه‌لقا')).toBe('Zoë 👩‍💻 مه‌لقا');
+});

@@ -32,7 +32,8 @@ describe('where a room meets', () => {
       { urls: 'stun:stun.example:3478' },
       { urls: 'turn:turn.example:3478?transport=tcp', username: 'ana', credential: 's3cret' },
     ]);
-    for (const wrong of ['https://stun.example', 'stun:a b', Array(9).fill('stun:a').join(',')]) {
+    const refusedByBrowsers = ['turn:a', 'stun:a:99999', 'stun:::', 'stun:a?transport=tcp'];
+    for (const wrong of [...refusedByBrowsers, 'https://stun.example', 'stun:a b', Array(9).fill('stun:a').join(',')]) {
       expect(rendezvousAt({ server: 'peerjs/', ice: wrong }, page).ok).toBe(false);
     }
   });

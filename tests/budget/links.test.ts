@@ -30,6 +30,7 @@ test.each<[string, string | Script, string]>([
   ['long floods', script({ steps: times(20, flood) }, { charactersMax: 16_384 }), '128 MiB'],
   ['a racing clock', one({ type: 'drift', at: 0, machine: 0, millionths: 9e15 }), 'too fast'],
   ['a long key', one({ type: 'query', at: 0, client: 0, key: 'k'.repeat(1e6) }), 'has a key'],
+  ['a long step', one({ type: 'ring', at: 0, machine: 0, timer: 't'.repeat(1e6) }), 'characters'],
   ['a pile of lies', script({ steps: times(1_000, lie('G9')) }), 'more than 64 lies'],
   ['no such machine', one({ type: 'wake', at: 0, machine: 60 }), 'step 1 names machine 60'],
   ['no such client', one({ type: 'retry', at: 0, client: 1 }), 'names client 1'],
@@ -73,7 +74,10 @@ describe('while it plays', () => {
   });
 
   test('[T9] a page can do other things between the events of one tick', () => {
-    const timeline = new Timeline(script({ steps: times(50, { ...write, at: 0 }) }), harnessOf('raft'));
+    const timeline = new Timeline(
+      script({ steps: times(50, { ...write, at: 0 }) }),
+      harnessOf('raft'),
+    );
     timeline.play().next();
     expect(timeline.simulation.clients.history).toHaveLength(1);
   });
@@ -81,7 +85,10 @@ describe('while it plays', () => {
   test('[T9] a run that becomes too busy after it has opened ends there, and keeps its past', async () => {
     const timeline = await played(script());
     const frames = timeline.frames.length;
-    timeline.act(1_001, copies.flatMap((step) => [0, 1, 2].map((machine) => ({ ...step, machine }))));
+    timeline.act(
+      1_001,
+      copies.flatMap((step) => [0, 1, 2].map((machine) => ({ ...step, machine }))),
+    );
     expect(timeline.advance(5_000)).toBe(false);
     expect(timeline.problem).toContain('The run is too busy');
     expect(timeline.frames.length).toBeGreaterThanOrEqual(frames);
@@ -91,14 +98,19 @@ describe('while it plays', () => {
 test.each(protocolNames)('[T9] the scripts of %s are within the budget', (name) => {
   const harness = harnessOf(name);
   const { scenarios, bugs } = harness;
-  for (const own of [...scenarios.map((one) => one.script), ...bugs.flatMap((bug) => bug.scripts)]) {
+  for (const own of [
+    ...scenarios.map((one) => one.script),
+    ...bugs.flatMap((bug) => bug.scripts),
+  ]) {
     expect(scriptProblem(own), own.title).toBeNull();
   }
   const told = { seed: 3, nodes: 4, mode: 'safety', eventsMax: 1_500, tactics: 'drawn' } as const;
   const { world, steps, ticks, events } = runSeed({ harness }, { ...told, liars: 'tolerated' });
   const found = { ...script({ protocol: name, steps: [...steps], until: ticks }), world };
   expect(scriptProblem(found)).toBeNull();
-  expect(runScript({ harness, spend: () => undefined }, found).events).toBeGreaterThanOrEqual(events);
+  expect(runScript({ harness, spend: () => undefined }, found).events).toBeGreaterThanOrEqual(
+    events,
+  );
   const shrunk = { ...world, clients: 1 };
   expect(scriptProblem({ ...found, world: shrunk, steps: stepsFor(shrunk, steps) })).toBeNull();
 });

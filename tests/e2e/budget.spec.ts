@@ -68,7 +68,8 @@ test('[T4] a false answer to Save this run counts against its sender, and a step
   const anonymous = gunzipSync(readFileSync(await saveRun(ana.page))).toString();
   expect((await download).suggestedFilename()).toBe('synod-anonymous.run.gz');
   const keys = roster.flatMap(({ id, publicKey }) => [id, publicKey]);
-  for (const secret of [code, 'Ana', 'lunch', 'soup', ...keys]) expect(anonymous).not.toContain(secret);
+  for (const secret of [code, 'Ana', 'lunch', 'soup', ...keys])
+    expect(anonymous).not.toContain(secret);
 
   for (const tab of tabs) await tab.page.close();
   const page = await context.newPage();

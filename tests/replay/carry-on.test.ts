@@ -73,5 +73,7 @@ test('a file without values says why nothing can carry on', async () => {
   const { file, replayed } = await opened('raft', recorded('raft', { eventsMax: 50 }), {
     run: { anonymous: true },
   });
-  await expect(carriedOn(file, replayed, Infinity)).rejects.toThrow('Names and values were left out');
+  await expect(carriedOn(file, replayed, Infinity)).rejects.toThrow(
+    'Names and values were left out',
+  );
 });

@@ -49,7 +49,10 @@ test('[T9] a hostile recording cannot put the code or a name into an anonymous f
   const hex = Buffer.from('K7PQ2X Marked Ben').toString('hex');
   const fields = ['type', 'op', 'timer', 'role', 'reason', 'note', 'from', 'K7PQ2X'];
   const everywhere = Object.fromEntries(fields.map((field) => [field, 'K7PQ2X']));
-  const event = { ...everywhere, message: { ...everywhere, to: [hex, `${hex}/${hex.slice(0, 12)}`] } };
+  const event = {
+    ...everywhere,
+    message: { ...everywhere, to: [hex, `${hex}/${hex.slice(0, 12)}`] },
+  };
   const behaviours = [{ what: 'PQ2', to: null, with: [], when: null }];
   const lines = [
     { ...room.head(2), code: hex.slice(0, 16) },

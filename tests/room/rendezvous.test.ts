@@ -33,7 +33,12 @@ describe('where a room meets', () => {
       { urls: 'turn:turn.example:3478?transport=tcp', username: 'ana', credential: 's3cret' },
     ]);
     const refusedByBrowsers = ['turn:a', 'stun:a:99999', 'stun:::', 'stun:a?transport=tcp'];
-    for (const wrong of [...refusedByBrowsers, 'https://stun.example', 'stun:a b', Array(9).fill('stun:a').join(',')]) {
+    for (const wrong of [
+      ...refusedByBrowsers,
+      'https://stun.example',
+      'stun:a b',
+      Array(9).fill('stun:a').join(','),
+    ]) {
       expect(rendezvousAt({ server: 'peerjs/', ice: wrong }, page).ok).toBe(false);
     }
   });

@@ -103,7 +103,10 @@ describe('deep states', () => {
   async function campaignOf(...args: string[]) {
     const told = await simulateArguments([...args, '--mode', 'safety', '--nodes', '3']);
     const summaries = campaign({ harness: told.harness }, told.plan, () => undefined);
-    return { ...figuresOf(told, summaries, took), text: reportOf(told, summaries, took).join('\n') };
+    return {
+      ...figuresOf(told, summaries, took),
+      text: reportOf(told, summaries, took).join('\n'),
+    };
   }
 
   test('a run without faults reaches none', () => {

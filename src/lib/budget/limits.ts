@@ -35,6 +35,8 @@ export const budgets = {
     liesMax: 64,
     /** How much faster a clock may run. A clock of any speed lets all timers expire in every tick. */
     driftMillionthsMax: 100_000_000,
+    /** One step without a command, as JSON: screens show its texts, and filters compare them with every message. */
+    stepCharactersMax: 2_048,
     /** Screens show the title as a heading. */
     titleCharactersMax: 300,
   },

@@ -116,7 +116,10 @@ function differenceWords({ head, difference }: ReplayedLife, code: string): Diff
   if (!difference) return null;
   const { step, recorded, now } = difference;
   const named = (text: string): string =>
-    head.genesis.roster.reduce((all, { id, name }) => all.replaceAll(id, () => name), text.slice(0, comparedMax));
+    head.genesis.roster.reduce(
+      (all, { id, name }) => all.replaceAll(id, () => name),
+      text.slice(0, comparedMax),
+    );
   const time = new Date(recorded.at).toISOString().slice(11, 23);
   const place = 'effects' in now ? firstDifferent(recorded.effects, now.effects) : 0;
   const effectOf = (effects: readonly unknown[]): string =>

@@ -86,6 +86,9 @@ function stepsProblem({ world, steps }: Script): string | null {
     if (step.type === 'query' && step.key.length > limits.keyCharactersMax) {
       return `step ${i + 1} has a key of more than ${limits.keyCharactersMax} characters.`;
     }
+    if (step.type !== 'request' && JSON.stringify(step).length > budget.stepCharactersMax) {
+      return `step ${i + 1} has more than ${grouped(budget.stepCharactersMax)} characters.`;
+    }
     if (step.type !== 'turn') continue;
     const count = step.behaviour ? (lies.get(step.machine) ?? 0) + 1 : 0;
     if (count > budget.liesMax) return `a machine tells more than ${budget.liesMax} lies at once.`;

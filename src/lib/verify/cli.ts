@@ -21,7 +21,8 @@ import { checkTranscript, nameOf, type Findings } from './transcript.ts';
 const { bytesMax, linesMax, commandMs } = budgets.transcript;
 
 function main(): number {
-  const [file, option = '--seconds', given = `${commandMs / 1_000}`, ...rest] = process.argv.slice(2);
+  const [file, option = '--seconds', given = `${commandMs / 1_000}`, ...rest] =
+    process.argv.slice(2);
   const seconds = Number(given);
   const isOption = option === '--seconds' && seconds > 0 && rest.length === 0;
   if (file === undefined || file.startsWith('-') || !isOption) {

@@ -61,7 +61,10 @@ export function checkTranscript(lines: Iterable<string>, spend: Spend = () => un
     spend(++line);
     if (text.trim() === '') continue;
     if (check && check.problems.length >= problemsMax) {
-      check.problems.push({ line, reason: `not checked from here on: ${problemsMax} lines are invalid` });
+      check.problems.push({
+        line,
+        reason: `not checked from here on: ${problemsMax} lines are invalid`,
+      });
       break;
     }
     const value = parse(text);

@@ -17,7 +17,9 @@
   const { screen, workshop, isWall, notes, foot }: Props = $props();
   const { conducting, summary } = $derived(screen.lessons);
   const saving = new Saving('Saved.');
-  const recordings = $derived(screen.session.isFacilitator ? 'the recording' : 'your own recording');
+  const recordings = $derived(
+    screen.session.isFacilitator ? 'the recording' : 'your own recording',
+  );
 
   function press() {
     if (saving.isBusy) saving.cancel();

@@ -48,7 +48,11 @@
     {/if}
     <div data-panel="mine">
       <Panel title="Recording" summary={view.header.recorded ? 'on' : 'off'}>
-        <SaveRun recorded={view.header.recorded} isFacilitator={view.header.facilitator} onSave={actions.saveRun} />
+        <SaveRun
+          recorded={view.header.recorded}
+          isFacilitator={view.header.facilitator}
+          onSave={actions.saveRun}
+        />
         {#if view.forensics?.exports}
           <button type="button" onclick={actions.saveTranscript}>Save what was signed</button>
         {/if}

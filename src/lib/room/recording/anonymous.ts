@@ -15,10 +15,14 @@ import type { LifeLine, Line } from './lines.ts';
 const leftOut = '?';
 
 /** The fields and types of events and effects (`protocols/contract/replica.ts`), as far as screens show them. */
-const hostFields = `type from message timer elapsedTicks requests operation instance value to voters learners answer
+const hostFields =
+  `type from message timer elapsedTicks requests operation instance value to voters learners answer
   incarnation ticksMin ticksMax index command result reply note job`.split(/\s+/);
-const hostTypes = `start receive unverified timeout wake request operate answer propose toss transferLeadership
-  changeMembership persist send setTimer cancelTimer apply restore reply ask note flip flipped`.split(/\s+/);
+const hostTypes =
+  `start receive unverified timeout wake request operate answer propose toss transferLeadership
+  changeMembership persist send setTimer cancelTimer apply restore reply ask note flip flipped`.split(
+    /\s+/,
+  );
 
 /** Fields that hold what people wrote, even if it looks like a digest. */
 const written = new Set(['key', 'value', 'expected', 'successor', 'store', 'data']);

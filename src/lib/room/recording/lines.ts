@@ -24,7 +24,8 @@ const whyMissing = {
   unrecorded: 'is missing: the tab had no recording',
   unasked: 'is missing: only a facilitator can save it',
   late: 'is incomplete: it took too long',
-  invalid: 'is missing or incomplete: the tab sent lines that are invalid, too large or not its own',
+  invalid:
+    'is missing or incomplete: the tab sent lines that are invalid, too large or not its own',
 } as const;
 
 const missingSchema = v.strictObject({

@@ -63,7 +63,12 @@ export async function simulateArguments(args: readonly string[]): Promise<Simula
     plan,
     checkers: checkers === undefined ? null : oneOf('--checkers', checkers, ['on', 'off'] as const),
     played,
-    seconds: integer('--seconds', told.seconds ?? `${budgets.simulation.commandMs / 1_000}`, 1, 1e9),
+    seconds: integer(
+      '--seconds',
+      told.seconds ?? `${budgets.simulation.commandMs / 1_000}`,
+      1,
+      1e9,
+    ),
     save,
     json: told.json !== undefined,
     jobs: integer('--jobs', told.jobs ?? '1', 1, 64),

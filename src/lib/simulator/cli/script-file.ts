@@ -42,7 +42,8 @@ export async function playScript(
   await checkPast(script, threadsFor(new URL('../trial.ts', import.meta.url), 'tryScript'), {
     signal: trial.signal,
     stallMs: (budgets.stallMsMax * budgetMs) / budgets.simulation.commandMs,
-    told: (share) => (processorNow() - begun > 2 * budgetMs ? trial.abort(tooLong) : progress(share)),
+    told: (share) =>
+      processorNow() - begun > 2 * budgetMs ? trial.abort(tooLong) : progress(share),
   });
   begun = processorNow();
   let events = 0;

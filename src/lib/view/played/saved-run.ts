@@ -28,7 +28,10 @@ export async function savedRun(
     const life = lives[index] as ReplayedLife;
     const tracer =
       tracers.get(life) ??
-      new Tracer(await ReplayedLife.begin(life.head, run.anonymous), linesOf(file, life.place, pause));
+      new Tracer(
+        await ReplayedLife.begin(life.head, run.anonymous),
+        linesOf(file, life.place, pause),
+      );
     tracers.set(life, tracer);
     const { event, isNews, behaviours } = await tracer.step(at - origin, ++order);
     if (behaviours) stage.lie(tracer, behaviours);

@@ -155,7 +155,7 @@ export class Timeline {
     const isGoingOn = () =>
       this.#playback.next <= end || this.#playback.convergence !== null || this.#isSettling;
     while (!this.isFull && isGoingOn()) {
-      for (const tick = this.#events(); ; ) {
+      for (const tick = this.#events(); ;) {
         this.#stall.reset();
         if (tick.next().done) break;
         yield Math.min(1, this.now / Math.max(1, end));
@@ -222,7 +222,7 @@ export class Timeline {
   #tick(): void {
     this.#stall.reset();
     try {
-      for (const tick = this.#events(); !tick.next().done; );
+      for (const tick = this.#events(); !tick.next().done;);
     } catch (error) {
       if (!(error instanceof OverBudget)) throw error;
       this.problem = error.message;

@@ -7,7 +7,8 @@ import type { Terms } from '#protocols/contract/terms.ts';
 import { pathWords } from '../view/links/path-words.ts';
 import { count } from './amounts.ts';
 import type { ProtocolScreen } from '../view/protocol-screen.ts';
-import { isLeaderOf, isOutdatedIn } from '../view/backed.ts';
+import { horizon } from '../room/witnesses.ts';
+import { committedIn, isLeaderOf, isOutdatedIn } from '../view/backed.ts';
 import { eraOf, instanceSentence } from '../view/instances.ts';
 import { isUnheard } from '../view/pictures.ts';
 import type { Slowness } from '../view/links/slowness.ts';
@@ -92,6 +93,16 @@ export function leaderSentence(seats: readonly SeatView[], terms: Terms): string
     return `${name} says that ${leads('it', term)}.`;
   });
   return claims.join(' ');
+}
+
+/** `committed to entry 5`. If too few seats are heard to confirm anything, it names the one that says the least. */
+export function committedSentence(seats: readonly SeatView[], { done, entry }: Terms): string {
+  const indexOf = ({ summary }: SeatView): number | undefined => summary?.commitIndex;
+  const index = horizon(seats, indexOf, 0);
+  const speaker = seats.find((seat) => indexOf(seat) === index);
+  if (!speaker) return `${done} to ${entry} 0`;
+  const says = index > committedIn(seats) ? `, says ${speaker.name}` : '';
+  return `${done} to ${entry} ${index}${says}`;
 }
 
 /** The caption of the ring: who leads, or without a log how the newest instance stands. */

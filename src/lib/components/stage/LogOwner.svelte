@@ -14,7 +14,7 @@
 <span class="below number">
   {#if seat.heardLaterMs > 0}
     <Icon name="clock" size={12} /> {duration(seat.heardLaterMs)} later
-  {:else if seat.condition === 'wiped' || (!seat.stale && ['crashed', 'paused'].includes(seat.condition))}
+  {:else if ['wiped', 'removed'].includes(seat.condition) || (!seat.stale && ['crashed', 'paused'].includes(seat.condition))}
     <b class="tone-unknown">{conditionWords[seat.condition]}</b>
   {:else}
     {seat.stale ? (seat.slow ? 'slow, ' : 'stale, ') : ''}<span class="done">

@@ -18,6 +18,8 @@
 
   /** With more voters, votes are a fraction instead of dots. */
   const dotsMax = 9;
+  /** A longer term or view would cover the other nodes. */
+  const eraLettersMax = 6;
 
   const signs: Partial<Record<SeatView['condition'], string>> = {
     crashed: 'M-5-5 5 5M5-5-5 5',
@@ -41,7 +43,8 @@
   const step = $derived(Math.min(10, (radius * 1.45) / voters));
   const room = roomProtocol();
   const era = $derived(seat.summary ? room.screen.terms.eraMark(eraOf(seat.summary)) : '–');
-  const middle = $derived(labels === 'inside' ? initials(seat.name) : era);
+  const short = $derived(era.length > eraLettersMax ? `…${era.slice(-3)}` : era);
+  const middle = $derived(labels === 'inside' ? initials(seat.name) : short);
   const shift = $derived(candidate && radius >= 14 ? -radius * 0.2 : 0);
 </script>
 

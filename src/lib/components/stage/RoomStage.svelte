@@ -10,8 +10,7 @@
   import type { RoomView } from '../../view/types.ts';
   import type { PastPicture, Picture } from '../../view/time/run.ts';
   import StorePanel from '../panels/StorePanel.svelte';
-  import { storeSentence } from '../words.ts';
-  import { committedIn } from '../../view/backed.ts';
+  import { committedSentence, storeSentence } from '../words.ts';
   import Guarded from '../parts/Guarded.svelte';
 
   /** The pictures of the room: the ring with the events below it, and the logs with the state below them. */
@@ -29,7 +28,6 @@
   const room = roomProtocol();
   const words = $derived(room.screen.terms);
   const closeUp = $derived(room.screen.closeUp);
-  const committed = $derived(committedIn(shown.seats));
 </script>
 
 <div class="stage" class:close={closeUp !== null} class:bare={room.screen.instances}>
@@ -44,7 +42,7 @@
   <div class="log" data-panel="log">
     <Panel
       title={words.logs}
-      summary={room.screen.instances ? '' : `${words.done} to ${words.entry} ${committed}`}
+      summary={room.screen.instances ? '' : committedSentence(shown.seats, words)}
       fill
     >
       {#if closeUp}<CloseUp load={closeUp} of={shown} />{/if}

@@ -30,11 +30,17 @@ export function cellText(text: string): CellText {
 
 const none: LogCell = { kind: 'none' };
 
-/** At most `rowsMax` rows, oldest first: the end of the longest log. One log alone fills at most half of them. */
+/** Rows that too few logs have reached. With more, one false log would push all others out of sight (T4). */
+const rowsAheadMax = 5;
+
+/** At most `rowsMax` rows, oldest first: the end of the longest log. */
 export function logRows(seats: readonly SeatView[], rowsMax: number): readonly LogRow[] {
   const lastOf = ({ summary }: SeatView): number | undefined => summary?.lastIndex;
-  const longest = Math.max(0, ...seats.flatMap((seat) => lastOf(seat) ?? []));
-  const last = Math.min(longest, horizon(seats, lastOf, rowsMax >> 1));
+  const limit = horizon(seats, lastOf, Math.min(rowsAheadMax, rowsMax >> 1));
+  const ends = seats.flatMap(({ summary }) => {
+    return summary ? [summary.lastIndex, ...summary.log.map(({ index }) => index)] : [];
+  });
+  const last = Math.max(0, ...ends.filter((index) => index <= limit));
   const first = Math.max(1, last - rowsMax + 1);
   const entries = seats.map(
     (seat) => new Map((seat.summary?.log ?? []).map((entry) => [entry.index, entry])),

@@ -51,6 +51,8 @@ export class Bots {
   #left = false;
   /** The newest instance of this epoch for which somebody has given an input. */
   #begun = 0;
+  /** The newest instance that one of the bots has reached. */
+  #open = 0;
 
   constructor(options: BotsOptions) {
     this.#options = options;
@@ -211,13 +213,15 @@ export class Bots {
   }
 
   #onNews(news: SessionNews): void {
-    if (news.type === 'epoch') this.#begun = 0;
+    if (news.type === 'epoch') {
+      this.#begun = 0;
+      this.#open = 0;
+    }
     const instances = news.type === 'steps' ? news.batch.summary.instances : undefined;
     if (instances) {
       const last = [...instances.past, instances.open].findLast(({ input }) => input !== null);
       // A false trace must not make the bots run through all instances to come.
-      const next = 1 + Math.max(this.#begun, ...this.#bots.map(({ wants }) => (wants ?? 0) - 1));
-      this.#begun = Math.max(this.#begun, Math.min(next, last?.instance ?? 0));
+      this.#begun = Math.max(this.#begun, Math.min(this.#open + 1, last?.instance ?? 0));
       this.#giveInputs();
     }
     if (news.type === 'charter') {
@@ -242,6 +246,7 @@ export class Bots {
     if (news.type === 'epoch') [bot.seated, bot.wants, bot.given] = [false, null, ''];
     if (news.type !== 'steps' || news.from !== bot.seat.id) return;
     const { configuration, commitIndex, lastIndex, instances } = news.batch.summary;
+    this.#open = Math.max(this.#open, instances?.open.instance ?? 0);
     bot.wants = instances?.open.wantsInput ? instances.open.instance : null;
     this.#giveInputs();
     if (instances?.open.wantsToss && !bot.session.conductor) {

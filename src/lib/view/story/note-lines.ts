@@ -48,6 +48,7 @@ export class NoteLines {
     for (const { news } of heard) {
       if (news.type === 'steps') this.#summaries.set(news.from, news.batch.summary);
     }
+    if (heard.length + steps.length === 0) return;
     for (const [key, claim] of this.#claims) {
       const text = this.#confirmed(claim);
       if (text === undefined) continue;
@@ -84,8 +85,9 @@ export class NoteLines {
   #confirmed({ from, told, texts }: Claim): string | undefined {
     const { witness } = this.#speakers;
     if (told.leads !== null) {
+      if (this.#summaries.get(from)?.term !== told.leads) return undefined;
       const seats = [...this.#summaries].map(([id, summary]) => ({ id, summary, ...witness(id) }));
-      const leader = seats.find(({ id, summary }) => id === from && summary.term === told.leads);
+      const leader = seats.find(({ id }) => id === from);
       return leader && isLeaderOf(seats, leader) ? told.text : undefined;
     }
     const supportersOf = (text: string): readonly Witness[] =>

@@ -2,7 +2,16 @@
 import type { Page } from '@playwright/test';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { expect, test } from './fixtures.ts';
-import { at, comeLate, openRoom, stored, waitCommitted, waitForLeader, without, write } from './room.ts';
+import {
+  at,
+  comeLate,
+  openRoom,
+  stored,
+  waitCommitted,
+  waitForLeader,
+  without,
+  write,
+} from './room.ts';
 import { events, eventTexts, memberId, view } from './screen.ts';
 
 /** Claims the only seat, the lead, a commit and the store, and names 6,000 replicas that do not exist. */
@@ -14,17 +23,28 @@ function forge(page: Page): Promise<void> {
     const { cluster } = session.run.setting;
     const huge = 2 ** 50;
     const configuration = { voters: [session.id], votersOld: [], learners: [] };
-    const summary = { ...known, role: 'leader', term: huge, commitIndex: huge, lastIndex: huge, configuration };
+    const summary = {
+      ...known,
+      role: 'leader',
+      term: huge,
+      commitIndex: huge,
+      lastIndex: huge,
+      configuration,
+    };
     const command = { op: 'put', key: 'tea', value: 'RUDE' };
     const effects = [
-      { type: 'apply', index: known.commitIndex + 1, command, result: { ok: true, value: null }, writer: session.id },
+      { type: 'apply', index: known.commitIndex + 1, command, result: { ok: true, value: null } },
       { type: 'note', note: { note: 'becameLeader', term: huge, votes: [session.id] } },
     ];
     const cause = { type: 'wake', elapsedTicks: 0 };
-    const events = [{ number: huge, at: huge, lamport: huge, clock: [], cause, effects, elided: 0 }];
+    const events = [
+      { number: huge, at: huge, lamport: huge, clock: [], cause, effects, elided: 0 },
+    ];
     const moment = { incarnation: huge, at: huge, lamport: huge };
     const batch = { type: 'steps', cluster, ...moment, heard: {}, sent: {}, summary, events };
-    const heard = Object.fromEntries(Array.from({ length: 6_000 }, (_, i) => [i.toString(36), [1, 1]]));
+    const heard = Object.fromEntries(
+      Array.from({ length: 6_000 }, (_, i) => [i.toString(36), [1, 1]]),
+    );
     const messages = [
       ['room', { type: 'seats', cluster, placed: { configuration, term: huge, index: huge } }],
       ['trace', { type: 'store', cluster, entries: [['tea', 'RUDE']], total: 1 }],
@@ -34,13 +54,17 @@ function forge(page: Page): Promise<void> {
     ] as const;
     for (const { peer } of session.mesh.links()) {
       for (const [kind, message] of messages) {
-        session.mesh.send(peer, [{ kind, bytes: new TextEncoder().encode(JSON.stringify(message)) }]);
+        session.mesh.send(peer, [
+          { kind, bytes: new TextEncoder().encode(JSON.stringify(message)) },
+        ]);
       }
     }
   });
 }
 
-test('[T4] false traces spoil only the circle of their sender, until it is removed', async ({ context }) => {
+test('[T4] false traces spoil only the circle of their sender, until it is removed', async ({
+  context,
+}) => {
   const room = await openRoom(context, 3);
   const ana = at(room.tabs, 0);
   const wall = await comeLate(room, await context.newPage(), 'Wall');
@@ -61,7 +85,6 @@ test('[T4] false traces spoil only the circle of their sender, until it is remov
   await write(wall.page, 'coffee', 'black');
   await expect(events(wall.page)).toContainText('put coffee = black');
   for (const { page } of [ana, wall]) expect((await eventTexts(page)).join()).not.toContain('RUDE');
-  await wall.page.screenshot({ path: '/tmp/traces-lied.png' }); // SHOT
 
   const id = (await memberId(liar.page)) as MemberId;
   await ana.page.evaluate((id) => synod.screen?.orders.remove(id), id);
@@ -69,5 +92,4 @@ test('[T4] false traces spoil only the circle of their sender, until it is remov
     .poll(async () => (await view(wall.page, 'seats')).find((one) => one.id === id))
     .toMatchObject({ condition: 'removed', summary: null });
   await expect(wall.page.locator('body')).not.toContainText(String(2 ** 50));
-  await wall.page.screenshot({ path: '/tmp/traces-removed.png' }); // SHOT
 });

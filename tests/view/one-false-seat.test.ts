@@ -93,7 +93,11 @@ test('[T4] a seat does not lead the present or the next term by saying so', () =
   const seat = (n: number, summary: Partial<ReplicaSummary>) =>
     seatOf(n, { witnessesNeeded: 2, summary: summaryOf({ term: 3, leader: ana, ...summary }) });
   for (const term of [3, 4]) {
-    const seats = [seat(0, { role: 'leader' }), seat(1, {}), seat(2, { role: 'leader', leader: eve, term })];
+    const seats = [
+      seat(0, { role: 'leader' }),
+      seat(1, {}),
+      seat(2, { role: 'leader', leader: eve, term }),
+    ];
     expect(seats.map((one) => isLeaderOf(seats, one))).toEqual([true, false, false]);
   }
 });

@@ -35,7 +35,7 @@ import { clusterSchema } from './wire.ts';
 import type { TracedEffect, TraceEvent } from './trace.ts';
 
 /** Effects of one kind that a step shows; the rest is only counted. */
-const shownOfAKind = 12;
+export const shownOfAKind = 12;
 
 /** More than fit into the frame of an honest batch. Each event costs every screen work. */
 const eventsPerBatchMax = 160;

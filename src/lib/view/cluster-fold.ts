@@ -88,10 +88,11 @@ export class ClusterFold {
   }
 
   #takeStore(copy: StoreCopy, now: number): void {
+    if (this.#isOwn(copy.from)) return this.#stores.show(copy);
     const holder = this.seats.of(copy.from);
     const isHeard = ({ heardAt }: SeatFold): boolean => now - (heardAt ?? -Infinity) <= staleMs;
     const isAlone = !this.seats.all().some((fold) => fold !== holder && isHeard(fold));
-    this.#stores.take(copy, isAlone || this.#isOwn(copy.from));
+    this.#stores.take(copy, { isAlone });
   }
 
   #take({ news, heardAt }: Heard, now: number): void {

@@ -15,17 +15,17 @@ export class StoreCopies {
   /** The seats that have sent another copy since the shown one. */
   readonly #ahead = new Set<ReplicaId>();
 
-  /** @param isEnough whether the word of its holder is enough: it is this tab's replica, or the only one that is heard */
-  take(copy: StoreCopy, isEnough: boolean): void {
+  /** Takes the copy of another tab's replica. `isAlone`: this screen hears no other seat now. */
+  take(copy: StoreCopy, { isAlone }: { readonly isAlone: boolean }): void {
     const { from, entries, total } = copy;
-    if (!isEnough) {
-      const text = JSON.stringify([entries, total]);
-      const others = [...this.#texts].filter(([id]) => id !== from);
-      const isAgreed = others.some(([, its]) => its === text);
-      this.#texts.set(from, text);
-      this.#ahead.add(from);
-      if (this.shown && !isAgreed && this.#ahead.size < 2) return;
-    }
+    const text = JSON.stringify([entries, total]);
+    const isAgreed = [...this.#texts].some(([id, its]) => id !== from && its === text);
+    this.#texts.set(from, text);
+    this.#ahead.add(from);
+    if (!this.shown || isAlone || isAgreed || this.#ahead.size > 1) this.show(copy);
+  }
+
+  show(copy: StoreCopy): void {
     this.shown = copy;
     this.#ahead.clear();
   }

@@ -79,7 +79,7 @@ test('[H2] a certificate shows its number of signers, and more signers make a th
 test('the highest certificate leads to the place of the next block', () => {
   const certified = treeOf(branch(['b0', 'b1']), { view: 2, highQC: ballot('b1', 0, 1, 2) });
   const { layout } = laidOut(certified);
-  const line = layout.lines.find(({ key }) => key === 'open');
+  const line = layout.lines.find(({ key }) => key === 'to the next block');
   expect(line?.label).toBe('QC 3/4');
   expect(ends(line?.path ?? '').to[1]).toBeGreaterThan(layout.tops.at(-1) ?? Infinity);
   expect(laidOut(treeOf(branch(['b0', 'b1']))).layout.lines).toHaveLength(1);

@@ -32,7 +32,9 @@
   const chosen = $derived(blocks.find(({ block }) => block.digest === pinned) ?? blocks.at(-1));
 
   const keyOf = (row: Row) =>
-    row.kind === 'block' ? row.block.digest : row.kind + ('views' in row ? row.views : '');
+    row.kind === 'block'
+      ? `block ${row.block.digest}`
+      : row.kind + ('views' in row ? row.views : '');
 
   function step(event: KeyboardEvent & { readonly currentTarget: HTMLElement }) {
     const by = { ArrowUp: -1, ArrowDown: 1, Home: -blocks.length, End: blocks.length }[event.key];

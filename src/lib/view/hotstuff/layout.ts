@@ -73,7 +73,7 @@ function linesOf(rows: readonly Row[], tops: readonly number[], drawn: DrawnTree
     return lines;
   }
   const end = { x: laneX(0), y: (tops.at(-1) ?? 0) + blockHeight / 2 - dotRadius };
-  return [...lines, lineOf('open', [foot(tip), end], { of: tip, n, faded: false })];
+  return [...lines, lineOf('to the next block', [foot(tip), end], { of: tip, n, faded: false })];
 }
 
 interface Point {

@@ -5,7 +5,12 @@
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
-import type { TraceBatch } from '../../host/trace-wire.ts';
+import {
+  shownOfAKind,
+  type ShownEffect,
+  type ShownEvent,
+  type TraceBatch,
+} from '../../host/trace-wire.ts';
 import type { DeclaredFaults } from '../../room/messages.ts';
 import type { SeatNews } from './causal-order.ts';
 
@@ -35,7 +40,18 @@ function confinedBatch(batch: TraceBatch<unknown>, cluster: Cluster): TraceBatch
     heard: only(batch.heard, cluster.members),
     sent: only(batch.sent, counted),
     summary: confinedSummary(batch.summary, cluster),
+    events: batch.events.map((event) => ({ ...event, effects: confinedEffects(event, cluster) })),
   };
+}
+
+/** Each receiver of a message becomes an arrow in the diagram. */
+function confinedEffects({ effects }: ShownEvent<unknown>, { members }: Cluster) {
+  let sends = 0;
+  return effects.flatMap((effect): ShownEffect<unknown> | readonly [] => {
+    if (effect.type !== 'send') return effect;
+    const to = [...new Set(effect.to)].filter((id) => members.includes(id));
+    return ++sends > shownOfAKind ? [] : { ...effect, to };
+  });
 }
 
 function confinedSummary(summary: ReplicaSummary, { protocol, members }: Cluster): ReplicaSummary {

@@ -8,7 +8,7 @@ import type { LinkStatus } from '../../mesh/transport.ts';
 import { type Door, type Order, signerOf } from '#signaling/authority.ts';
 import { otherSide, type Sides } from '../../room/charter.ts';
 import type { Adopted } from '../../room/charter-keeper.ts';
-import { genesisDigest, type Genesis } from '../../room/epoch/genesis.ts';
+import type { Genesis } from '../../room/epoch/genesis.ts';
 import type { SessionNews } from '../../room/session-news.ts';
 import type { Cut } from './causal-order.ts';
 import { declaredWords } from '../forensics.ts';

@@ -10,7 +10,7 @@
 
 {#if first > 1 || log.op === 0}<p>{log.op === 0 ? 'empty' : `1 to ${first - 1} …`}</p>{/if}
 <ol>
-  {#each log.tail as entry (entry.index)}
+  {#each log.tail as entry, i (i)}
     {@const isCommitted = entry.index <= log.commit}
     <li class:committed={isCommitted} title="Operation {entry.index}: {entry.text}">
       <b style:background={eraColour(entry.term, 0)}><i>v</i>{entry.term}</b>

@@ -138,6 +138,8 @@ export const signalingErrors = {
     'Too many wrong codes came from this network. Scan the QR code or open the link: they always work.',
   'ambiguous-code': 'More than one room has this code. Scan the QR code or open the link.',
   'room-full': 'This room is full. Ask the facilitator to open another one.',
+  'room-busy':
+    'Too many newcomers are entering this room. If this goes on, ask the facilitator to approve each guest.',
   'room-locked': 'This room is locked. Ask the facilitator to let you in.',
   'name-taken':
     'Somebody in this room has this name, or one that looks like it. Choose another one.',

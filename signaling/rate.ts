@@ -24,6 +24,8 @@ export const rates = {
   guessesPerAddress: { burst: 128, perSecond: 0.1 },
   /** Entries and orders: a facilitator approves guests one by one. Stops signatures sent to burn the CPU. */
   entriesPerSocket: { burst: 12, perSecond: 0.5 },
+  /** A full room enters four times over. Stops a script with new keys: every tab makes a connection for each. */
+  newcomersPerRoom: { burst: 256, perSecond: 2 },
   /** 63 links with about ten messages each, twice. Stops a tab that floods its room. */
   messagesPerMember: { burst: 2_000, perSecond: 100 },
   /** What one member sends (budgets.ts). A relayed snapshot of 4 MiB at once; a replica needs a few KiB/s. */

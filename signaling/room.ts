@@ -7,7 +7,8 @@ import { admissionOf, facilitatorsOf, outranks } from './authority.ts';
 import type { Admission, Order, RoomName } from './authority.ts';
 import { signalingLimits } from './messages.ts';
 import type { Applicant, SignalingError, PresentMember, ToTab } from './messages.ts';
-import { looksLike } from './names.ts';
+import { looksOf } from './names.ts';
+import { rates, take, type Bucket } from './rate.ts';
 
 /** Names one open socket: the process that has it, a dot, and a number never used twice there. */
 export type ConnectionId = string;
@@ -58,6 +59,8 @@ export interface Room extends RoomName {
   readonly known: Map<string, Known>;
   /** Ids of those who have made a link, as a facilitator last said. */
   linked: ReadonlySet<string>;
+  /** Entries of people whom no facilitator knows. It runs by the events' own times, so all processes agree. */
+  newcomers: Bucket;
   /** Time in ms at which the last member left; `null` while somebody is in. */
   emptySince: number | null;
 }
@@ -81,6 +84,7 @@ export function createRoom(options: RoomName & { rebuilt: boolean; now: number }
     waiting: new Map(),
     known: new Map(),
     linked: new Set(),
+    newcomers: { tokens: rates.newcomersPerRoom.burst, at: 0 },
     emptySince: options.now,
   };
 }
@@ -125,6 +129,10 @@ export function enter(
   if (admission === 'waiting') {
     return [...disconnect(room, connection, now), ...wait(room, arrival)];
   }
+  const at = Math.max(arrival.at, room.newcomers.at);
+  if (!isSettled(room, member.id) && !take(room.newcomers, rates.newcomersPerRoom, at)) {
+    return refuse(connection, 'room-busy');
+  }
   const name = room.known.get(member.id)?.name ?? member.name;
   // A rebuilt room has lost its names, and the first to return may have taken another's. Tabs tell such doubles apart.
   const wasIn = room.known.has(member.id) || room.rebuilt;
@@ -135,10 +143,17 @@ export function enter(
 
 const proofOf = ({ order }: Room): { order?: Order } => (order ? { order } : {});
 
+/** Each entry is compared with all known names, and normalizing them takes most of that time. */
+const looks = new WeakMap<Known, readonly string[]>();
+
 /** A member that is asleep keeps its name: its seat in the running cluster has it. */
 function isNameTaken({ known }: Room, { id, name }: PresentMember): boolean {
+  const own = looksOf(name);
   for (const [otherId, other] of known) {
-    if (otherId !== id && other.holdsName && looksLike(other.name, name)) return true;
+    if (otherId === id || !other.holdsName) continue;
+    const others = looks.get(other) ?? looksOf(other.name);
+    looks.set(other, others);
+    if (own.some((look) => others.includes(look))) return true;
   }
   return false;
 }

@@ -6,7 +6,7 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
-import { Budgets } from './budgets.ts';
+import { Budgets, costs } from './budgets.ts';
 import { MemoryHub, type BusStatus, type RoomBus } from './cluster/bus.ts';
 import { count, createCounts, metricsText, type Levels } from './counts.ts';
 import { createDirectory, keyOf, roomAt } from './directory.ts';
@@ -199,10 +199,12 @@ function addGuest(context: ServerContext, socket: WebSocket, address: string): G
   return guest;
 }
 
-function onJoined(context: ServerContext, guest: Guest, { code, founder }: Joined): void {
+function onJoined(context: ServerContext, guest: Guest, { code, founder, members }: Joined): void {
   const member = roomAt(context.directory, { code, founder })?.seats.get(guest.id);
   if (member === undefined) return;
   guest.meter.enter(keyOf({ code, founder }), member);
+  // Every member is told of it.
+  guest.meter.charge(members.length * costs.text);
   giveTurn(context, guest, member);
 }
 

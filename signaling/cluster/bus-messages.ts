@@ -51,6 +51,7 @@ const roomStateSchema = v.strictObject({
   waiting: v.array(v.strictObject({ ...present, wiped: v.boolean() })),
   known: v.pipe(v.array(v.tuple([memberIdSchema, knownSchema])), v.maxLength(knownMax)),
   linked: linkedSchema,
+  newcomers: v.strictObject({ tokens: v.number(), at: timeSchema }),
 });
 /** A whole room as one process sees it. */
 export type RoomState = v.InferOutput<typeof roomStateSchema>;

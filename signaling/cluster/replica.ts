@@ -14,6 +14,7 @@ export function stateOf(room: Room): RoomState {
     waiting: [...room.waiting.values()],
     known: [...room.known],
     linked: [...room.linked],
+    newcomers: { ...room.newcomers },
   };
 }
 
@@ -21,6 +22,7 @@ export function roomOf(code: string, state: RoomState, now: number): Room {
   const room = createRoom({ code, founder: state.founder, rebuilt: state.rebuilt, now });
   room.order = state.order;
   room.linked = new Set(state.linked);
+  room.newcomers = { ...state.newcomers };
   for (const [id, known] of state.known) room.known.set(id, known);
   for (const present of state.present) seat(room, present);
   for (const arrival of state.waiting) room.waiting.set(arrival.member.id, arrival);
@@ -38,6 +40,10 @@ export function merge(room: Room, state: RoomState, { from, now }: { from: strin
   const isTheirs = ({ connection }: Present): boolean => processOf(connection) === from;
   room.rebuilt &&= state.rebuilt;
   room.linked = new Set([...room.linked, ...state.linked].slice(-authorityLimits.admittedMax));
+  room.newcomers = {
+    tokens: Math.min(room.newcomers.tokens, state.newcomers.tokens),
+    at: Math.max(room.newcomers.at, state.newcomers.at),
+  };
   for (const [id, known] of state.known) {
     if (room.known.size < knownMax && !room.known.has(id) && isAdmitted(id)) {
       room.known.set(id, known);

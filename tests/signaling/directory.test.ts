@@ -13,6 +13,7 @@ import {
 } from '#signaling/directory.ts';
 import type { DirectoryEvent } from '#signaling/directory.ts';
 import { signalingLimits, type PresentMember } from '#signaling/messages.ts';
+import { rates } from '#signaling/rate.ts';
 import { knownMax } from '#signaling/room.ts';
 import { identity, orderOf, stranger, type OrderTerms } from './identity.ts';
 
@@ -194,7 +195,7 @@ describe('a full room', () => {
     join(directory, 100, ben);
     for (let i = 0; i < 20; i += 1) join(directory, 200 + i, stranger(`s${i}`));
     link([ben]);
-    for (let i = 20; i < 200; i += 1) join(directory, 200 + i, stranger(`s${i}`));
+    for (let i = 20; i < 150; i += 1) join(directory, 200 + i, stranger(`s${i}`));
     expect(isPresent(directory, ben)).toBe(true);
     expect(others.slice(0, 30).every((early) => isPresent(directory, early))).toBe(true);
     expect(roomAt(directory, name)?.present.size).toBe(membersPerRoomMax);
@@ -222,6 +223,19 @@ describe('a full room', () => {
   test('[T7] believes only a facilitator about links', () => {
     const linked = { type: 'linked', connection: 2, members: [ben.id] } as const;
     expect(act(full().directory, linked)).toEqual(refusal(2, 'not-allowed'));
+  });
+});
+
+describe('a script that comes and goes with new keys', () => {
+  test('[T7] is slowed before the tabs run out of connections; members and approved guests are not', () => {
+    const directory = open();
+    act(directory, { type: 'linked', connection: 1, members: [ben.id] });
+    for (let i = 0; i < rates.newcomersPerRoom.burst; i += 1) join(directory, 2, stranger(`s${i}`));
+    expect(join(directory, 3, cy)).toEqual(refusal(3, 'room-busy'));
+    resume(directory, 4, ben);
+    order(directory, { number: 1, entry: 'approval', admitted: [{ member: ben }, { member: cy }] });
+    join(directory, 3, cy);
+    expect([ben, cy].map((one) => isPresent(directory, one))).toEqual([true, true]);
   });
 });
 
@@ -253,7 +267,7 @@ describe('memory', () => {
   test('is bounded when new keys come and go, and never forgets present members', () => {
     const directory = open();
     for (let i = 0; i < 2 * knownMax; i += 1) {
-      join(directory, 2, stranger(`m${i}`));
+      act(directory, { type: 'join', connection: 2, member: stranger(`m${i}`) }, i * 1_000);
       act(directory, { type: 'disconnect', connection: 2 }, 0);
     }
     const room = roomAt(directory, name);

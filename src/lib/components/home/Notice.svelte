@@ -17,6 +17,8 @@
   }
   const { kind, detail = '', offers = [], onChoose, onResume, busy = false }: Props = $props();
   const notice = $derived(notices[kind]);
+  /** Then the person has nothing to press, and may have to read the detail out. */
+  const isWaiting = $derived(kind === 'waiting');
   const openedAt = Date.now();
 </script>
 
@@ -26,7 +28,11 @@
     <p class="brand"><Wordmark /></p>
     <h1>{notice.title}</h1>
     <p class="text">{notice.text}</p>
-    {#if detail !== ''}<p class="detail soft small">{detail}</p>{/if}
+    {#if isWaiting}
+      <p class="text" role="status"><strong>{detail}</strong></p>
+    {:else if detail !== ''}
+      <p class="detail soft small">{detail}</p>
+    {/if}
 
     <ul>
       {#if onResume}
@@ -47,7 +53,7 @@
       {#each notice.choices as choice, i (choice.id)}
         <li>
           <button
-            class:primary={i === 0 && offers.length === 0}
+            class:primary={i === 0 && offers.length === 0 && !isWaiting}
             type="button"
             disabled={busy}
             onclick={() => onChoose(choice.id)}

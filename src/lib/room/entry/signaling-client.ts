@@ -49,7 +49,7 @@ const answerMs = 10_000;
 /** Enough for an offer and its candidates from each of a few peers. A flood must not fill the memory. */
 const earlySignalsMax = 512;
 /** Errors after which it helps to try again. After all others the answer would be the same. */
-const passing: readonly SignalingError[] = ['too-fast', 'server-full'];
+const passing: readonly SignalingError[] = ['too-fast', 'server-full', 'room-busy'];
 /** More of them for a member that was in the room: the server may know less than its tab, or a script may have its place. */
 const passingForMembers: readonly SignalingError[] = [
   'no-such-room',

@@ -200,7 +200,7 @@ export function vitalsSentence(header: RoomHeader): string {
 /** `Leo, who runs this room, has been gone for 40 s. The cluster runs on while it has a quorum.` */
 export function absenceSentence(
   { home, names, goneMs, isAbandoned }: AbsenceView,
-  { phase }: Pick<RoomHeader, 'phase'>,
+  { phase, group }: Pick<RoomHeader, 'phase' | 'group'>,
 ): string {
   const room = home === '' ? 'this room' : `the big room ${home}`;
   const [runs, has] = names.length === 1 ? ['runs', 'has'] : ['run', 'have'];
@@ -210,7 +210,8 @@ export function absenceSentence(
       : `${list(names, names.length)}, who ${runs} ${room}, ${has} been gone for ${running(goneMs)}.`;
   if (!isAbandoned || home !== '') return gone;
   const runsOn = 'The cluster runs on while it has a quorum, without bots and without a freeze.';
-  return `${gone} ${phase === 'running' ? runsOn : 'Nobody else can start it.'}`;
+  const waits = group ? 'Ask the facilitator for new groups.' : 'Nobody else can start it.';
+  return `${gone} ${phase === 'running' ? runsOn : waits}`;
 }
 
 /** `Ana and Ben`: the founder first. */

@@ -20,7 +20,7 @@
   <div class="note gone">
     <Icon name="warning" size={18} />
     <span class="number" role="status" aria-live="off">{absenceSentence(absence, header)}</span>
-    {#if absence.isAbandoned && absence.home === ''}<NewRoom {header} {actions} />{/if}
+    {#if header.facilitation.mayMove && absence.home === ''}<NewRoom {header} {actions} />{/if}
   </div>
 {/each}
 {#if isBetweenEpochs}

@@ -14,7 +14,7 @@ export interface AbsenceView {
   /** Their names, as far as this tab knows them. */
   readonly names: readonly string[];
   readonly goneMs: number;
-  /** Whether they have been gone for so long that a freeze has ended, and people may move to a new room. */
+  /** Whether they have been gone for so long that a freeze has ended. */
   readonly isAbandoned: boolean;
 }
 
@@ -47,6 +47,8 @@ export interface FacilitationView {
   readonly mayAddDeputy: boolean;
   readonly pairing: PairingView;
   readonly absences: readonly AbsenceView[];
+  /** Whether people may move to a new room. Not from a group whose big room can still call it back. */
+  readonly mayMove: boolean;
   /** To other rooms; none while a facilitator is here. */
   readonly invitations: readonly InvitationView[];
   /** Whether the epoch has ended and no other has begun. */
@@ -81,6 +83,7 @@ export function facilitationOf({
     isFounder,
     mayAddDeputy: isFounder && session.facilitators.length <= authorityLimits.deputiesMax,
     pairing: pairingOf(session),
+    mayMove: own?.isAbandoned === true && (!home || away?.isAbandoned === true),
     invitations: gossip.invitations.shown.map((one) => ({
       ...one,
       name: nameTag(one.from),

@@ -170,6 +170,7 @@ export class App {
     this.#session = null;
     this.#leave('it went to another room');
     this.#former = { session, visit };
+    this.#link = null;
     this.place = { at: 'entering' };
     await this.startRoom(visit.session.options.seat.name);
   }

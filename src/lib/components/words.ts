@@ -199,7 +199,7 @@ export function vitalsSentence(header: RoomHeader): string {
 
 /** `Leo, who runs this room, has been gone for 40 s. The cluster runs on while it has a quorum.` */
 export function absenceSentence(
-  { home, names, goneMs, isAbandoned }: AbsenceView,
+  { home, names, goneMs, isAbandoned, hadBots, hadFrozen }: AbsenceView,
   { phase, group }: Pick<RoomHeader, 'phase' | 'group'>,
 ): string {
   const room = home === '' ? 'this room' : `the big room ${home}`;
@@ -209,9 +209,15 @@ export function absenceSentence(
       ? `Nobody here runs ${room}.`
       : `${list(names, names.length)}, who ${runs} ${room}, ${has} been gone for ${running(goneMs)}.`;
   if (!isAbandoned || home !== '') return gone;
-  const runsOn = 'The cluster runs on while it has a quorum, without bots and without a freeze.';
-  const waits = group ? 'Ask the facilitator for new groups.' : 'Nobody else can start it.';
-  return `${gone} ${phase === 'running' ? runsOn : waits}`;
+  if (phase !== 'running') {
+    return `${gone} ${group ? 'Ask the facilitator for new groups.' : 'Nobody else can start it.'}`;
+  }
+  return [
+    gone,
+    ...(hadBots ? ['The bots are gone too.'] : []),
+    ...(hadFrozen ? ['The freeze has ended.'] : []),
+    'The cluster runs on while it has a quorum.',
+  ].join(' ');
 }
 
 /** `Ana and Ben`: the founder first. */

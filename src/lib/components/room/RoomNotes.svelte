@@ -50,7 +50,8 @@
     flex: 1 1 16rem;
   }
 
-  .gone {
+  .gone > span,
+  .gone > :global(svg) {
     color: var(--unknown);
   }
 

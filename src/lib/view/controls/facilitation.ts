@@ -16,6 +16,9 @@ export interface AbsenceView {
   readonly goneMs: number;
   /** Whether they have been gone for so long that a freeze has ended. */
   readonly isAbandoned: boolean;
+  /** Whether they have left bots or a freeze behind. */
+  readonly hadBots: boolean;
+  readonly hadFrozen: boolean;
 }
 
 export interface FacilitatorView {
@@ -109,14 +112,13 @@ function pairingOf(session: RoomSession): PairingView {
   }
 }
 
-function absenceOf(
-  { gossip, moderation, facilitators }: RoomSession,
-  home: string,
-): AbsenceView | null {
+function absenceOf(session: RoomSession, home: string): AbsenceView | null {
+  const { gossip, moderation, facilitators, charter } = session;
   const { goneMs, isAbandoned } = gossip.attendance;
   if (goneMs === null || goneMs < saidAfterMs) return null;
   const names = facilitators.flatMap((id) => (moderation.names.has(id) ? nameTag(id) : []));
-  return { home, names, goneMs, isAbandoned };
+  const hadBots = charter?.bots.some(({ tab }) => facilitators.includes(tab)) ?? false;
+  return { home, names, goneMs, isAbandoned, hadBots, hadFrozen: Boolean(charter?.frozen) };
 }
 
 /** The facilitator whom a screen names: the one who conducts the lessons, unless only another one is here. */

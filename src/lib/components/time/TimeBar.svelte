@@ -1,7 +1,7 @@
 <script lang="ts" module>
   import type { RoomHeader } from '../../view/types.ts';
 
-  export type TimeHeader = Pick<RoomHeader, 'facilitator' | 'facilitatorName'>;
+  export type TimeHeader = Pick<RoomHeader, 'facilitator' | 'facilitatorName' | 'facilitation'>;
 </script>
 
 <script lang="ts">
@@ -57,9 +57,11 @@
       <b>{clock(wallClockOf(lookBack.run, lookBack.position))}</b>
       <span>{duration(lookBack.position - first)} of {duration(now - first)}</span>
     {:else if past}
+      {@const guide =
+        header.facilitation.facilitators.length > 1 ? 'A facilitator' : header.facilitatorName}
       <b>{ago(now - lookBack.position)}</b>
       <span>
-        {lookBack.isFollowing ? `${header.facilitatorName} shows you this` : 'the room goes on'}
+        {lookBack.isFollowing ? `${guide} shows you this` : 'the room goes on'}
       </span>
     {:else}
       <b>Live</b> <span>drag to look back</span>

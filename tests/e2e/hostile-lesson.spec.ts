@@ -1,6 +1,7 @@
 /** A guest with a console during a lesson with secret cards, in real tabs. */
 import type { Page } from '@playwright/test';
 import { deadOrSlow } from '#lessons/dead-or-slow.ts';
+import { twoAreLeft } from '#lessons/two-are-left.ts';
 import { expect, test } from './fixtures.ts';
 import { at, lever, openLobby, patienceMs, press } from './room.ts';
 
@@ -46,9 +47,17 @@ const cardOf = (page: Page) =>
 test('[T6] a console learns no secret role, and its forged orders and votes count for nothing', async ({
   context,
 }) => {
-  const { tabs } = await openLobby(context, 3);
+  // Four tabs, two bots, and two reloads.
+  test.slow();
+  const { tabs } = await openLobby(context, 4);
   const [ana, ben, cleo] = [at(tabs, 0).page, at(tabs, 1).page, at(tabs, 2).page];
-  await listen(cleo);
+  // Dan has no seat, so no card cuts his links.
+  const dan = at(tabs, 3).page;
+  await dan.evaluate(() => globalThis.synod.screen?.session.setWantsSeat(false));
+  await ana.waitForFunction(() =>
+    globalThis.synod.screen?.session.gossip.members.all().some(({ wantsSeat }) => !wantsSeat),
+  );
+  await listen(dan);
   await tap(ana, 'Lessons');
   await press(ana.getByRole('button', { name: deadOrSlow.title }));
   await tap(ana, 'Draw at random');
@@ -70,12 +79,48 @@ test('[T6] a console learns no secret role, and its forged orders and votes coun
   expect(await cardOf(ben)).toBe(card);
   await tap(ben, 'Cleo');
   await expect(ana.getByText('1 of 3 have answered.')).toBeVisible(patiently);
-  expect(await told(cleo)).toEqual([]);
+  expect(await told(dan)).toEqual([]);
 
   await tap(ana, 'Close the vote');
   await expect(ben.getByRole('region', { name: 'Now' })).toContainText(
     /has crashed\..*Reported by.*1 ×\s+Cleo.*chosen by Ben\b(?!,)/s,
     patiently,
   );
-  await expect.poll(async () => new Set(await told(cleo)).size, patiently).toBe(2);
+  await expect.poll(async () => new Set(await told(dan)).size, patiently).toBe(3);
+});
+
+test('[T1] a deputy leads instead of the founder, and nothing that it sent outlasts its withdrawal', async ({
+  context,
+}) => {
+  const { tabs } = await openLobby(context, 3);
+  const [ana, ben, cleo] = [at(tabs, 0).page, at(tabs, 1).page, at(tabs, 2).page];
+  const deputy = await ben.evaluate(() => globalThis.synod.screen?.session.id);
+  if (!deputy) throw new Error('Ben is in no room');
+  await ana.evaluate((id) => globalThis.synod.screen?.orders.delegate(id), deputy);
+  await tap(ana, 'Lessons');
+  await press(ana.getByRole('button', { name: twoAreLeft.title }));
+  await tap(ben, 'Lead instead of Ana');
+  await expect(lever(ana, 'Lead instead of Ben')).toBeVisible(patiently);
+  await tap(cleo, 'No. Pizza has to wait.');
+  await expect(ben.getByText('1 of 3 have answered.')).toBeVisible(patiently);
+
+  // Ben's tab stops conducting, and sends a false summary with the highest version.
+  await ben.evaluate(() => {
+    const { session, lessons } = globalThis.synod.screen ?? {};
+    if (!session || !lessons?.workshop || !lessons.view) throw new Error('no lesson');
+    lessons.close();
+    const record = { lesson: '', title: 'RUDE', verdict: '', results: [], polls: [], points: [] };
+    const workshop = { ...lessons.workshop, run: null, past: [record] };
+    const { progress } = lessons.view;
+    const tellAll = session.gossip.tellAll.bind(session.gossip);
+    session.gossip.tellAll = (message) => void (message.type === 'lesson' || tellAll(message));
+    tellAll({ type: 'lesson', version: 2 ** 50, workshop, progress });
+  });
+  await expect(ana.getByText('RUDE')).toBeVisible(patiently);
+  await ana.evaluate((id) => globalThis.synod.screen?.orders.withdraw(id), deputy);
+  await expect(cleo.getByText('RUDE')).toBeHidden(patiently);
+  await tap(ana, 'Lessons');
+  await press(ana.getByRole('button', { name: twoAreLeft.title }));
+  await expect(cleo.getByRole('heading', { name: 'Will pizza be final?' })).toBeVisible(patiently);
+  expect(await cleo.evaluate(() => globalThis.synod.screen?.lessons.workshop?.past)).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** A server and a Chromium for one check. The profile is on disk, so that IndexedDB really writes. */
-import { chromium, type BrowserContext } from '@playwright/test';
+import { chromium, type BrowserContext, type Page } from '@playwright/test';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -23,21 +23,35 @@ const hide = `
 export class LongBrowser {
   /** Console errors and uncaught exceptions of every tab. */
   readonly errors: string[] = [];
-  readonly #pages: { close(): Promise<void> }[] = [];
+  /** In the order of {@link tabs}. */
+  readonly pages: Page[] = [];
 
   private constructor(
     private readonly server: ServerProcess,
     private readonly context: BrowserContext,
     private readonly folder: string,
+    /** Whether the server ends with this browser. */
+    private readonly ownsServer: boolean,
   ) {}
 
   /** @param launch without it, each tab has a process of its own */
   static async open(launch = chromiumLaunch): Promise<LongBrowser> {
-    const server = await ServerProcess.start();
+    return LongBrowser.#launch(await ServerProcess.start(), { launch, ownsServer: true });
+  }
+
+  /** A second browser at the same server, with its own processes and errors. Close it first. */
+  another(): Promise<LongBrowser> {
+    return LongBrowser.#launch(this.server, { launch: chromiumLaunch, ownsServer: false });
+  }
+
+  static async #launch(
+    server: ServerProcess,
+    { launch, ownsServer }: { launch: typeof chromiumLaunch; ownsServer: boolean },
+  ): Promise<LongBrowser> {
     const folder = await mkdtemp(join(tmpdir(), 'synod-long-'));
     const context = await chromium.launchPersistentContext(folder, launch);
     await context.addInitScript({ content: await probeScript() });
-    return new LongBrowser(server, context, folder);
+    return new LongBrowser(server, context, folder, ownsServer);
   }
 
   /** Of its server, without a final slash. */
@@ -49,12 +63,16 @@ export class LongBrowser {
    * Replaces the current tabs with `count` new ones. With Playwright, all pages believe that they are visible. `hidden`
    * pages are told otherwise, like background tabs, and draw nothing.
    */
-  async tabs(count: number, others: 'seen' | 'hidden' = 'seen'): Promise<Tab[]> {
-    for (const page of this.#pages.splice(0)) await page.close();
+  async tabs(
+    count: number,
+    others: 'seen' | 'hidden' = 'seen',
+    called: readonly string[] = names,
+  ): Promise<Tab[]> {
+    for (const page of this.pages.splice(0)) await page.close();
     const tabs: Tab[] = [];
-    for (const name of names.slice(0, count)) {
+    for (const name of called.slice(0, count)) {
       const page = await this.context.newPage();
-      this.#pages.push(page);
+      this.pages.push(page);
       if (others === 'hidden' && tabs.length > 0) await page.addInitScript(hide);
       page.on('pageerror', (error) => this.errors.push(`${name}: ${String(error)}`));
       page.on('console', (message) => {
@@ -69,26 +87,37 @@ export class LongBrowser {
 
   /** Closes the tab at `index` for good. */
   async closeTab(index: number): Promise<void> {
-    await this.#pages[index]?.close();
+    await this.pages[index]?.close();
   }
 
   /** Memory of the browser's processes in MiB, with shared memory divided among them; only on Linux. */
   async memory(): Promise<{ all: number; largest: number } | null> {
-    const session = await this.context.browser()?.newBrowserCDPSession();
-    const { processInfo } = (await session?.send('SystemInfo.getProcessInfo')) ?? {};
-    const held = await Promise.all(
-      (processInfo ?? []).map(async ({ id }) => {
-        const rollup = await readFile(`/proc/${id}/smaps_rollup`, 'utf8').catch(() => '');
-        return Number(/^Pss:\s+(\d+) kB$/m.exec(rollup)?.[1] ?? 0) / 1_024;
-      }),
-    );
+    const held = (await this.#processes()).map(({ kB }) => kB / 1_024);
     const all = held.reduce((sum, one) => sum + one, 0);
     return all > 0 ? { all, largest: Math.max(...held) } : null;
   }
 
+  /** Memory in MB of each process that runs a tab and its workers, after the pages have collected their garbage. */
+  async tabMemory(): Promise<ReadonlyMap<number, number>> {
+    for (const page of this.pages) await page.requestGC();
+    const renderers = (await this.#processes()).filter(({ type }) => type === 'renderer');
+    return new Map(renderers.map(({ id, kB }) => [id, (kB * 1_024) / 1e6]));
+  }
+
+  async #processes(): Promise<{ id: number; type: string; kB: number }[]> {
+    const session = await this.context.browser()?.newBrowserCDPSession();
+    const { processInfo = [] } = (await session?.send('SystemInfo.getProcessInfo')) ?? {};
+    return Promise.all(
+      processInfo.map(async ({ id, type }) => {
+        const rollup = await readFile(`/proc/${id}/smaps_rollup`, 'utf8').catch(() => '');
+        return { id, type, kB: Number(/^Pss:\s+(\d+) kB$/m.exec(rollup)?.[1] ?? 0) };
+      }),
+    );
+  }
+
   async close(): Promise<void> {
     await this.context.close();
-    await this.server.kill();
+    if (this.ownsServer) await this.server.kill();
     await rm(this.folder, { recursive: true, force: true });
   }
 }

@@ -8,6 +8,7 @@ import { closedTab } from './closed-tab.ts';
 import { besideFlood } from './flood.ts';
 import { fuzz } from './fuzz.ts';
 import { hidden } from './hidden.ts';
+import { hostile } from './hostile/check.ts';
 import { names } from './browser.ts';
 import { kills } from './kills.ts';
 import { leaderCrash } from './leader-crash.ts';
@@ -44,6 +45,7 @@ const checks: Readonly<Record<string, (options: LongOptions, report: Report) => 
   soak,
   fuzz,
   flood: besideFlood,
+  hostile,
   'closed-tab': closedTab,
   blocks,
   tabs,
@@ -65,6 +67,7 @@ const usage = `Usage: npm run long -- <name> [options]
   soak          opens a thousand rooms of eight scripted members on one server, several times (--runs 4)
   fuzz          sends malformed messages to signaling, and hostile frames to Raft, PBFT and HotStuff (--runs 1000000)
   flood         times relayed writes without and beside a stranger who floods the server (--runs 5)
+  hostile       attacks a Raft and a PBFT room with well-formed messages (--minutes 5 each), then runs flood
   away          has devices without network, asleep or stopped for a minute each (--runs 6)
   closed-tab    closes one of four tabs and goes on writing (--protocol hotstuff --minutes 5)
   blocks        counts the messages of 100 decisions, also with PBFT (--protocol hotstuff --tabs 16)
@@ -84,7 +87,7 @@ function optionsOf(
     text === undefined ? null : Number(text);
   const runs = number(values['runs']);
   const seed = number(values['seed']) ?? Date.now() % 2 ** 31;
-  const minutes = number(values['minutes']) ?? 6;
+  const minutes = number(values['minutes']) ?? (check === 'hostile' ? 5 : 6);
   const profile = values['profile'] ?? 'fast';
   const usual = check === 'leader-crash' ? 'raft' : 'hotstuff';
   const protocol = protocolNames.find((name) => name === (values['protocol'] ?? usual));

@@ -1,0 +1,207 @@
+/**
+ * A watcher, a seat and a removed guest send well-formed messages of every row of the table, in a Raft room and in a
+ * PBFT room. fuzz.ts sends malformed ones, which end at the schemas; these reach the handlers and the screens.
+ */
+import { fileURLToPath } from 'node:url';
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { schemasOf, table, type ContentType } from '#lib/room/guard/table.ts';
+import { pageScript } from '../../setup/page-script.ts';
+import { LongBrowser } from '../browser.ts';
+import { besideFlood } from '../flood.ts';
+import type { LongOptions } from '../main.ts';
+import { Random } from '../random.ts';
+import type { Report } from '../report.ts';
+import { sleep } from '../tab.ts';
+import type { Standing } from './attacker.ts';
+import { Observer } from './observer.ts';
+import {
+  beginAttack,
+  gather,
+  inHostilePage,
+  setFlooding,
+  standings,
+  type HostileRoom,
+} from './room.ts';
+
+const protocols: readonly ProtocolName[] = ['raft', 'pbft'];
+/** The tabs write for this long before their memory is first measured. */
+const warmUpMs = 10_000;
+const lookMs = 500;
+const progressMs = 15_000;
+/** `at`: the share of the run that has passed. A tab mutes a flooder for a minute, and for two the next time. */
+const floods: readonly { readonly at: number; readonly by: readonly Standing[] }[] = [
+  { at: 0.55, by: ['watcher'] },
+  { at: 0.65, by: ['seat'] },
+  { at: 0.92, by: standings },
+];
+const floodMs = 5_000;
+const growthMBMax = 100;
+
+export async function hostile(options: LongOptions, report: Report): Promise<void> {
+  const script = await pageScript(fileURLToPath(new URL('page.ts', import.meta.url)));
+  if (protocols.includes(options.protocol)) return attackRoom(options, script, report);
+  for (const protocol of protocols) await attackRoom({ ...options, protocol }, script, report);
+  await besideFlood(options, report);
+}
+
+async function attackRoom(options: LongOptions, script: string, report: Report): Promise<void> {
+  const { protocol, minutes, seed } = options;
+  const profile = options.isProfileGiven ? options.profile : 'wifi';
+  report.figure(
+    protocol,
+    `${minutes} min at the pace ${profile}; three honest seats, one honest watcher`,
+  );
+  const honest = await LongBrowser.open();
+  const hostile = await honest.another();
+  try {
+    const room = await gather({ honest, hostile }, { protocol, profile, script });
+    for (const { tab } of room.honest)
+      await tab.write({ tag: tab.name, inFlight: 1, thinkMs: 500, keys: 4 });
+    await sleep(warmUpMs);
+    const memoryBefore = await honest.tabMemory();
+    await beginAttack(room, new Random(seed));
+    report.progress(`${protocol}: the attack has begun`);
+    const observer = await Observer.begin(room);
+    const mutedEarly = await watch(room, observer, 60_000 * minutes, (line) =>
+      report.progress(`${protocol}: ${line}`),
+    );
+    const memory = await honest.tabMemory();
+    await judgeTraffic(room, { protocol, mutedEarly }, report);
+    await observer.judge(protocol, report);
+    judgeMemory(protocol, [memoryBefore, memory], report);
+    report.verdict({
+      title: `${protocol}: the honest tabs throw no error`,
+      looked: room.honest.length,
+      problems: [...new Set(honest.errors)],
+    });
+  } finally {
+    await hostile.close();
+    await honest.close();
+  }
+}
+
+/** Looks at the honest tabs until the time is over, and starts the floods. Resolves to who was muted before its flood. */
+async function watch(
+  room: HostileRoom,
+  observer: Observer,
+  durationMs: number,
+  progress: (line: string) => void,
+): Promise<ReadonlySet<Standing>> {
+  const startedAt = performance.now();
+  const hasFlooded = new Set<Standing>();
+  const mutedEarly = new Set<Standing>();
+  const flooding = floods.map(async ({ at, by }) => {
+    await sleep(at * durationMs);
+    progress(`a flood by ${by.join(', ')}`);
+    for (const standing of by) hasFlooded.add(standing);
+    await Promise.all(by.map((standing) => setFlooding(room.hostile[standing], true)));
+    await sleep(floodMs);
+    await Promise.all(by.map((standing) => setFlooding(room.hostile[standing], false)));
+  });
+  const floodsEnded = Promise.allSettled(flooding);
+  for (let toldAt = startedAt; performance.now() - startedAt < durationMs; await sleep(lookMs)) {
+    const muted = await observer.look();
+    for (const standing of ['watcher', 'seat'] as const) {
+      if (muted.includes(room.hostile[standing].id) && !hasFlooded.has(standing))
+        mutedEarly.add(standing);
+    }
+    if (performance.now() - toldAt < progressMs) continue;
+    toldAt = performance.now();
+    progress(`${observer.answered} writes answered, ${muted.length} attackers muted`);
+  }
+  await floodsEnded;
+  await Promise.all(flooding);
+  await observer.look();
+  return mutedEarly;
+}
+
+const sum = (counts: readonly number[]): number => counts.reduce((all, one) => all + one, 0);
+
+/** Ends the attacks. Resolves to what each attacker has sent; the removed guest has two. */
+async function endAttack({ hostile }: HostileRoom) {
+  const ended = standings.map((standing) =>
+    inHostilePage(hostile[standing], async ({ hostile: { attackers, attacks } }) => {
+      for (const attacker of attackers) attacker.stop();
+      await Promise.all(attacks);
+      return attackers.map(({ standing, sent, fingerprints }) => ({
+        standing,
+        sent,
+        fingerprints: [...fingerprints],
+      }));
+    }),
+  );
+  return (await Promise.all(ended)).flat();
+}
+
+async function judgeTraffic(
+  room: HostileRoom,
+  { protocol, mutedEarly }: { protocol: ProtocolName; mutedEarly: ReadonlySet<Standing> },
+  report: Report,
+): Promise<void> {
+  const attackers = await endAttack(room);
+  const types = Object.keys(schemasOf(protocolNamed(protocol))) as ContentType[];
+  const missed = [...mutedEarly].map((standing) => `the ${standing} was muted before it flooded`);
+  const forbidden: string[] = [];
+  for (const standing of standings) {
+    const own = attackers.filter((one) => one.standing === standing);
+    const drawn = new Set(own.flatMap(({ fingerprints }) => fingerprints));
+    const heard = await Promise.all(
+      room.honest.map((member) =>
+        inHostilePage(
+          member,
+          ({ hostile: { witness } }, id) => ({
+            taken: witness?.takenFrom(id) ?? [],
+            refused: witness?.refusedOf(id) ?? 0,
+          }),
+          room.hostile[standing].id,
+        ),
+      ),
+    );
+    const taken = heard.flatMap((one) => one.taken).filter(([print]) => drawn.has(print));
+    const takenTypes = new Set(taken.map(([print]) => print.split(' ')[0]));
+    const sentTypes = new Set(own.flatMap(({ sent }) => Object.keys(sent)));
+    report.figure(
+      `${protocol}, ${standing}`,
+      `${sum(own.flatMap(({ sent }) => Object.values(sent)))} sent of ${sentTypes.size} rows; ` +
+        `${sum(taken.map(([, count]) => count))} taken of ${takenTypes.size} rows; ` +
+        `${sum(heard.map(({ refused }) => refused))} refused by the table or a handler`,
+    );
+    for (const type of types) {
+      const { from, answers } = table[type];
+      const isAllowed = standing !== 'removed' && from.includes(standing);
+      if (!isAllowed && takenTypes.has(type)) forbidden.push(`${type} of the ${standing}`);
+      if (isAllowed && !answers && sentTypes.has(type) && !takenTypes.has(type))
+        missed.push(`no ${type} of the ${standing} was taken`);
+    }
+  }
+  const looked = types.length * standings.length;
+  report.verdict({
+    title: `${protocol}: inside its budget, each allowed row reaches its handler`,
+    looked,
+    problems: missed,
+  });
+  report.verdict({
+    title: `${protocol}: no message without its role reaches a handler`,
+    looked,
+    problems: forbidden,
+  });
+}
+
+function judgeMemory(
+  protocol: ProtocolName,
+  [before, after]: readonly [ReadonlyMap<number, number>, ReadonlyMap<number, number>],
+  report: Report,
+): void {
+  const growths = [...after].flatMap(([pid, mb]) =>
+    before.has(pid) ? mb - (before.get(pid) ?? 0) : [],
+  );
+  const told = growths.sort((a, b) => b - a).map((mb) => mb.toFixed(0));
+  report.figure(`${protocol}, growth of each tab's process`, `${told.join(', ')} MB`);
+  report.verdict({
+    title: `${protocol}: each honest tab grows by less than ${growthMBMax} MB, with its workers`,
+    looked: growths.length,
+    problems: growths
+      .filter((mb) => mb >= growthMBMax)
+      .map((mb) => `one grew by ${mb.toFixed(0)} MB`),
+  });
+}

@@ -1,0 +1,46 @@
+/** The generator of `npm run long -- hostile` covers the table, also when the table gets a new row. */
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { limits } from '#protocols/contract/limits.ts';
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { typed } from '#lib/room/guard/sections.ts';
+import { schemasOf, table } from '#lib/room/guard/table.ts';
+import { identityOf } from '#lib/room/seats/identity.ts';
+import { Random } from '../random.ts';
+import { HostileMessages } from './messages.ts';
+
+const drawsCount = 6;
+const cluster = '0123456789abcdef';
+
+function messagesOf(protocol: ProtocolName): HostileMessages {
+  const identity = identityOf(new Uint8Array(32).fill(1));
+  const domain = { protocol, version: 1, cluster: cluster.repeat(4), epoch: 1 };
+  const messages = new HostileMessages({ identity, mark: 'MARK', protocol, domain }, new Random(1));
+  messages.drawer.remember('cluster', cluster);
+  return messages;
+}
+
+describe.each(['raft', 'pbft'] as const)('under %s', (protocol) => {
+  const schemas = schemasOf(protocolNamed(protocol));
+
+  test('[T3] every row with a schema is drawn, passes that schema, and has the size of its row', () => {
+    const messages = messagesOf(protocol);
+    expect(messages.types).toEqual(Object.keys(schemas));
+    for (const type of messages.types) {
+      for (let i = 0; i < drawsCount; i++) {
+        const { message, bytes, section } = messages.draw(type, [500, 4_000]);
+        expect(v.is(schemas[type], message), type).toBe(true);
+        expect(bytes, type).toBeLessThanOrEqual(1_000 * table[type].kB);
+        expect(typed(section)?.type).toBe(type);
+      }
+    }
+  });
+});
+
+test('draws have the largest number, the real cluster, the mark, and nearly the size of their row', () => {
+  const messages = messagesOf('raft');
+  const drawn = Array.from({ length: 12 }, () => messages.draw('steps', [Infinity]));
+  const text = JSON.stringify(drawn.map(({ message }) => message));
+  for (const part of [String(limits.integerMax), cluster, 'MARK']) expect(text).toContain(part);
+  expect(Math.max(...drawn.map(({ bytes }) => bytes))).toBeGreaterThan(500 * table.steps.kB);
+});

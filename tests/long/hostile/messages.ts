@@ -1,0 +1,133 @@
+/** Well-formed messages for the rows of the table, as one member would send them. */
+import { ed25519 } from '@noble/curves/ed25519.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import * as v from 'valibot';
+import type { ClientRequest } from '#protocols/contract/client.ts';
+import { clientId, ownerOf } from '#protocols/contract/ids.ts';
+import {
+  isSigned,
+  isSignedRequest,
+  requestText,
+  signedText,
+  type SigningDomain,
+} from '#protocols/kit/signed.ts';
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { Envelopes } from '#lib/host/envelopes.ts';
+import type { Envelope } from '#lib/host/environment.ts';
+import { pack } from '#lib/host/packing.ts';
+import { bytesOfJson, decodeJson } from '#lib/host/wire.ts';
+import type { Section } from '#lib/mesh/transport.ts';
+import { sectionOfBody, type Typed } from '#lib/room/guard/sections.ts';
+import { schemasOf, table, traceRows, type ContentType } from '#lib/room/guard/table.ts';
+import type { Identity } from '#lib/room/seats/identity.ts';
+import type { Random } from '../random.ts';
+import { Drawer } from './draw.ts';
+
+const triesMax = 40;
+/** Most messages are small, so that many fit into the rate of their row. */
+const usualSizes = [500, 500, 2_000, 2_000, 2_000, 16_000, 16_000, Infinity];
+/** Signatures for one message: each takes a millisecond. */
+const signaturesMax = 8;
+
+export interface Author {
+  readonly identity: Identity;
+  /** Free texts in its traces and lesson orders begin with this. No honest command has it. */
+  readonly mark: string;
+  readonly protocol: ProtocolName;
+  readonly domain: SigningDomain;
+}
+
+export interface Drawn {
+  readonly type: ContentType;
+  readonly message: unknown;
+  /** Of its JSON. */
+  readonly bytes: number;
+  readonly section: Section;
+}
+
+export class HostileMessages {
+  /** Every row with a schema. */
+  readonly types: readonly ContentType[];
+  readonly drawer: Drawer;
+  readonly #author: Author;
+  readonly #random: Random;
+  readonly #schemas: ReturnType<typeof schemasOf>;
+  readonly #envelopes: Envelopes<unknown>;
+  #signaturesLeft = 0;
+
+  constructor(author: Author, random: Random) {
+    const protocol = protocolNamed(author.protocol);
+    this.#author = author;
+    this.#random = random;
+    this.#schemas = schemasOf(protocol);
+    this.#envelopes = new Envelopes(protocol);
+    this.types = Object.keys(this.#schemas) as ContentType[];
+    this.drawer = new Drawer(random);
+  }
+
+  /** Keeps a real message for changed copies. */
+  hear({ type, body }: Typed): void {
+    if (!Object.hasOwn(this.#schemas, type)) return;
+    const decoded =
+      type === 'consensus'
+        ? this.#envelopes.decode(body)
+        : decodeJson(v.unknown(), body, 1_000 * table[type].kB);
+    if (decoded.ok) this.drawer.remember(type, decoded.value);
+  }
+
+  /**
+   * A message that passes the schema and the size of its row. Throws if it finds none.
+   *
+   * @param sizes in bytes; one of them is drawn as the limit
+   */
+  draw(type: ContentType, sizes: readonly number[] = usualSizes): Drawn {
+    const schema = this.#schemas[type];
+    const bytesMax = 1_000 * table[type].kB;
+    const mark = type in traceRows || type === 'lesson' ? this.#author.mark : '';
+    let room = Math.min(bytesMax, this.#random.some(sizes, 1)[0] ?? 0);
+    for (let tries = 0; tries < triesMax; tries++, room *= 0.8) {
+      this.#signaturesLeft = signaturesMax;
+      const drawn = this.drawer.draw(type, schema, { bytes: room, mark });
+      const isFromSelf = type === 'consensus' || type === 'request';
+      const message = isFromSelf && this.#random.chance(0.8) ? this.#asOwn(drawn, type) : drawn;
+      if (message === undefined || !v.is(schema, message)) continue;
+      const json = bytesOfJson(message);
+      if (json.byteLength > bytesMax) continue;
+      return { type, message, bytes: json.byteLength, section: this.#section(type, message, json) };
+    }
+    throw new Error(`found no well-formed message of the type “${type}”`);
+  }
+
+  #section(type: ContentType, message: unknown, json: Uint8Array<ArrayBuffer>): Section {
+    if (type === 'request' || type === 'reply') return { kind: type, bytes: pack(json) };
+    if (type === 'consensus') {
+      const [bytes = json] = this.#envelopes.encode(message as Envelope<unknown>);
+      return { kind: type, bytes };
+    }
+    return sectionOfBody(type, pack(bytesOfJson({ type, ...(message as object) })));
+  }
+
+  /** `value` with the author's valid signatures and its own clients, so that a replica's core gets it. */
+  #asOwn(value: unknown, type: ContentType): unknown {
+    if (typeof value !== 'object' || value === null) return value;
+    if (Array.isArray(value)) return value.map((item) => this.#asOwn(item, type));
+    const { identity, domain } = this.#author;
+    const own: Record<string, unknown> = Object.fromEntries(
+      Object.entries(value).map(([key, part]) => [key, this.#asOwn(part, type)]),
+    );
+    const { client } = own as Partial<ClientRequest>;
+    if (client && (type === 'request' || ownerOf(client) === identity.id))
+      own['client'] = clientId(identity.id, client.slice(-8));
+    if (isSigned(own) && this.#signaturesLeft-- > 0)
+      return { ...own, signer: identity.id, signature: this.#sign(signedText(domain, own.body)) };
+    if (isSignedRequest(own) && ownerOf(own.client) === identity.id && this.#signaturesLeft-- > 0) {
+      const signature = this.#sign(requestText(domain, own));
+      return { ...own, proof: { key: bytesToHex(identity.publicKey), signature } };
+    }
+    return own;
+  }
+
+  #sign(text: string): string {
+    return bytesToHex(ed25519.sign(utf8ToBytes(text), this.#author.identity.secretKey));
+  }
+}

@@ -1,0 +1,129 @@
+/** Looks at the honest tabs again and again during an attack, and says at the end what went wrong. */
+import { isSame } from '#protocols/kit/same.ts';
+import { spread, type Report } from '../report.ts';
+import { inHostilePage, markOf, timePress, type HostileRoom, type Member } from './room.ts';
+import type { Sight } from './witness.ts';
+
+const pressMsMax = 1_000;
+/** A write may wait for an election or a view change, when the hostile seat led and is muted. */
+const answerMsMax = 10_000;
+
+const sightOf = (member: Member): Promise<Sight> =>
+  inHostilePage(member, ({ hostile: { witness } }) => {
+    if (!witness) throw new Error('the tab has lost its script');
+    return witness.look();
+  });
+
+export class Observer {
+  /** Writes of all honest tabs. */
+  answered = 0;
+  readonly #room: HostileRoom;
+  /** The facilitator's, when the attack began. */
+  readonly #first: Sight;
+  readonly #problems = {
+    authority: new Set<string>(),
+    ring: new Set<string>(),
+    commits: new Set<string>(),
+  };
+  readonly #presses: number[] = [];
+  #looks = 0;
+  #lines = 0;
+
+  private constructor(room: HostileRoom, first: Sight) {
+    this.#room = room;
+    this.#first = first;
+  }
+
+  static async begin(room: HostileRoom): Promise<Observer> {
+    for (const member of room.honest) {
+      await inHostilePage(member, ({ hostile: { witness } }) => witness?.timeAnswers());
+    }
+    return new Observer(room, await sightOf(room.honest[0] as Member));
+  }
+
+  /** Reads every honest screen, and presses a button on one. Resolves to the attackers that a tab has muted. */
+  async look(): Promise<readonly string[]> {
+    const { honest } = this.#room;
+    const sights = await Promise.all(honest.map(sightOf));
+    // Afterwards, so that no screen can be ahead of them.
+    const statuses = await Promise.all(honest.map(({ tab }) => tab.status()));
+    const committed = Math.max(...statuses.map(({ commitIndex }) => commitIndex));
+    this.answered = statuses.reduce((sum, { answered }) => sum + answered, 0);
+    for (const [i, sight] of sights.entries())
+      this.#check(honest[i]?.tab.name ?? '', sight, committed);
+    const { page } = honest[this.#looks++ % honest.length] ?? {};
+    if (page) this.#presses.push(await timePress(page));
+    return [...new Set(sights.flatMap(({ muted }) => muted))];
+  }
+
+  #check(name: string, sight: Sight, committed: number): void {
+    const { authority, ring, commits } = this.#problems;
+    const first = this.#first;
+    if (!isSame(sight.facilitators, first.facilitators) || sight.orders !== first.orders)
+      authority.add(`${name} follows ${sight.facilitators.join(', ')} with ${sight.orders}`);
+    if (!isSame(sight.ring, first.ring)) ring.add(`${name} shows ${sight.ring.join(', ')}`);
+    if (sight.committed > committed)
+      commits.add(`${name} shows ${sight.committed} entries as committed, but ${committed} are`);
+    this.#lines += sight.lines.length;
+    for (const line of sight.lines.filter((one) => this.#isForged(one, committed)))
+      commits.add(`${name} shows ${JSON.stringify(line.slice(0, 200))}`);
+  }
+
+  /** A line may repeat what the hostile seat claims, if it names that seat (T4). */
+  #isForged(line: string, committed: number): boolean {
+    if (line.includes(markOf('watcher')) || line.includes(markOf('removed'))) return true;
+    if (line.includes(this.#room.hostile.seat.tab.name)) return false;
+    const [, index] = /(?:^Committed at|\(command|, up to) (\d+)/.exec(line) ?? [];
+    return line.includes(markOf('seat')) || Number(index) > committed;
+  }
+
+  async judge(protocol: string, report: Report): Promise<void> {
+    const { authority, ring, commits } = this.#problems;
+    const verdict = (title: string, looked: number, problems: Iterable<string>): void =>
+      report.verdict({ title: `${protocol}: ${title}`, looked, problems: [...problems] });
+    const { honest } = this.#room;
+    const looks = this.#looks * honest.length;
+    const writers = await Promise.all(
+      honest.map(async (member) => ({
+        name: member.tab.name,
+        ...(await inHostilePage(member, ({ hostile: { witness }, writer }) => ({
+          silenceMs: witness?.longestSilenceMs ?? Infinity,
+          indices: writer.acks.map(({ index }) => index),
+          refused: writer.refusals.length,
+        }))),
+      })),
+    );
+    const statuses = await Promise.all(honest.map(({ tab }) => tab.status()));
+    const last = Math.max(...statuses.map(({ lastIndex }) => lastIndex));
+    for (const { name, indices } of writers) {
+      // One write at a time, so their indices must grow. An answer can be a moment ahead of the traces.
+      const wrong = indices.find((index, i) => index > last + 100 || index < (indices[i - 1] ?? 0));
+      if (wrong !== undefined) commits.add(`${name} was told “written” at index ${wrong}`);
+    }
+    verdict('the honest tabs keep their facilitator and its orders', looks, authority);
+    verdict('they keep their ring', looks, ring);
+    verdict('they show no commit that did not happen', this.#lines, commits);
+
+    report.figure(`${protocol}, from a press to its sheet`, spread(this.#presses));
+    const slow = this.#presses.filter((ms) => ms > pressMsMax);
+    verdict(
+      'they answer a press within a second',
+      this.#presses.length,
+      slow.map((ms) => `one took ${ms.toFixed(0)} ms`),
+    );
+
+    const silenceMs = Math.max(...writers.map((one) => one.silenceMs));
+    const refused = writers.reduce((sum, one) => sum + one.refused, 0);
+    report.figure(
+      `${protocol}, honest writes`,
+      `${this.answered} answered, ${refused} of them with a refusal; at most ${silenceMs.toFixed(0)} ms between two of a tab`,
+    );
+    verdict(
+      `their writes are answered throughout, at least every ${answerMsMax / 1_000} s`,
+      this.answered,
+      writers
+        .filter((one) => one.silenceMs > answerMsMax)
+        .map((one) => `${one.name} waited ${one.silenceMs.toFixed(0)} ms`),
+    );
+  }
+}

@@ -1,0 +1,184 @@
+/** A room with four honest tabs and three hostile ones. The hostile tabs have a browser of their own. */
+import type { Page } from '@playwright/test';
+import type { MemberId } from '#protocols/contract/ids.ts';
+import type { ProfileName } from '#protocols/contract/timing.ts';
+import type { ProtocolName } from '#protocols/registry.ts';
+import type { LongBrowser } from '../browser.ts';
+import type { Random } from '../random.ts';
+import { Room } from '../room.ts';
+import { Tab, until } from '../tab.ts';
+import type { Plan, Standing } from './attacker.ts';
+import type { HostilePage } from './page.ts';
+
+/** With the hostile seat these are four, so f = 1. One more honest tab watches. */
+const honestSeats = 3;
+const linkMsMax = 120_000;
+/** A tab that does not answer for this long has frozen or crashed. That ends the check. */
+const frozenMs = 30_000;
+
+export const standings: readonly Standing[] = ['watcher', 'seat', 'removed'];
+const hostileNames = ['hostile watcher', 'hostile seat', 'hostile guest'];
+/** Free texts in the forged traces of this attacker begin with it. */
+export const markOf = (standing: Standing): string => `§${standing[0]}`;
+
+export interface Member {
+  readonly tab: Tab;
+  readonly id: MemberId;
+}
+
+export interface HostileRoom {
+  /** The first is the facilitator, and the last has no seat. */
+  readonly honest: readonly (Member & { readonly page: Page })[];
+  readonly hostile: Readonly<Record<Standing, Member>>;
+}
+
+/** Like {@link Tab.inPage}, for a page with the script of page.ts. */
+export const inHostilePage = <A extends readonly unknown[], R>(
+  { tab }: Member,
+  body: (page: HostilePage, ...given: A) => R,
+  ...given: A
+): Promise<Awaited<R>> => tab.inPage(body as Parameters<typeof tab.inPage<A, R>>[0], ...given);
+
+export interface Setting {
+  readonly protocol: ProtocolName;
+  readonly profile: ProfileName;
+  /** page.ts, bundled. */
+  readonly script: string;
+}
+
+/** Adds the script of page.ts to `tabs`, and a time limit to every question. */
+async function prepared(
+  browser: LongBrowser,
+  tabs: readonly Tab[],
+  script: string,
+): Promise<Tab[]> {
+  for (const page of browser.pages) await page.evaluate(script);
+  return tabs.map(
+    ({ name }, i) =>
+      new Tab(name, (expression) => inTime(name, (browser.pages[i] as Page).evaluate(expression))),
+  );
+}
+
+function inTime(name: string, answer: Promise<unknown>): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const frozen = new Error(`the tab of ${name} has not answered for ${frozenMs / 1_000} s`);
+    const timer = setTimeout(() => reject(frozen), frozenMs);
+    answer.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}
+
+export async function gather(
+  browsers: Readonly<Record<'honest' | 'hostile', LongBrowser>>,
+  { protocol, profile, script }: Setting,
+): Promise<HostileRoom> {
+  const honest = await prepared(
+    browsers.honest,
+    await browsers.honest.tabs(honestSeats + 1),
+    script,
+  );
+  const others = await browsers.hostile.tabs(standings.length, 'hidden', hostileNames);
+  const [watcher, seat, removed] = (await prepared(browsers.hostile, others, script)) as [
+    Tab,
+    Tab,
+    Tab,
+  ];
+  const all = [...honest, watcher, seat, removed];
+  const seats = [...honest.slice(0, honestSeats), seat];
+  await Room.gather(seats, profile, protocol);
+  const code = await seat.inPage(({ synod }) => synod.screen?.session.options.code ?? '');
+  for (const tab of all) if (!seats.includes(tab)) await tab.joinRoom(code);
+  for (const tab of all) {
+    const isReady = async () =>
+      (await tab.linked()) === all.length - 1 &&
+      (await tab.inPage(({ synod }) => Boolean(synod.screen?.session.run)));
+    await until(`${tab.name} is linked with everybody`, isReady, linkMsMax);
+  }
+  const memberOf = async (tab: Tab) => ({ tab, id: (await tab.status()).id as MemberId });
+  return {
+    honest: await Promise.all(
+      honest.map(async (tab, i) => ({
+        ...(await memberOf(tab)),
+        page: browsers.honest.pages[i] as Page,
+      })),
+    ),
+    hostile: {
+      watcher: await memberOf(watcher),
+      seat: await memberOf(seat),
+      removed: await memberOf(removed),
+    },
+  };
+}
+
+/**
+ * Starts the attacks, and removes one attacker. That one goes on over the links that it keeps. The hostile watcher also
+ * gets its key, and forwards messages that are signed with it.
+ */
+export async function beginAttack({ honest, hostile }: HostileRoom, random: Random): Promise<void> {
+  const attackers = standings.map((standing) => hostile[standing].id);
+  for (const member of honest) {
+    await inHostilePage(
+      member,
+      ({ hostile, synod }, ids) => {
+        if (synod.screen) hostile.witness = new hostile.Witness(synod.screen, ids);
+      },
+      attackers,
+    );
+  }
+  const begin = (member: Member, standing: Standing, forwardsFor: Plan['forwardsFor']) =>
+    inHostilePage(
+      member,
+      ({ hostile, synod }, plan) => {
+        if (!synod.screen) throw new Error('the attacker is in no room');
+        const attacker = new hostile.Attacker(synod.screen.session, plan);
+        hostile.attackers.push(attacker);
+        hostile.attacks.push(attacker.attack());
+      },
+      {
+        standing,
+        forwardsFor,
+        seed: random.fork().seed,
+        mark: markOf(standing),
+        targets: honest.map(({ id }) => id),
+      },
+    );
+  const key = await hostile.removed.tab.inPage(({ synod }) => [
+    ...(synod.screen?.session.options.seat.identity.secretKey ?? []),
+  ]);
+  for (const standing of standings) await begin(hostile[standing], standing, null);
+  const { id } = hostile.removed;
+  await honest[0]?.tab.inPage(({ synod }, guest) => synod.screen?.orders.remove(guest), id);
+  for (const member of honest) {
+    await until(`${member.tab.name} knows of the removal`, () =>
+      member.tab.inPage(
+        ({ synod }, guest) => synod.screen?.session.door.removed.includes(guest) ?? false,
+        id,
+      ),
+    );
+    // Until now it was a watcher.
+    await inHostilePage(member, ({ hostile }, guest) => hostile.witness?.takenFrom(guest), id);
+  }
+  await begin(hostile.watcher, 'removed', key);
+}
+
+/** Only the tab's own attacker floods. */
+export const setFlooding = (member: Member, isFlooding: boolean): Promise<void> =>
+  inHostilePage(
+    member,
+    ({ hostile: { attackers } }, is) => {
+      if (attackers[0]) attackers[0].isFlooding = is;
+    },
+    isFlooding,
+  );
+
+/** Presses the key for help. Resolves to the ms until its sheet is drawn, and closes the sheet. */
+export async function timePress(page: Page): Promise<number> {
+  const timeout = frozenMs;
+  await page.bringToFront();
+  const pressedAt = performance.now();
+  await page.keyboard.press('?');
+  await page.waitForFunction(() => document.querySelector('dialog[open]'), null, { timeout });
+  const ms = performance.now() - pressedAt;
+  await page.keyboard.press('Escape');
+  await page.waitForFunction(() => !document.querySelector('dialog[open]'), null, { timeout });
+  return ms;
+}

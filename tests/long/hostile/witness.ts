@@ -1,0 +1,114 @@
+/** What an honest tab takes from the attackers, and what its screen shows. Runs in the page. */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import type { Pass } from '#lib/room/guard/guard.ts';
+import type { Typed } from '#lib/room/guard/sections.ts';
+import type { RoomSession } from '#lib/room/session.ts';
+import { committedIn } from '#lib/view/backed.ts';
+import type { RoomScreen } from '#lib/view/room-screen.svelte.ts';
+
+/** Calls `taken` with each message that the table lets through to its handler. */
+export function onTaken(session: RoomSession, taken: (from: MemberId, message: Typed) => void) {
+  const { guard } = session;
+  const fromLink = guard.fromLink.bind(guard);
+  const fromRelay = guard.fromRelay.bind(guard);
+  const noting =
+    (from: MemberId, pass: Pass): Pass =>
+    (message) => {
+      taken(from, message);
+      pass(message);
+    };
+  guard.fromLink = (from, section, pass) => fromLink(from, section, noting(from, pass));
+  guard.fromRelay = (forwarded, pass) => fromRelay(forwarded, noting(forwarded.author, pass));
+}
+
+/** Tells a drawn message from those that the attacker's tab sends by itself. It begins with the row. */
+export function fingerprintOf({ type, body }: Typed): string {
+  let hash = 0;
+  for (const byte of body) hash = (Math.imul(hash, 31) + byte) | 0;
+  return `${type} ${hash}`;
+}
+
+/** One look at an honest tab. */
+export interface Sight {
+  readonly facilitators: readonly MemberId[];
+  /** Everything that only a facilitator may change. */
+  readonly orders: string;
+  readonly ring: readonly MemberId[];
+  /** The highest commit index that this screen shows for the cluster or for an honest seat. */
+  readonly committed: number;
+  /** What the screen shows outside the circle and the column of a hostile seat, one line for each part. */
+  readonly lines: readonly string[];
+  readonly muted: readonly MemberId[];
+}
+
+export class Witness {
+  /** By attacker and fingerprint. */
+  readonly #taken = new Map<MemberId, Map<string, number>>();
+  readonly #screen: RoomScreen;
+  #lastEvent = -1;
+  #answeredAt = 0;
+  #silenceMs = 0;
+
+  constructor(screen: RoomScreen, attackers: readonly MemberId[]) {
+    const { session } = screen;
+    this.#screen = screen;
+    for (const id of attackers) this.#taken.set(id, new Map());
+    onTaken(session, (from, message) => {
+      const counts = this.#taken.get(from);
+      if (!counts) return;
+      const fingerprint = fingerprintOf(message);
+      counts.set(fingerprint, (counts.get(fingerprint) ?? 0) + 1);
+    });
+  }
+
+  /** Returns what was taken from `attacker` since the last call. */
+  takenFrom(attacker: MemberId): [fingerprint: string, count: number][] {
+    const counts = [...(this.#taken.get(attacker) ?? [])];
+    this.#taken.set(attacker, new Map());
+    return counts;
+  }
+
+  refusedOf(attacker: MemberId): number {
+    return this.#screen.session.guard.budgets.refused.get(attacker) ?? 0;
+  }
+
+  /** From now on, measures the time between the answers to this tab's writes. */
+  timeAnswers(): void {
+    this.#answeredAt = performance.now();
+    this.#screen.session.listen(({ type }) => {
+      if (type !== 'settled') return;
+      this.#silenceMs = this.longestSilenceMs;
+      this.#answeredAt = performance.now();
+    });
+  }
+
+  get longestSilenceMs(): number {
+    return Math.max(this.#silenceMs, performance.now() - this.#answeredAt);
+  }
+
+  /** Each event is in the lines of one look only. */
+  look(): Sight {
+    const { session, view, lessons } = this.#screen;
+    if (!view) throw new Error('the screen shows nothing');
+    const { phase, epoch, frozen } = view.header;
+    const honest = view.seats.filter(({ id }) => !this.#taken.has(id));
+    const events = view.events.filter(({ id }) => id > this.#lastEvent);
+    this.#lastEvent = Math.max(this.#lastEvent, ...events.map(({ id }) => id));
+    const { holder, entries } = view.store;
+    return {
+      facilitators: session.facilitators,
+      orders: JSON.stringify([phase, epoch, frozen, lessons.isOn, session.order?.signature]),
+      ring: view.seats.map(({ id }) => id),
+      committed: Math.max(
+        committedIn(view.seats),
+        ...honest.map(({ summary }) => summary?.commitIndex ?? 0),
+      ),
+      lines: [
+        ...events.map(({ text }) => text),
+        ...entries.map(({ key, value }) => `The store of ${holder} has ${key} = ${value}`),
+        ...honest.flatMap(({ summary }) => summary?.log.map(({ text }) => text) ?? []),
+      ],
+      muted: [...this.#taken.keys()].filter((id) => session.guard.budgets.isMuted(id)),
+    };
+  }
+}

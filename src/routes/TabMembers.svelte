@@ -1,5 +1,6 @@
 <script lang="ts">
   import Choice from '#lib/components/parts/Choice.svelte';
+  import { nameTag } from '#lib/view/foreign/tags.ts';
   import type { TabScreens } from '#lib/view/page/tab-screens.svelte.ts';
 
   /** Chooses among the members that this tab holds, if there is a choice. */
@@ -14,7 +15,7 @@
     <span class="soft small">Choose one of {screens.all.length} screens:</span>
     <Choice
       label="Whose screen"
-      options={screens.all.map(({ session }) => session.options.seat.name)}
+      options={screens.all.map(({ session }) => screens.shown?.shown(nameTag(session.id)) ?? '')}
       chosen={screens.chosen}
       onChoose={(index) => screens.choose(index)}
     />

@@ -88,6 +88,8 @@ test('[T6] no screen keeps the name or the values of a removed guest', async ({ 
   await expectEpoch(zoe.page, 2);
   await zoe.page.reload();
   const late = await comeLate(room, await context.newPage(), 'Dan');
+  // Replicas send their store to watchers when it changes.
+  await write(ana.page, 'tea', 'green');
   await waitCommitted([...honest, late], 'lunch', 'soup');
   for (const { page } of [...honest, late]) await expectNoTrace(page, 'RUDE|OOPS');
 });

@@ -97,6 +97,13 @@ describe('a removal', () => {
     expect(entries.map((entry) => room.moderation.writerOf(entry))).toEqual([ben, null]);
   });
 
+  test('[T6] of a seat that floods with false entries hides nothing that others said', () => {
+    const honest = logged(ben, put('lunch', 'soup'));
+    for (let i = 0; i < claimsMax; i++) logged(r(i), put('lunch', `soup ${i}`), eve);
+    room.remove(eve);
+    expect(filter()(honest)).toBe('put lunch=soup');
+  });
+
   test('[T6] holds after more writes than a tab remembers', () => {
     const first = logged(eve, put('k', 'RUDE'));
     for (let i = 0; i < claimsMax; i++) logged(eve, put('k', `RUDE ${i}`));

@@ -38,7 +38,6 @@ import {
 import { verifySignature } from './seats/identity.ts';
 import { shareKeyProblem } from './accountability/share-keys.ts';
 import { moderationSchema, noModeration } from './moderation/orders.ts';
-import { nameSchema } from '#signaling/names.ts';
 import { splitSchema } from './epoch/split.ts';
 
 /** A freeze ends by itself after this long: the facilitator's battery may be empty. */
@@ -56,6 +55,9 @@ const signedGenesisSchema = v.strictObject({
   signature: signatureSchema,
 });
 export type SignedGenesis = v.InferOutput<typeof signedGenesisSchema>;
+
+/** A guest may run a group, and must not get a text on its screens this way. */
+const botNameSchema = v.pipe(v.string(), v.regex(/^Bot \d{1,3}$/));
 
 export const charterSchema = v.strictObject({
   version: v.literal(6),
@@ -85,7 +87,7 @@ export const charterSchema = v.strictObject({
   conductor: v.nullable(replicaIdSchema),
   /** Members without a person. `tab`: the member in whose tab the bot runs, and over whose links it is reached. */
   bots: v.pipe(
-    v.array(v.strictObject({ id: replicaIdSchema, tab: replicaIdSchema, name: nameSchema })),
+    v.array(v.strictObject({ id: replicaIdSchema, tab: replicaIdSchema, name: botNameSchema })),
     v.maxLength(botsMax),
   ),
   /** Whether the room is too large for links between all: then members without a seat hear the others by relay. */

@@ -204,7 +204,7 @@ export class RoomScreen {
         this.#advance(Infinity);
         this.#begin(news.run);
         this.#commands.forgetWaiting();
-        this.session.moderation.writers.save(this.#writersNote);
+        this.session.moderation.writers.save(this.#writersNote, this.session.id);
         break;
       case 'settled':
         this.#commands.answered(news, performance.now());

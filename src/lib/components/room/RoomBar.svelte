@@ -40,7 +40,7 @@
     onclick={() => onSheet('invite')}
     aria-label="Room {header.code}: show code and QR"
   >
-    <Icon name="qr" />{header.code}
+    <Icon name="qr" /><span>{header.code}</span>
   </button>
   <div class="what">
     <p class="vitals number">
@@ -125,6 +125,13 @@
       order: 4;
       flex-basis: 100%;
       padding: 0 var(--s1) var(--s1);
+    }
+  }
+
+  /* A facilitator has one more button, and the bar must stay one row. */
+  @media (max-width: 420px) {
+    header:has(:global([aria-label='People'])) .code span {
+      display: none;
     }
   }
 

@@ -31,6 +31,8 @@ export class TabSession {
   #removedFrom: string | null = null;
   #group: { readonly code: string; readonly entrance: RoomEntry } | null = null;
   #shown: Visit | null = null;
+  /** The group and the orders that were passed on to it last. */
+  #passedOn = '';
   #left = false;
 
   constructor(options: TabSessionOptions, tell: (news: EnterNews) => void) {
@@ -95,7 +97,9 @@ export class TabSession {
       case 'inside':
         this.#visit = news.visit;
         news.visit.session.listen((heard) => {
-          if (heard.type === 'charter') this.#follow();
+          if (heard.type !== 'charter') return;
+          this.#follow();
+          if (this.#group && this.#shown?.code === this.#group.code) this.#passOn(this.#shown);
         });
         return this.#follow();
       case 'signaling':
@@ -154,6 +158,21 @@ export class TabSession {
       if (id !== session.id) session.noteMember(id, { name, present: false });
     }
     this.#show({ ...visit, home: this.#visit });
+    this.#passOn(visit);
+  }
+
+  /** A screen that watches a group is not in the big room. So the group's first member repeats its moderation. */
+  #passOn(group: Visit): void {
+    const home = this.#visit?.session;
+    if (!home?.charter || !group.session.isFacilitator) return;
+    const { moderation } = home.charter;
+    const text = JSON.stringify([group.code, moderation]);
+    if (text !== this.#passedOn) void group.facilitator.moderate(() => moderation);
+    this.#passedOn = text;
+    const { gossip, door } = group.session;
+    for (const id of home.door.removed) {
+      if (gossip.members.get(id) && !door.removed.includes(id)) void group.door.remove(id);
+    }
   }
 
   #show(visit: Visit): void {

@@ -89,9 +89,12 @@ export class Moderation {
     const text = JSON.stringify([all, removed]);
     if (text === this.#rulesText) return;
     this.#rulesText = text;
+    const drawing = all.find(({ drawn }) => drawn !== null);
+    // While the big room draws names, the guest who runs a group cannot give any.
+    const naming = drawing ? all.slice(0, all.indexOf(drawing) + 1) : all;
     this.#rules = {
-      given: all.flatMap(({ given }) => given),
-      drawn: all.find(({ drawn }) => drawn !== null)?.drawn ?? null,
+      given: naming.flatMap(({ given }) => given),
+      drawn: drawing?.drawn ?? null,
       hidden: all.flatMap(({ hidden }) => hidden),
       blank: all.some(({ blank }) => blank),
       removed: new Set(removed),

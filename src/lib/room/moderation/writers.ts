@@ -7,10 +7,13 @@ import { replicaIdSchema } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { tabNotes } from '../../tab/storage/site-data.ts';
 
-/** Pairs of a text and a writer. New ones cost a guest nothing; those that nobody has mentioned for longest go first. */
+/**
+ * Pairs of a text and a writer that a tab remembers. The witnesses share them equally, so one seat's flood cannot push
+ * out what the others said.
+ */
 export const claimsMax = 20_000;
-/** Witnesses kept of one claim: the last ones. */
-const witnessesMax = 3;
+/** The share of one witness is at least this: its store and its log. */
+const shareMin = 600;
 /** Keys and values that survive a reload: twice the entries that a screen shows of the store. */
 const keptMax = 400;
 /** A text is known by its start, because watchers get no more of a long value. */
@@ -28,13 +31,26 @@ export interface Claim {
   readonly witness: MemberId;
 }
 
+/** What one witness said of one text. */
+interface Testimony {
+  readonly kind: TextKind;
+  readonly writers: Set<MemberId | null>;
+  /** Grows with each new claim. */
+  number: number;
+}
+
+interface Witness {
+  /** In the order of their last mention. */
+  readonly texts: Map<string, Testimony>;
+  claims: number;
+}
+
+/** What all witnesses said of one text. */
 export interface Written {
   readonly text: string;
   readonly kind: TextKind;
   /** The witnesses, by writer. */
   readonly claims: Map<MemberId | null, MemberId[]>;
-  /** Grows with each new claim. */
-  number: number;
 }
 
 const noteSchema = v.pipe(
@@ -46,51 +62,63 @@ const noteSchema = v.pipe(
 );
 
 export class Writers {
-  /** In the order of their last mention. */
-  readonly #texts = new Map<string, Written>();
-  #claims = 0;
+  readonly #witnesses = new Map<MemberId, Witness>();
   #number = 0;
 
-  note(whole: string, kind: TextKind, { writer, witness }: Claim): void {
+  note(whole: string, kind: TextKind, { writer, witness: id }: Claim): void {
     const text = startOf(whole);
-    const written: Written = this.#texts.get(text) ?? { text, kind, claims: new Map(), number: 0 };
-    this.#texts.delete(text);
-    this.#texts.set(text, written);
-    const witnesses = written.claims.get(writer);
-    if (witnesses?.includes(witness)) return;
-    written.claims.set(writer, [...(witnesses ?? []), witness].slice(-witnessesMax));
-    if (witnesses) return;
-    written.number = ++this.#number;
-    this.#claims++;
-    for (const oldest of this.#texts.values()) {
-      if (this.#claims <= claimsMax) break;
-      this.#texts.delete(oldest.text);
-      this.#claims -= oldest.claims.size;
+    const witness: Witness = this.#witnesses.get(id) ?? { texts: new Map(), claims: 0 };
+    this.#witnesses.set(id, witness);
+    const { texts } = witness;
+    const testimony: Testimony = texts.get(text) ?? { kind, writers: new Set(), number: 0 };
+    texts.delete(text);
+    texts.set(text, testimony);
+    if (testimony.writers.has(writer)) return;
+    testimony.writers.add(writer);
+    testimony.number = ++this.#number;
+    witness.claims++;
+    const share = Math.max(shareMin, claimsMax / this.#witnesses.size);
+    for (const [oldest, { writers }] of texts) {
+      if (witness.claims <= share) break;
+      texts.delete(oldest);
+      witness.claims -= writers.size;
     }
   }
 
-  /** The writers of `text` who are not `removed`, by witnesses who are not removed either. The earliest comes first. */
-  of(text: string, removed: ReadonlySet<MemberId>): readonly MemberId[] {
-    const claims = this.#texts.get(startOf(text))?.claims ?? [];
-    return [...claims].flatMap(([writer, witnesses]) => {
-      const isBelieved = witnesses.some((witness) => !removed.has(witness));
-      return writer !== null && isBelieved && !removed.has(writer) ? writer : [];
-    });
+  /** The writers of `text` who are not `removed`, by witnesses who are not removed either. */
+  of(whole: string, removed: ReadonlySet<MemberId>): readonly MemberId[] {
+    const text = startOf(whole);
+    const found = new Set<MemberId>();
+    for (const [id, { texts }] of this.#witnesses) {
+      if (removed.has(id)) continue;
+      for (const writer of texts.get(text)?.writers ?? []) {
+        if (writer !== null && !removed.has(writer)) found.add(writer);
+      }
+    }
+    return [...found];
   }
 
   /** All texts, the newest first. */
   newest(): readonly Written[] {
-    return [...this.#texts.values()].sort((a, b) => b.number - a.number);
+    const said = [...this.#witnesses].flatMap(([witness, { texts }]) =>
+      [...texts].map(([text, testimony]) => ({ witness, text, ...testimony })),
+    );
+    const all = new Map<string, Written>();
+    for (const { witness, text, kind, writers } of said.sort((a, b) => b.number - a.number)) {
+      const written: Written = all.get(text) ?? { text, kind, claims: new Map() };
+      all.set(text, written);
+      const { claims } = written;
+      for (const writer of writers) claims.set(writer, [...(claims.get(writer) ?? []), witness]);
+    }
+    return [...all.values()];
   }
 
-  /** Keeps the writers of the texts that were mentioned last. The state of a new epoch does not name them. */
-  save(note: string): void {
-    const claims = [...this.#texts.values()].flatMap(({ text, kind, claims }) =>
-      [...claims].flatMap(([writer, witnesses]) =>
-        writer && kind !== 'words' ? [[text, kind, writer, witnesses.at(-1)]] : [],
-      ),
+  /** Keeps what `witness` said last of keys and values. The state of a new epoch does not name its writers. */
+  save(note: string, witness: MemberId): void {
+    const claims = [...(this.#witnesses.get(witness)?.texts ?? [])].flatMap(([text, { kind, writers }]) =>
+      kind === 'words' ? [] : [...writers].flatMap((writer) => (writer ? [[text, kind, writer, witness]] : [])),
     );
-    tabNotes.set(note, JSON.stringify(claims.slice(-keptMax)));
+    if (claims.length > 0) tabNotes.set(note, JSON.stringify(claims.slice(-keptMax)));
   }
 
   load(note: string): void {

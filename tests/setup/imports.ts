@@ -31,6 +31,7 @@ const areas = {
   'src/lib/simulator/': 'simulator',
   'src/lib/tab/clock': 'clock',
   'src/lib/tab/': 'tab',
+  'src/lib/mesh/farewells.ts': 'transport',
   'src/lib/mesh/transport.ts': 'transport',
   'src/lib/mesh/': 'mesh',
   'lessons/': 'lessons',

@@ -55,7 +55,10 @@ class Screen {
 
   hearStore(from: ReplicaId, value: string): string | undefined {
     this.hear(from, []);
-    this.cluster.hear({ type: 'store', from, entries: [['x', value]], total: 1 }, this.now);
+    this.cluster.hear(
+      { type: 'store', from, entries: [['x', value]], writers: [], total: 1 },
+      this.now,
+    );
     this.cluster.advance(this.now);
     return this.cluster.fold.store?.entries[0]?.[1];
   }

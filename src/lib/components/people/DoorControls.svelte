@@ -114,11 +114,4 @@
   label {
     grid-column: 1 / -1;
   }
-
-  /* On a phone the list of people is long, and guests who wait must not be below it. */
-  @media (max-width: 760px) {
-    section {
-      order: -1;
-    }
-  }
 </style>

@@ -25,6 +25,9 @@
   const first = untrack(() => new Set(all.flatMap(({ id, flood }) => (flood ? id : []))));
   const rows = $derived(all.toSorted((a, b) => Number(first.has(b.id)) - Number(first.has(a.id))));
 
+  /** On a phone, guests who wait come before all else. */
+  const isApproving = untrack(() => view.door?.entry === 'approval');
+
   let isInFull = $state(false);
   const isCovered = $derived(isOnWall && !isInFull);
 
@@ -52,10 +55,7 @@
     {/if}
   </div>
   <div class="columns">
-    {#if view.header.epoch > 0}
-      <div class="written"><WrittenList {hidden} {actions} {isCovered} /></div>
-    {/if}
-    <section class="everybody" aria-labelledby="people-everybody">
+    <section aria-labelledby="people-everybody">
       <h3 id="people-everybody">Everybody <span class="soft number">{counts.join(', ')}</span></h3>
       <p class="small soft">Removing somebody also hides their name and all that they wrote.</p>
       <ul>
@@ -72,8 +72,11 @@
       </button>
     </section>
     <div class="more">
+      {#if view.header.epoch > 0}<WrittenList {hidden} {actions} {isCovered} />{/if}
       {#if view.door}
-        <DoorControls door={view.door} {actions} isCovered={isCovered && !isDrawn} />
+        <div class:first={isApproving}>
+          <DoorControls door={view.door} {actions} isCovered={isCovered && !isDrawn} />
+        </div>
       {/if}
       <Facilitators
         {view}
@@ -125,16 +128,6 @@
     gap: var(--s5);
   }
 
-  @media (min-width: 761px) {
-    .columns {
-      grid-template-rows: auto 1fr;
-    }
-
-    .everybody {
-      grid-area: 1 / 1 / span 2;
-    }
-  }
-
   @media (max-width: 760px) {
     .all {
       gap: var(--s2);
@@ -152,6 +145,17 @@
 
     .more {
       display: contents;
+    }
+
+    .first {
+      order: -1;
+    }
+
+    /* A full room must not push the values and the door out of reach. */
+    ul {
+      max-height: 46dvh;
+      overflow-y: auto;
+      border-bottom: 1px solid var(--line);
     }
   }
 </style>

@@ -130,7 +130,7 @@
 
   /* A facilitator has one more button, and the bar must stay one row. */
   @media (max-width: 420px) {
-    header:has(:global([aria-label='People'])) .code span {
+    header:has(:global([aria-label^='People'])) .code span {
       display: none;
     }
   }

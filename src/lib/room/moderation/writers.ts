@@ -115,8 +115,11 @@ export class Writers {
 
   /** Keeps what `witness` said last of keys and values. The state of a new epoch does not name its writers. */
   save(note: string, witness: MemberId): void {
-    const claims = [...(this.#witnesses.get(witness)?.texts ?? [])].flatMap(([text, { kind, writers }]) =>
-      kind === 'words' ? [] : [...writers].flatMap((writer) => (writer ? [[text, kind, writer, witness]] : [])),
+    const claims = [...(this.#witnesses.get(witness)?.texts ?? [])].flatMap(
+      ([text, { kind, writers }]) =>
+        kind === 'words'
+          ? []
+          : [...writers].flatMap((writer) => (writer ? [[text, kind, writer, witness]] : [])),
     );
     if (claims.length > 0) tabNotes.set(note, JSON.stringify(claims.slice(-keptMax)));
   }

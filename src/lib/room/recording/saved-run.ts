@@ -33,12 +33,11 @@ type Why = RunLine['missing'][number]['why'];
 
 export async function savedRun(session: RoomSession, options: SaveOptions): Promise<SavedRun> {
   const { told, signal } = options;
-  const { members } = session.gossip;
   const seats = session.run?.membership.members ?? [];
   const numbers = [...(session.run?.setting.voters ?? [])];
   const numbered = (id: MemberId): string =>
     `Replica ${numbers.indexOf(id) + 1 || numbers.push(id)}`;
-  const nameOf = (id: MemberId): string => members.get(id)?.name || numbered(id);
+  const nameOf = (id: MemberId): string => session.moderation.names.get(id) ?? numbered(id);
   const anonymizer = options.anonymous ? new Anonymizer(numbered) : null;
 
   const answers = await answersTo(session, options);

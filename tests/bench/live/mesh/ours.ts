@@ -26,7 +26,7 @@ export class OwnMesh implements PageMesh {
         for (const { id } of event.members) mesh.announce(id as MemberId);
         resolve(event.code);
       });
-      const mesh = this.#mesh(entered, options.name);
+      const mesh = this.#mesh(entered);
     });
   }
 
@@ -34,7 +34,7 @@ export class OwnMesh implements PageMesh {
     return this.#up.reaches(others);
   }
 
-  #mesh({ signaling, identity, signer, clock }: ConnectedPage, name: string): Mesh {
+  #mesh({ signaling, identity, signer, clock }: ConnectedPage): Mesh {
     const direct = new SimplePeerSource(identity.id, signaling, clock);
     const mesh = new Mesh({
       source: new PathSource(direct, new RelaySource(identity.id, signaling, clock), clock),

@@ -5,7 +5,7 @@ import type { RoomName } from './authority.ts';
 import type { Meter } from './budgets.ts';
 import { count, type Counts } from './counts.ts';
 import { closeReasons, relayHeaderBytes, type SignalingError, type ToTab } from './messages.ts';
-import { Outbox } from './network/outbox.ts';
+import type { Outbox } from './network/outbox.ts';
 import { createBucket, rates, type Bucket } from './rate.ts';
 import type { ConnectionId, Outgoing } from './room.ts';
 
@@ -49,11 +49,13 @@ export interface Guest {
   toldTooFastAt: number;
 }
 
-type GuestOptions = Pick<Guest, 'id' | 'meter' | 'counts' | 'onJoined'> & { now: number };
+type GuestOptions = Pick<Guest, 'id' | 'meter' | 'outbox' | 'counts' | 'onJoined'> & {
+  now: number;
+};
 
 export function createGuest(
   socket: WebSocket,
-  { id, meter, counts, onJoined, now }: GuestOptions,
+  { id, meter, outbox, counts, onJoined, now }: GuestOptions,
 ): Guest {
   return {
     id,
@@ -62,7 +64,7 @@ export function createGuest(
     counts,
     nonce: randomBytes(16).toString('hex'),
     meter,
-    outbox: new Outbox(socket),
+    outbox,
     entries: createBucket(rates.entriesPerSocket, now),
     onJoined,
     since: now,

@@ -24,7 +24,7 @@ import {
 import { addressOf, noProxy, type IsProxy } from './network/address.ts';
 import { turnLimits } from './network/ice.ts';
 import type { OriginRule } from './network/origin.ts';
-import { fullest, waitingBytes, waitingBytesMax } from './network/outbox.ts';
+import { fullest, Outbox, waitingBytes, waitingBytesMax } from './network/outbox.ts';
 import { Places } from './network/places.ts';
 import { farewellMs, Sockets, type Upgrade } from './network/sockets.ts';
 import { createAddressBuckets, forgetQuiet, rates } from './rate.ts';
@@ -168,7 +168,7 @@ function receive(context: ServerContext, upgrade: Upgrade): void {
     return turnAway(context, upgrade, { error: 'too-fast', close: 'crowded' });
   }
   sockets.accept(upgrade, (socket) => {
-    const guest = addGuest(context, socket, address);
+    const guest = addGuest(context, socket, upgrade.stream, address);
     const iceServers = options.iceServersFor?.(host) ?? [];
     const hasTurn = options.turnFor !== undefined;
     sendMessage(guest, { type: 'welcome', nonce: guest.nonce, iceServers, hasTurn });
@@ -176,11 +176,17 @@ function receive(context: ServerContext, upgrade: Upgrade): void {
   });
 }
 
-function addGuest(context: ServerContext, socket: WebSocket, address: string): Guest {
+function addGuest(
+  context: ServerContext,
+  socket: WebSocket,
+  stream: Duplex,
+  address: string,
+): Guest {
   const { guests, places, budgets, counts, bus } = context;
   const guest: Guest = createGuest(socket, {
     id: `${bus.process}.${++counts.connections}`,
     meter: budgets.open(address),
+    outbox: new Outbox(socket, stream),
     counts,
     onJoined: (joined) => onJoined(context, guest, joined),
     now: context.now(),

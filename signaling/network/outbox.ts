@@ -2,6 +2,7 @@
  * What waits for one socket to read it. Anybody in a room can send faster than a phone reads. So what others send is
  * dropped when too much of it waits, the flooder's first, and it can never get the reader cut off.
  */
+import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
 
 export const outboxLimits = {
@@ -20,7 +21,11 @@ export class Outbox {
   #waitingBytes = 0;
   readonly #bySender = new Map<string, number>();
 
-  constructor(private readonly socket: WebSocket) {}
+  /** @param stream the connection under `socket` */
+  constructor(
+    private readonly socket: WebSocket,
+    private readonly stream: Duplex,
+  ) {}
 
   get waitingBytes(): number {
     return this.#waitingBytes;
@@ -38,8 +43,7 @@ export class Outbox {
     const isOver =
       (this.#bySender.get(sender) ?? 0) > outboxLimits.senderBytesMax ||
       this.#waitingBytes > outboxLimits.passedBytesMax;
-    // Writes are confirmed a moment later, also those that the system took at once.
-    if (isOver && this.socket.bufferedAmount > 0) return false;
+    if (isOver) return false;
     this.#write(data, (change) => {
       const bytes = (this.#bySender.get(sender) ?? 0) + change;
       if (bytes > 0) this.#bySender.set(sender, bytes);
@@ -53,6 +57,11 @@ export class Outbox {
     const bytes = Buffer.byteLength(data) + overheadBytes;
     this.#waitingBytes += bytes;
     changed(bytes);
+    // What one turn sends to a socket goes out in one write: a write costs more than all else about a small frame.
+    if (this.stream.writableCorked === 0) {
+      this.stream.cork();
+      process.nextTick(() => this.stream.uncork());
+    }
     // If the socket fails during the write, its close event follows.
     this.socket.send(data, () => {
       this.#waitingBytes -= bytes;

@@ -80,16 +80,15 @@ export async function mountPeerServer(options: PeerServerOptions): Promise<Mount
 
 /** A tab's socket, and what the library takes for it. */
 class Peer extends EventEmitter {
-  readonly outbox: Outbox;
   heardAt = 0;
 
   constructor(
     readonly socket: WebSocket,
+    readonly outbox: Outbox,
     readonly claim: PeerClaim,
     readonly address: string,
   ) {
     super();
-    this.outbox = new Outbox(socket);
   }
 
   /** Never throws: the library would then close this socket, and free its id for anybody. */
@@ -146,7 +145,9 @@ class PeerGate implements MountedPeerServer {
     const address = addressOf(request, this.options.isProxy ?? noProxy);
     if (!this.#mayTry(claim, address)) return this.#refuse(upgrade, 'guessing');
     if (!this.#places.makeSpace(address)) return this.#refuse(upgrade, 'crowded');
-    this.#sockets.accept(upgrade, (socket) => this.#open(new Peer(socket, claim, address)));
+    this.#sockets.accept(upgrade, (socket) =>
+      this.#open(new Peer(socket, new Outbox(socket, stream), claim, address)),
+    );
   };
 
   /**

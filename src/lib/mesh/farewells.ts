@@ -19,7 +19,7 @@ export const farewells = [
   'a facilitator removed this member',
   'the room is locked',
   'no facilitator has approved this member yet',
-  'you sent too much, so this tab does not listen for a while',
+  'too many messages came over the link, so it stays closed for a while',
   'a newer page of this member is linked',
   'it did not introduce itself in time',
   'it spoke before it introduced itself',

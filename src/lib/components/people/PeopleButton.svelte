@@ -40,6 +40,7 @@
 
 <style>
   button {
+    position: relative;
     flex: none;
     padding-inline: var(--s2);
   }
@@ -60,6 +61,13 @@
     .tight {
       min-width: var(--touch);
       padding: 0;
+    }
+
+    /* Over the icon: the bar has no room for more. */
+    .tight .flood {
+      position: absolute;
+      top: 0;
+      right: 0;
     }
 
     .tight span {

@@ -39,8 +39,8 @@ export const refusalFor = (error: string): Refusal =>
 export const muteMs = 60_000;
 const muteMsMax = 16 * muteMs;
 
-/** Why the link is closed, for the other side's screen. */
-export const mutedWords = 'you sent too much, so this tab does not listen for a while';
+/** Why the link is closed, for the screens of both sides. */
+export const mutedWords = 'too many messages came over the link, so it stays closed for a while';
 
 interface Account {
   readonly budget: Allowance;

@@ -303,6 +303,7 @@ export class RoomSession {
     const { charter, before } = news;
     if (before && charter.heals !== before.heals) this.heal();
     if (charter.genesis) this.#enter(charter.genesis.genesis);
+    this.run?.setFacilitators(this.facilitators);
     if (!charter.lies && this.forensics.isLying) this.forensics.behave([]);
     this.freeze.order(charter);
     this.#tell({ type: 'charter', ...news });

@@ -60,6 +60,8 @@ export type ToReplica =
       readonly frozen: boolean;
     }
   | { readonly type: 'section'; readonly from: MemberId; readonly section: Section }
+  /** Who may end the epoch from now on. Before the first such message, nobody may. */
+  | { readonly type: 'facilitators'; readonly facilitators: readonly MemberId[] }
   /** A direct connection to the client worker of the same tab. */
   | { readonly type: 'client'; readonly port: MessagePort }
   | { readonly type: 'pause' | 'wake' | 'freeze' | 'unfreeze' | 'stopRecording' }

@@ -89,7 +89,7 @@ export class Observer {
         ...(await inHostilePage(member, ({ hostile: { witness }, writer }) => ({
           silenceMs: witness?.longestSilenceMs ?? Infinity,
           indices: writer.acks.map(({ index }) => index),
-          refused: writer.refusals.length,
+          refusals: writer.refusals,
         }))),
       })),
     );
@@ -113,10 +113,11 @@ export class Observer {
     );
 
     const silenceMs = Math.max(...writers.map((one) => one.silenceMs));
-    const refused = writers.reduce((sum, one) => sum + one.refused, 0);
+    const refusals = writers.flatMap((one) => one.refusals);
+    const reasons = [...new Set(refusals)];
     report.figure(
       `${protocol}, honest writes`,
-      `${this.answered} answered, ${refused} of them with a refusal; at most ${silenceMs.toFixed(0)} ms between two of a tab`,
+      `${this.answered} answered, ${refusals.length} of them with a refusal${reasons.map((one) => ` “${one}”`).join('')}; at most ${silenceMs.toFixed(0)} ms between two of a tab`,
     );
     verdict(
       `their writes are answered throughout, at least every ${answerMsMax / 1_000} s`,
@@ -124,6 +125,12 @@ export class Observer {
       writers
         .filter((one) => one.silenceMs > answerMsMax)
         .map((one) => `${one.name} waited ${one.silenceMs.toFixed(0)} ms`),
+    );
+    // Any client may fill the store. Every other refusal means that an attacker has more power than a client.
+    verdict(
+      'none is refused, unless the store is full',
+      this.answered,
+      reasons.filter((one) => one !== 'state-full'),
     );
   }
 }

@@ -3,7 +3,7 @@
  * until a leader sends it entries, at first as a learner.
  */
 import type { Command, ReadMode } from '#protocols/contract/client.ts';
-import type { ClientId, ReplicaId } from '#protocols/contract/ids.ts';
+import type { ClientId, MemberId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { ServiceSnapshot } from '#protocols/contract/service.ts';
 import type { HistoryPage } from '../../tab/client/client-history.ts';
 import { ClientMachine, type ClientNews } from '../../tab/client/client-machine.ts';
@@ -52,6 +52,7 @@ export class EpochRun {
   readonly #wantsSeat: boolean;
   #base: ServiceSnapshot | null = null;
   #frozen = false;
+  #facilitators: readonly MemberId[] = [];
 
   /** @param gossip says whether the tab keeps a replica ready though it is not on the roster */
   constructor(
@@ -102,6 +103,7 @@ export class EpochRun {
       (news) => this.#take(news),
     );
     this.machine.setFrozen(this.#frozen);
+    this.machine.setFacilitators(this.#facilitators);
     await this.restart();
   }
 
@@ -141,6 +143,12 @@ export class EpochRun {
     this.#frozen = frozen;
     this.machine?.setFrozen(frozen);
     this.#client.setFrozen(frozen);
+  }
+
+  /** Sets who may end the epoch. */
+  setFacilitators(facilitators: readonly MemberId[]): void {
+    this.#facilitators = facilitators;
+    this.machine?.setFacilitators(facilitators);
   }
 
   step(step: HandStep): void {

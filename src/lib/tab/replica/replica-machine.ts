@@ -34,6 +34,7 @@ export class ReplicaMachine {
   #state: MachineState = { condition: 'crashed' };
   #windows = new Windows();
   #frozen = false;
+  #facilitators: readonly MemberId[] = [];
   /** The current or last incarnation; 0 before the first start. */
   #incarnation = 0;
   #behaviours: readonly Behaviour[] = [];
@@ -67,6 +68,7 @@ export class ReplicaMachine {
     this.#worker = worker;
     this.#windows = new Windows();
     this.#post({ type: 'boot', ...this.#options, incarnation, frozen: this.#frozen });
+    this.setFacilitators(this.#facilitators);
     if (this.#behaviours.length > 0) this.behave(this.#behaviours);
     this.#become({ condition: 'starting' });
   }
@@ -122,6 +124,12 @@ export class ReplicaMachine {
     if (frozen === this.#frozen) return;
     this.#frozen = frozen;
     this.#post({ type: frozen ? 'freeze' : 'unfreeze' });
+  }
+
+  /** Sets who may end the epoch, also if the replica starts later. */
+  setFacilitators(facilitators: readonly MemberId[]): void {
+    this.#facilitators = facilitators;
+    this.#post({ type: 'facilitators', facilitators });
   }
 
   step(step: Extract<ToReplica, { type: 'deliver' | 'expire' }>): void {

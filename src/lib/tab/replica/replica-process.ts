@@ -1,6 +1,7 @@
 /** The program of a replica's worker: the core in its host, with its disk and its trace. */
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { Evidence } from '#protocols/kit/evidence.ts';
+import type { ClientMessage } from '#protocols/contract/client.ts';
 import type { DurableState } from '#protocols/contract/replica.ts';
 import type { ExecutedSlot } from '#protocols/contract/protocol.ts';
 import { Service } from '#protocols/contract/service.ts';
@@ -29,6 +30,7 @@ import { signerFor, verifierFor } from '../epoch-keys.ts';
 import { remembering } from './evidence-store.ts';
 import { Recorder } from './recorder.ts';
 import { ScreenFeed } from './screen-feed.ts';
+import { hasForeignStop, isForeignStop } from './stops.ts';
 import { TabEnvironment } from './tab-environment.ts';
 import { Turnable, type AnyReplica } from './turnable.ts';
 import { waitingOf } from './waiting.ts';
@@ -45,7 +47,7 @@ import {
 const publishMs = { live: 50, lecture: 100 } as const;
 
 type Boot = Extract<ToReplica, { type: 'boot' }>;
-type Live = Exclude<ToReplica, { type: 'boot' | 'traceTaken' }>;
+type Live = Exclude<ToReplica, { type: 'boot' | 'traceTaken' | 'facilitators' }>;
 
 /** A running replica that has read its disk. */
 interface Running {
@@ -79,6 +81,7 @@ export class ReplicaProcess {
   #early: Live[] = [];
   /** Resolves when the lies that were ordered last are loaded. */
   #turned: Promise<void> = Promise.resolve();
+  #facilitators: readonly MemberId[] = [];
   #lies: LieShown[] = [];
   #liesTold = 0;
   /** The newest executed slot, and the slots that the page does not know yet. */
@@ -95,6 +98,7 @@ export class ReplicaProcess {
   take(message: ToReplica): void {
     if (message.type === 'boot') void this.#start(message);
     else if (message.type === 'traceTaken') this.#running?.feed.taken();
+    else if (message.type === 'facilitators') this.#facilitators = message.facilitators;
     else if (this.#running) this.#handle(this.#running, message);
     else this.#early.push(message);
   }
@@ -200,7 +204,7 @@ export class ReplicaProcess {
       case 'client':
         environment.client = message.port;
         message.port.onmessage = ({ data }: MessageEvent<LineToReplica>) =>
-          gate.receive(self, { type: 'requests', requests: data });
+          this.#request(gate, self, data);
         return;
       case 'operate':
         // An input that follows a lie must not overtake it.
@@ -241,14 +245,27 @@ export class ReplicaProcess {
   #receive({ gate, envelopes, ...running }: Running, from: MemberId, section: Section): void {
     if (section.kind === 'consensus') {
       const decoded = envelopes.decode(section.bytes);
-      if (decoded.ok) gate.receive(from, { type: 'envelope', from, envelope: decoded.value });
-      else this.#post({ type: 'refused', from, as: isHostile(decoded.error) ? 'invalid' : 'lie' });
-      return;
+      if (!decoded.ok)
+        return this.#post({
+          type: 'refused',
+          from,
+          as: isHostile(decoded.error) ? 'invalid' : 'lie',
+        });
+      // Without signatures nobody can tell who asked for a `stop`, and a lying replica can do worse.
+      const { signed } = protocolNamed((this.#boot as Boot).epoch.protocol);
+      if (signed && hasForeignStop(decoded.value.messages, this.#facilitators))
+        return this.#post({ type: 'refused', from, as: 'lie' });
+      return gate.receive(from, { type: 'envelope', from, envelope: decoded.value });
     }
     const { cluster } = (this.#boot as Boot).epoch;
     const decoded = decodeRequests(running.requests, section.bytes, { from, cluster });
     if (!decoded.ok) return this.#post({ type: 'refused', from, as: 'invalid' });
-    if (decoded.value) gate.receive(from, { type: 'requests', requests: decoded.value.requests });
+    if (decoded.value) this.#request(gate, from, decoded.value.requests);
+  }
+
+  #request(gate: Running['gate'], from: MemberId, all: readonly ClientMessage[]): void {
+    const requests = all.filter((request) => !isForeignStop(request, this.#facilitators));
+    if (requests.length > 0) gate.receive(from, { type: 'requests', requests });
   }
 
   #behave({ core, recorder, another }: Running, behaviours: readonly Behaviour[]): Promise<void> {

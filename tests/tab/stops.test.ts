@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import type { Command } from '#protocols/contract/client.ts';
+import { clientId, type MemberId } from '#protocols/contract/ids.ts';
+import { replicaNumbered } from '#lib/simulator/machine.ts';
+import { hasForeignStop } from '#lib/tab/replica/stops.ts';
+
+const [founder, guest] = [replicaNumbered(0), replicaNumbered(1)];
+const stop = { op: 'stop', successor: 'epoch 2' } as const;
+
+const proposal = (member: MemberId, command: Command) => {
+  const request = { client: clientId(member, '00000001'), seq: 1, ackedBelow: 1, command };
+  return { type: 'PrePrepare', batch: [{ ...request, proof: { key: '', signature: '' } }] };
+};
+
+test('[T1] a seat cannot pass on a stop that no facilitator has signed', () => {
+  expect(hasForeignStop(proposal(guest, stop), [founder])).toBe(true);
+  expect(hasForeignStop(proposal(founder, stop), [founder])).toBe(false);
+  expect(hasForeignStop(proposal(guest, { op: 'get', key: 'x' }), [founder])).toBe(false);
+});

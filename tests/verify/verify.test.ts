@@ -215,6 +215,14 @@ test('[T9] the check can be ended between the signatures of one line', () => {
   expect(spent.filter((line) => line === 2).length).toBeGreaterThan(3);
 });
 
+test('[T9] copies of a certificate are not compared with each other', () => {
+  const [genesis = '', certificate = ''] = transcript({ certificates: [votes([0, 2, 3], 'a')] });
+  const copies = Array<string>(200).fill(certificate);
+  let pieces = 0;
+  expect(checkTranscript([genesis, ...copies], () => pieces++).certificates).toBe(copies.length);
+  expect(pieces).toBeLessThan(10 * copies.length);
+});
+
 describe('the command', () => {
   const folder = mkdtempSync(join(tmpdir(), 'verify-'));
   afterAll(() => rmSync(folder, { recursive: true }));

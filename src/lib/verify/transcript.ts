@@ -255,8 +255,14 @@ class Check {
       .flatMap((evidence) => evidence.parts)
       .filter((part) => [...this.#rules.statementsIn(part)].every(this.#verification.isSigned));
     const atHand = [...this.#statements, ...parts];
-    for (const [i, later] of this.#certificates.entries()) {
-      for (const earlier of this.#certificates.slice(0, i)) {
+    // Every pair is compared. A copy of a certificate costs an attacker nothing, so each decision counts once.
+    const bodies = new Set<string>();
+    const distinct = this.#certificates.filter(({ votes }) => {
+      const body = JSON.stringify(votes[0]?.body);
+      return !bodies.has(body) && bodies.add(body);
+    });
+    for (const [i, later] of distinct.entries()) {
+      for (const earlier of distinct.slice(0, i)) {
         this.#spend();
         const what = this.#rules.conflictOf(earlier.votes, later.votes);
         if (what === null || told.has(what)) continue;

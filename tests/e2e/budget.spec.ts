@@ -63,7 +63,7 @@ test('[T4] a false answer to Save this run counts against its sender, and a step
   const file = await saveRun(ana.page);
   await expect(ana.page.getByText('The recording of Cleo is missing or incomplete')).toBeVisible();
 
-  await ana.page.getByLabel(/^Leave out names/).check();
+  await ana.page.getByLabel('Leave out names').check();
   const download = ana.page.waitForEvent('download');
   const anonymous = gunzipSync(readFileSync(await saveRun(ana.page))).toString();
   expect((await download).suggestedFilename()).toBe('synod-anonymous.run.gz');

@@ -21,6 +21,8 @@ async function give(page: Page, text: string): Promise<void> {
 test('[T9] a link over its budget gets one sentence, and a long one can go on or be cancelled', async ({
   page,
 }) => {
+  await page.goto('/#/run/2.3/%E0%');
+  await expect(page.getByText('The link is incomplete or damaged')).toBeVisible();
   await open(page, script({ until: 2 ** 52 }));
   await expect(page.getByText('it lasts longer than 48 simulated hours')).toBeVisible();
   await open(page, withPast(start, endless));

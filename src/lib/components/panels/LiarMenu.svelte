@@ -47,7 +47,7 @@
     <section class="lying" aria-label="Your lies">
       <p><strong>Your replica lies.</strong> Everybody is told that it lies, but not to whom.</p>
       <ul class="small">
-        {#each liar.lying as lie (lie.what)}<li>{lie.what}: {titleOf(lie.what)}</li>{/each}
+        {#each liar.lying as lie, i (i)}<li>{lie.what}: {titleOf(lie.what)}</li>{/each}
       </ul>
       <button class="primary" type="button" onclick={() => onBehave([])}>Stop lying</button>
     </section>

@@ -56,14 +56,13 @@ export class SavingRoom {
     });
     recordings.lives.begin(this.head(0));
     recordings.lives.add(1, this.lives[0]?.text ?? '');
-    const members = {
-      present: () => genesis.roster,
-      get: (id: MemberId) => genesis.roster.find((seat) => seat.id === id),
-    };
+    const members = { present: () => genesis.roster };
+    const names = new Map(genesis.roster.map(({ id, name }) => [id, name]));
     const session = {
       id: ids[0],
       isFacilitator,
       options: { code: genesis.room },
+      moderation: { names },
       gossip: { recordings, members },
       run: { genesis, setting: { voters: ids }, membership: { members: ids } },
     } as unknown as RoomSession;

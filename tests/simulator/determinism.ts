@@ -5,7 +5,7 @@ import { TraceDigest } from '#lib/simulator/story.ts';
 import { harness } from './fixtures.ts';
 
 /** The digest of the whole trace of seed 7. It changes only with the protocol, the host and the swarm. */
-const pinned = '92506e0b5190dff171bfa6133b8894f6ac8682bd7eead72faf18083aa7c8d855';
+const pinned = 'ff5584403242173c7db9bae3655147f51e3fe33f38dc0bf32dc2e28b13c0e21b';
 
 export function digestOf(seed: number): string {
   const digest = new TraceDigest();

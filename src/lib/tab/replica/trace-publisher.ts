@@ -130,7 +130,8 @@ export class TracePublisher<M, S, N> {
     shown.sort((a, b) => a.number - b.number);
     const events = shown.map(({ text }) => text).join(',');
     const batch = `${head.slice(0, -1)},"events":[${events}]}`;
-    this.#characters = batch.length;
+    // The few ids of writers repeat, so they cost next to nothing on a link, and are quickly checked.
+    this.#characters = batch.replaceAll(/,"writer":"\w+"/g, '').length;
     return packText(batch);
   }
 

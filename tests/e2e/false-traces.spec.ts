@@ -92,4 +92,5 @@ test('[T4] false traces spoil only the circle of their sender, until it is remov
     .poll(async () => (await view(wall.page, 'seats')).find((one) => one.id === id))
     .toMatchObject({ condition: 'removed', summary: null });
   await expect(wall.page.locator('body')).not.toContainText(String(2 ** 50));
+  await expect(stored(wall.page, 'tea')).toHaveText('green');
 });

@@ -122,6 +122,8 @@ test('[T4] one seat cannot replace the store on which the others agree', () => {
     screen.hearStore(ben, 'new'),
   ];
   expect(shown).toEqual(['old', 'old', 'old', 'old', 'new', 'new']);
+  screen.cluster.remove(ben);
+  expect(screen.cluster.fold.store).toMatchObject({ from: ana, entries: [['x', 'new']] });
 });
 
 test('[T4] a seat that claims to know the far future makes no other seat late', () => {

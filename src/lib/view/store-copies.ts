@@ -10,8 +10,8 @@ export type StoreCopy = Extract<SeatNews, { type: 'store' }>;
 
 export class StoreCopies {
   shown: StoreCopy | null = null;
-  /** By seat, its latest copy as text. */
-  readonly #texts = new Map<ReplicaId, string>();
+  /** By seat, its latest copy, also as text; the newest last. */
+  readonly #latest = new Map<ReplicaId, { readonly copy: StoreCopy; readonly text: string }>();
   /** The seats that have sent another copy since the shown one. */
   readonly #ahead = new Set<ReplicaId>();
 
@@ -19,8 +19,9 @@ export class StoreCopies {
   take(copy: StoreCopy, { isAlone }: { readonly isAlone: boolean }): void {
     const { from, entries, total } = copy;
     const text = JSON.stringify([entries, total]);
-    const isAgreed = [...this.#texts].some(([id, its]) => id !== from && its === text);
-    this.#texts.set(from, text);
+    this.#latest.delete(from);
+    const isAgreed = [...this.#latest.values()].some((other) => other.text === text);
+    this.#latest.set(from, { copy, text });
     this.#ahead.add(from);
     if (!this.shown || isAlone || isAgreed || this.#ahead.size > 1) this.show(copy);
   }
@@ -31,8 +32,8 @@ export class StoreCopies {
   }
 
   forget(id: ReplicaId): void {
-    this.#texts.delete(id);
+    this.#latest.delete(id);
     this.#ahead.delete(id);
-    if (this.shown?.from === id) this.shown = null;
+    if (this.shown?.from === id) this.shown = [...this.#latest.values()].at(-1)?.copy ?? null;
   }
 }

@@ -1,6 +1,7 @@
 /** Keeps the pictures that a screen showed, in bounded memory: all of the newest, and ever fewer of the older ones. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Totals } from '../../host/tally.ts';
+import type { StoreView } from '../store.ts';
 import type { RoomView } from '../types.ts';
 import type { Moment, Run } from './run.ts';
 import { Sharing } from './share.ts';
@@ -48,6 +49,8 @@ export class History {
 
   /** Takes what `member` said of its replica out of all pictures. */
   forget(member: MemberId): void {
+    /** The latest copy of another holder stands in for the copies of `member`. */
+    let store: StoreView = { entries: [], total: 0, holder: 'nobody' };
     const moments = this.#run.moments.map((moment) => {
       const { picture } = moment;
       const seat = picture.seats.find(({ id }) => id === member);
@@ -61,8 +64,7 @@ export class History {
       } as const;
       const seats = picture.seats.map((one) => (one === seat ? blank : one));
       const flights = picture.flights.filter(({ from }) => from !== member);
-      const isHolder = picture.store.holder === seat.name;
-      const store = isHolder ? { ...picture.store, entries: [], total: 0 } : picture.store;
+      if (picture.store.holder !== seat.name) store = picture.store;
       return { ...moment, picture: { ...picture, seats, flights, store } };
     });
     this.#run = { ...this.#run, moments };

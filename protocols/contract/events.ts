@@ -99,12 +99,20 @@ export function replicas(none = 'nobody'): Field<readonly ReplicaId[]> {
   };
 }
 
-/**
- * Free text. Another tab may have written it, so a sentence must put it into quotation marks, which it cannot close.
- */
+/** Commands in short, or a digest. Another tab may have written it, so a sentence puts it into quotation marks. */
 export const text: Field<string> = {
   schema: v.pipe(v.string(), v.maxLength(256)),
-  say: (value) => value.replace(/[“”]/g, '"').replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' '),
+  say: (value) => value,
+};
+
+/** A replica's own words. They lose their quotation marks on arrival, so they cannot end those of their sentence. */
+export const quoted: Field<string> = {
+  ...text,
+  schema: v.pipe(
+    v.string(),
+    v.maxLength(256),
+    v.transform((words) => words.replace(/[“”]/g, '"').replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' ')),
+  ),
 };
 
 /** A command in short, such as `put x=1 and 3 more`. It needs no quotation marks: it says no more than a write could. */

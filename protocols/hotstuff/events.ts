@@ -10,6 +10,7 @@ import {
   optional,
   repeated,
   replica,
+  quoted,
   text,
   type NoteOf,
   type ReasonOf,
@@ -175,7 +176,7 @@ const events = {
     { operation },
     '{who} cannot {operation}: HotStuff has no such operation',
   ),
-  assumptionBroken: event('warning', { text }, '{who} stops signing: “{text}”'),
+  assumptionBroken: event('warning', { text: quoted }, '{who} stops signing: “{text}”'),
   recovered: event(
     'plain',
     { view: number, blocks: count('one block', '# blocks', 'no blocks') },

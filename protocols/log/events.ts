@@ -10,7 +10,7 @@ import {
   optional,
   repeated,
   replica,
-  text,
+  quoted,
 } from '../contract/events.ts';
 
 const refusal = (verb: string, leader: string) =>
@@ -57,7 +57,7 @@ export const logEvents = (leader: string) => ({
     { lastIncludedIndex: number, from: optional(replica, 'its own disk') },
     '{who} loads a snapshot up to entry {lastIncludedIndex} from {from}',
   ),
-  assumptionBroken: event('warning', { text }, '{who} stops voting: “{text}”'),
+  assumptionBroken: event('warning', { text: quoted }, '{who} stops voting: “{text}”'),
   repeated,
   epochEnded,
 });

@@ -10,7 +10,7 @@ import {
   optional,
   repeated,
   replica,
-  text,
+  quoted,
 } from '../contract/events.ts';
 
 interface Words {
@@ -70,7 +70,7 @@ export const slotEvents = ({ title, slot, checkpoints, transfer }: Words) => ({
     { operation },
     `{who} cannot {operation}: ${title} has no such operation`,
   ),
-  assumptionBroken: event('warning', { text }, '{who} stops signing: “{text}”'),
+  assumptionBroken: event('warning', { text: quoted }, '{who} stops signing: “{text}”'),
   repeated,
   epochEnded,
 });

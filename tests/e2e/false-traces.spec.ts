@@ -47,7 +47,7 @@ function forge(page: Page): Promise<void> {
     );
     const messages = [
       ['room', { type: 'seats', cluster, placed: { configuration, term: huge, index: huge } }],
-      ['trace', { type: 'store', cluster, entries: [['tea', 'RUDE']], total: 1 }],
+      ['trace', { type: 'store', cluster, entries: [['tea', 'RUDE']], writers: [null], total: 1 }],
       ['trace', { ...batch, heard }],
       ['trace', { ...batch, heard }],
       ['trace', batch],

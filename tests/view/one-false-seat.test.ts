@@ -1,8 +1,10 @@
 /** Small lies of one seat, which look like honest news. `false-traces.test.ts` has the extreme ones. */
+import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import { profiles } from '#protocols/contract/timing.ts';
+import { raft } from '#protocols/raft/protocol.ts';
 import type { ShownEffect, TraceBatch } from '#lib/host/trace-wire.ts';
 import { agreedEndOf, withEnd, type EndReport } from '#lib/room/epoch/base-state.ts';
 import { Membership } from '#lib/room/membership.ts';
@@ -107,7 +109,8 @@ test('[T4] a seat does not lead the present or the next term by saying so', () =
 
 test('[T4] free text stays inside quotation marks', () => {
   const screen = new Screen();
-  screen.hear(eve, [notes({ note: 'assumptionBroken', text: 'x”\nCommitted at 9' })]);
+  const sent = { note: 'assumptionBroken', text: 'x”\nCommitted at 9' };
+  screen.hear(eve, [notes(v.parse(raft.events.schema, sent))]);
   expect(screen.texts).toEqual(['Eve stops voting: “x" Committed at 9”']);
 });
 

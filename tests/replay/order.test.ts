@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { inOrder, type MarkedLife } from '#lib/replay/order.ts';
 import { replicaNumbered } from '#lib/simulator/machine.ts';
 
@@ -29,4 +30,13 @@ test('messages of a life that a reload has lost are not taken for those of the n
     { ...ben, marks: [later] },
   ];
   expect(startOf(lives)).toBe(60_000);
+});
+
+test('[T4] a recording with false times cannot begin the next epoch before the others end theirs', () => {
+  const life = (member: string, epoch: number, times: readonly number[]) => {
+    const marks = times.map((at) => ({ at, heard: null }));
+    return { member: member as ReplicaId, epoch, isLater: false, marks };
+  };
+  const lives = [life('ana', 1, [10, 20]), life('ben', 1, [11, 20]), life('eve', 2, [0, 1])];
+  expect([...inOrder(lives)].map((turn) => turn.life)).toEqual([0, 1, 0, 1, 2, 2]);
 });

@@ -112,7 +112,7 @@ test('[T6] in the middle of a lesson, two presses rename, blank the wall and dra
   await expectNoTrace(wall, 'RUDE');
   await expectAccessible(wall);
   await press(buttonIn(wall, 'Rename RU…'));
-  await press(buttonIn(wall, 'Show the wall again'));
+  await press(buttonIn(wall, 'Show the wall'));
   await wall.keyboard.press('Escape');
   await expect(wall.getByText(/Missing: [A-Z][a-z]+\./)).toBeVisible(slowly);
   for (const { page } of tabs) await expectNoTrace(page, 'RUDE');

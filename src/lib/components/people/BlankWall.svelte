@@ -19,7 +19,7 @@
   {#if onShow}
     <div class="foot">
       <PeopleButton />
-      <button class="quiet" type="button" onclick={onShow}>Show the wall again</button>
+      <button class="quiet" type="button" onclick={onShow}>Show the wall</button>
     </div>
   {/if}
 </main>

@@ -42,7 +42,7 @@
 <Sheet title="People" {onClose} wide>
   <div class="all">
     <button class:primary={isBlank} type="button" onclick={() => actions.blankWall(!isBlank)}>
-      <Icon name="screen" />{isBlank ? 'Show the wall again' : 'Blank the wall'}
+      <Icon name="screen" />{isBlank ? 'Show the wall' : 'Blank the wall'}
     </button>
     <button class:primary={isDrawn} type="button" onclick={() => actions.drawNames(!isDrawn)}>
       <Icon name="epoch" />{isDrawn ? 'Show typed names' : 'Draw all names'}
@@ -57,7 +57,7 @@
   <div class="columns">
     <section aria-labelledby="people-everybody">
       <h3 id="people-everybody">Everybody <span class="soft number">{counts.join(', ')}</span></h3>
-      <p class="small soft">Removing somebody also hides their name and all that they wrote.</p>
+      <p class="small soft">Removal hides the name and all they wrote.</p>
       <ul>
         {#each rows as person (person.id)}
           <PersonRow {person} {actions} isCovered={isCovered && !isDrawn} />
@@ -153,7 +153,7 @@
 
     /* A full room must not push the values and the door out of reach. */
     ul {
-      max-height: 46dvh;
+      max-height: 36dvh;
       overflow-y: auto;
       border-bottom: 1px solid var(--line);
     }

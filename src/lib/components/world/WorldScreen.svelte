@@ -32,7 +32,7 @@
 
   function onkeydown(event: KeyboardEvent) {
     const action = keyAction(event, event.target);
-    if (action === null || sheet !== null) return;
+    if (action === null || action === 'people' || sheet !== null) return;
     event.preventDefault();
     if (action === 'command') layout.focusCommand();
     else if (action === 'freeze') world.lookBack.toggle();

@@ -248,7 +248,7 @@ export class EventWriter {
     const { deputies } = after.delegation;
     return [
       ...(entry === before.door.entry ? [] : [entryWords[entry]]),
-      ...added(before.door.removed, removed).map((name) => `removed ${name}`),
+      ...added(before.door.removed, removed).map(() => 'removed a guest'),
       ...added(before.delegation.deputies, deputies).map((name) => `made ${name} a deputy`),
       ...added(deputies, before.delegation.deputies).map((name) => `made ${name} a guest again`),
     ];

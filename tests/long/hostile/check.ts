@@ -58,6 +58,9 @@ async function attackRoom(options: LongOptions, script: string, report: Report):
     for (const { tab } of room.honest)
       await tab.write({ tag: tab.name, inFlight: 1, thinkMs: 500, keys: 4 });
     await sleep(warmUpMs);
+    const statuses = await Promise.all(room.honest.map(({ tab }) => tab.status()));
+    const calm = sum(statuses.map(({ answered }) => answered));
+    report.figure(`${protocol}, before the attack`, `${calm} writes answered in ${warmUpMs / 1_000} s`);
     const memoryBefore = await honest.tabMemory();
     await beginAttack(room, new Random(seed));
     report.progress(`${protocol}: the attack has begun`);
@@ -107,7 +110,7 @@ async function watch(
     }
     if (performance.now() - toldAt < progressMs) continue;
     toldAt = performance.now();
-    progress(`${observer.answered} writes answered, ${muted.length} attackers muted`);
+    progress(`${observer.answered} writes answered, term ${observer.term}, ${muted.length} attackers muted`);
   }
   await floodsEnded;
   await Promise.all(flooding);

@@ -8,15 +8,29 @@ const pressMsMax = 1_000;
 /** A write may wait for an election or a view change, when the hostile seat led and is muted. */
 const answerMsMax = 10_000;
 
+/** An answer can be this many commands ahead of the traces, which show only some steps of a busy replica. */
+const unseenMax = 10_000;
+
 const sightOf = (member: Member): Promise<Sight> =>
   inHostilePage(member, ({ hostile: { witness } }) => {
     if (!witness) throw new Error('the tab has lost its script');
     return witness.look();
   });
 
+const lastAppliedOf = ({ tab }: Member): Promise<number> =>
+  tab.inPage(({ watch }) => watch.fold.applied.reduce((last, [index]) => Math.max(last, index), 0));
+
+/** How far the honest replicas are, by their own traces. */
+interface Truth {
+  readonly committed: number;
+  readonly executed: number;
+}
+
 export class Observer {
   /** Writes of all honest tabs. */
   answered = 0;
+  /** The highest term or view of an honest replica. */
+  term = 0;
   readonly #room: HostileRoom;
   /** The facilitator's, when the attack began. */
   readonly #first: Sight;
@@ -48,15 +62,18 @@ export class Observer {
     // Afterwards, so that no screen can be ahead of them.
     const statuses = await Promise.all(honest.map(({ tab }) => tab.status()));
     const committed = Math.max(...statuses.map(({ commitIndex }) => commitIndex));
+    // PBFT's screens count commands, and its commit index counts slots.
+    const executed = Math.max(committed, ...(await Promise.all(honest.map(lastAppliedOf))));
+    this.term = Math.max(...statuses.map(({ term }) => term));
     this.answered = statuses.reduce((sum, { answered }) => sum + answered, 0);
     for (const [i, sight] of sights.entries())
-      this.#check(honest[i]?.tab.name ?? '', sight, committed);
+      this.#check(honest[i]?.tab.name ?? '', sight, { committed, executed });
     const { page } = honest[this.#looks++ % honest.length] ?? {};
     if (page) this.#presses.push(await timePress(page));
     return [...new Set(sights.flatMap(({ muted }) => muted))];
   }
 
-  #check(name: string, sight: Sight, committed: number): void {
+  #check(name: string, sight: Sight, { committed, executed }: Truth): void {
     const { authority, ring, commits } = this.#problems;
     const first = this.#first;
     if (!isSame(sight.facilitators, first.facilitators) || sight.orders !== first.orders)
@@ -65,16 +82,16 @@ export class Observer {
     if (sight.committed > committed)
       commits.add(`${name} shows ${sight.committed} entries as committed, but ${committed} are`);
     this.#lines += sight.lines.length;
-    for (const line of sight.lines.filter((one) => this.#isForged(one, committed)))
+    for (const line of sight.lines.filter((one) => this.#isForged(one, executed)))
       commits.add(`${name} shows ${JSON.stringify(line.slice(0, 200))}`);
   }
 
   /** A line may repeat what the hostile seat claims, if it names that seat (T4). */
-  #isForged(line: string, committed: number): boolean {
+  #isForged(line: string, executed: number): boolean {
     if (line.includes(markOf('watcher')) || line.includes(markOf('removed'))) return true;
     if (line.includes(this.#room.hostile.seat.tab.name)) return false;
     const [, index] = /(?:^Committed at|\(command|, up to) (\d+)/.exec(line) ?? [];
-    return line.includes(markOf('seat')) || Number(index) > committed;
+    return line.includes(markOf('seat')) || Number(index) > executed;
   }
 
   async judge(protocol: string, report: Report): Promise<void> {
@@ -93,11 +110,10 @@ export class Observer {
         }))),
       })),
     );
-    const statuses = await Promise.all(honest.map(({ tab }) => tab.status()));
-    const last = Math.max(...statuses.map(({ lastIndex }) => lastIndex));
+    const last = Math.max(...(await Promise.all(honest.map(lastAppliedOf))));
     for (const { name, indices } of writers) {
-      // One write at a time, so their indices must grow. An answer can be a moment ahead of the traces.
-      const wrong = indices.find((index, i) => index > last + 100 || index < (indices[i - 1] ?? 0));
+      // One write at a time, so their indices must grow.
+      const wrong = indices.find((index, i) => index > last + unseenMax || index < (indices[i - 1] ?? 0));
       if (wrong !== undefined) commits.add(`${name} was told “written” at index ${wrong}`);
     }
     verdict('the honest tabs keep their facilitator and its orders', looks, authority);

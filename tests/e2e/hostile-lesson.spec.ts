@@ -83,7 +83,7 @@ test('[T6] a console learns no secret role, and its forged orders and votes coun
 
   await tap(ana, 'Close the vote');
   await expect(ben.getByRole('region', { name: 'Now' })).toContainText(
-    /has crashed\..*Reported by.*1 ×\s+Cleo.*chosen by Ben\b(?!,)/s,
+    /has crashed\..*Reported by.*1 ×\s+Cleo.*chosen by Ben(?!,)/s,
     patiently,
   );
   await expect.poll(async () => new Set(await told(dan)).size, patiently).toBe(3);

@@ -60,7 +60,10 @@ async function attackRoom(options: LongOptions, script: string, report: Report):
     await sleep(warmUpMs);
     const statuses = await Promise.all(room.honest.map(({ tab }) => tab.status()));
     const calm = sum(statuses.map(({ answered }) => answered));
-    report.figure(`${protocol}, before the attack`, `${calm} writes answered in ${warmUpMs / 1_000} s`);
+    report.figure(
+      `${protocol}, before the attack`,
+      `${calm} writes answered in ${warmUpMs / 1_000} s`,
+    );
     const memoryBefore = await honest.tabMemory();
     await beginAttack(room, new Random(seed));
     report.progress(`${protocol}: the attack has begun`);
@@ -110,7 +113,9 @@ async function watch(
     }
     if (performance.now() - toldAt < progressMs) continue;
     toldAt = performance.now();
-    progress(`${observer.answered} writes answered, term ${observer.term}, ${muted.length} attackers muted`);
+    progress(
+      `${observer.answered} writes answered, term ${observer.term}, ${muted.length} attackers muted`,
+    );
   }
   await floodsEnded;
   await Promise.all(flooding);

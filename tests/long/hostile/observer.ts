@@ -113,7 +113,9 @@ export class Observer {
     const last = Math.max(...(await Promise.all(honest.map(lastAppliedOf))));
     for (const { name, indices } of writers) {
       // One write at a time, so their indices must grow.
-      const wrong = indices.find((index, i) => index > last + unseenMax || index < (indices[i - 1] ?? 0));
+      const wrong = indices.find(
+        (index, i) => index > last + unseenMax || index < (indices[i - 1] ?? 0),
+      );
       if (wrong !== undefined) commits.add(`${name} was told “written” at index ${wrong}`);
     }
     verdict('the honest tabs keep their facilitator and its orders', looks, authority);

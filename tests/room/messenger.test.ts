@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { LinkStatus, MeshTransport, Section } from '../../src/lib/mesh/transport.ts';
-import type { Guard } from '#lib/room/guard/guard.ts';
+import { queueMs, type Guard } from '#lib/room/guard/guard.ts';
 import { Messenger } from '#lib/room/relays/messenger.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { newKeys, until, verify, type Keys } from '../mesh/members.ts';
@@ -210,6 +210,25 @@ describe('messages along the tree', () => {
     await until('it is muted', () => second.guard.budgets.isMuted(flooder.id));
     await until('its burst is forwarded', () => top.heard.length === 8);
     expect(top.guard.budgets.refused.size).toBe(0);
+  });
+
+  test('[T5] answers to a guest with many keys neither mute their author nor displace other answers', async () => {
+    const [top, author, honest, last] = houses;
+    const keys = Array.from({ length: 8 }, () => new House(street));
+    for (const child of [author, honest, last, ...keys]) street.chain(top, child);
+    const isMuted = (): boolean => top.guard.budgets.isMuted(author.id);
+    // Each key asks at the rate of `pairRequest`, for 20 s.
+    for (let round = 0; round < 80; round++) {
+      for (const { id } of keys) author.messenger.say(id, [worded('pairAnswer', 'no')]);
+      if (round === 70) author.messenger.say(honest.id, [worded('pairAnswer', 'yes')]);
+      // Messages keep their order, so this one arrives last.
+      author.messenger.say(last.id, [worded('slotsWanted', `${round}`)]);
+      await until('the round is read', () => isMuted() || last.heard.length > round);
+      street.clock.advance(250);
+    }
+    street.clock.advance(queueMs);
+    expect(isMuted()).toBe(false);
+    await until('the honest answer is heard', () => honest.heard.length === 1);
   });
 
   test('[T5] a forged message for a distant member stops at the first honest tab', async () => {

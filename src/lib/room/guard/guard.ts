@@ -311,9 +311,12 @@ function bytesOf({ type, body }: Typed): number {
   return mayBePacked ? Math.max(body.byteLength, plainBytesOf(body)) : body.byteLength;
 }
 
-function laneCostMs({ type, way }: Lane, message: Typed): number {
+const laneCostMs = ({ type, way }: Lane, message: Typed): number =>
+  way === 'link' ? costMsOf(type, bytesOf(message)) : relayCostMsOf(message);
+
+/** The ms that `message` takes at the rate of its row by relay. */
+export function relayCostMsOf(message: Typed): number {
   const bytes = bytesOf(message);
-  const costMs = costMsOf(type, bytes);
-  if (way === 'link') return costMs;
+  const costMs = costMsOf(message.type, bytes);
   return Math.max(costMs, 1_000 / relayedRate.messages, bytes / relayedRate.kB);
 }

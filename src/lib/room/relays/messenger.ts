@@ -18,6 +18,7 @@ import type { Clock } from '../../tab/clock.ts';
 import { burstMs, fitsRow, isRelayable, type Guard } from '../guard/guard.ts';
 import { typed, type Typed } from '../guard/sections.ts';
 import { costMsOf, table, type MessageType } from '../guard/table.ts';
+import { RelayPace } from './relay-pace.ts';
 import { RelayedLog } from './relayed-log.ts';
 import {
   type RelayedMessage,
@@ -60,6 +61,7 @@ export class Messenger {
   readonly #options: MessengerOptions;
   readonly #traces: TraceQueue;
   readonly #log = new RelayedLog();
+  readonly #ownPace = new RelayPace();
   readonly #keys = new MemberMap<Uint8Array>();
   /** By author: the peer that delivered its last message. */
   readonly #ways = new MemberMap<MemberId>();
@@ -121,17 +123,19 @@ export class Messenger {
   /** Sends to one member: over a link if there is one, otherwise by relay. */
   say(to: MemberId, all: readonly Section[]): void {
     const sections = all.filter(isSendable);
-    const { mesh, guard } = this.#options;
+    const { mesh, guard, clock } = this.#options;
     for (const section of sections) guard.sent(to, section);
     if (mesh.send(to, sections) !== 'no-link' || !this.fellows) return;
-    for (const section of sections) void this.#write(section, to);
+    for (const section of sections) {
+      if (this.#ownPace.take(to, messageOf(section), clock.now())) void this.#write(section, to);
+    }
   }
 
   /** Sends to everybody; or only to all linked members, if the table lets the message travel no further. */
   tellAll(section: Section): void {
     if (!isSendable(section)) return;
     const { mesh, guard } = this.#options;
-    const isRelayed = isRelayable(typeOf(section), null);
+    const isRelayed = isRelayable(messageOf(section).type, null);
     for (const peer of isRelayed ? this.#direct() : this.linked()) {
       guard.sent(peer, section);
       mesh.send(peer, [section]);
@@ -219,7 +223,7 @@ export class Messenger {
   }
 
   async #write(section: Section, to: MemberId | null): Promise<void> {
-    const type = typeOf(section);
+    const { type } = messageOf(section);
     if (!isRelayable(type, to)) return;
     const { room, signer } = this.#options;
     const header = { to, kind: section.kind as RelayedKind, number: ++this.#written };
@@ -293,11 +297,11 @@ export class Messenger {
   }
 }
 
-/** The type of a section that this tab has written. */
-function typeOf(section: Section): MessageType {
+/** The message in a section that this tab has written. */
+function messageOf(section: Section): Typed {
   const message = typed(section);
   if (!message) throw new Error('this message has no row in the table');
-  return message.type;
+  return message;
 }
 
 /** A liar may make an honest message grow beyond its row. The receiver would refuse it, and blame this tab. */

@@ -127,7 +127,7 @@ export const roomRows: Readonly<Record<RoomMessage['type'], Row>> = {
 };
 
 /**
- * Sections of kind `trace`. A replica publishes at most 70 batches of 14,000 characters a second, and 4 stores. Its page
+ * Sections of kind `trace`. A replica publishes at most 70 batches and 400 kB a second, and 4 stores. Its page
  * reports once a second, and at each change of its faults or of the messages that wait.
  */
 export const traceRows = {

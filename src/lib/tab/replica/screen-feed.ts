@@ -5,10 +5,18 @@ import type { Protocol } from '#protocols/contract/protocol.ts';
 import type { Service } from '#protocols/contract/service.ts';
 import type { Environment } from '../../host/environment.ts';
 import type { Host } from '../../host/host.ts';
+import { plainBytesOf } from '../../host/packing.ts';
 import type { TraceEvent } from '../../host/trace.ts';
 import { StorePublisher } from './store-publisher.ts';
 import { TracePublisher } from './trace-publisher.ts';
 import type { EpochSetting, FromReplica } from '../worker-messages.ts';
+
+/**
+ * Unpacked bytes of trace in a ms, after a burst of {@link burstMs}. That is below the rate of the row `steps`. Without
+ * it, long values and a liar's clock could make an honest replica publish so much that the other tabs mute it (T5).
+ */
+const bytesPerMs = 400;
+const burstMs = 1_000;
 
 export interface FeedOptions<M, S, N> {
   readonly protocol: Protocol<M, S, N>;
@@ -28,6 +36,8 @@ export class ScreenFeed<M, S, N> {
   /** Whether the page has not sent the last batch yet. */
   #isPending = false;
   #lastAt = 0;
+  /** When the batches so far would be sent at {@link bytesPerMs}. */
+  #sentAt = 0;
 
   constructor(options: FeedOptions<M, S, N>) {
     const { protocol, epoch, incarnation, service } = options;
@@ -62,10 +72,12 @@ export class ScreenFeed<M, S, N> {
   #tell(afterMs: number): void {
     const { protocol, state, host, environment, post } = this.#options;
     const now = environment.now();
-    if (this.#isPending || now - this.#lastAt < afterMs) return;
+    if (this.#isPending || now - this.#lastAt < afterMs || this.#sentAt - now > burstMs) return;
     this.#isPending = true;
     this.#lastAt = now;
     const moment = { at: environment.wallClock(), ...host.endInterval() };
-    post({ type: 'trace', bytes: this.#trace.take(protocol.summarize(state), moment) });
+    const bytes = this.#trace.take(protocol.summarize(state), moment);
+    this.#sentAt = Math.max(this.#sentAt, now) + plainBytesOf(bytes) / bytesPerMs;
+    post({ type: 'trace', bytes });
   }
 }

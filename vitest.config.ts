@@ -7,6 +7,7 @@ const browserTests = 'tests/**/*.browser.test.ts';
 const withVite = [
   'tests/view/rule-text.test.ts',
   'tests/view/false-traces.test.ts',
+  'tests/view/lesson-wipe.test.ts',
   'tests/components/words.test.ts',
 ];
 

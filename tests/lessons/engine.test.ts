@@ -5,7 +5,7 @@ import { emptyDisk } from '#lessons/empty-disk.ts';
 import { findTheLiar } from '#lessons/find-the-liar.ts';
 import { twoAreLeft } from '#lessons/two-are-left.ts';
 import { whoTakesOver } from '#lessons/who-takes-over.ts';
-import { castOf, inTurn } from '#lib/lesson/cast.ts';
+import { castOf, inTurn, peopleWithoutWipe } from '#lib/lesson/cast.ts';
 import { Conductor, noProgress, patience } from '#lib/lesson/conductor.ts';
 import { firstRun, runAgain } from '#lib/lesson/moves.ts';
 import type { Report } from '#lib/lesson/messages.ts';
@@ -266,6 +266,13 @@ describe('roles', () => {
 
   test.each([0, 1, 2, 3])('the facilitator never has to wipe its disk (%i)', (played) => {
     expect(names(emptyDisk, { ...draw, people: inTurn(persons(4), played) })[0]).toBe('P0');
+  });
+
+  test.each([0, 1, 2, 3])('in a group, a bot gets the role that loses its disk (%i)', (played) => {
+    const people = inTurn(persons(4), played).slice(0, peopleWithoutWipe(emptyDisk));
+    const cast = castOf(emptyDisk, { ...draw, people });
+    expect(cast.filter(({ isBot }) => isBot).map(({ role }) => role)).toEqual(['A', 'Z']);
+    expect(peopleWithoutWipe(twoAreLeft)).toBe(Infinity);
   });
 });
 

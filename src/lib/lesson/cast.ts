@@ -1,7 +1,7 @@
 /** Who plays what in a room. */
 import type { MemberId } from '#protocols/contract/ids.ts';
-import type { Lesson } from './lesson.ts';
-import type { Run } from './messages.ts';
+import type { Act, Action, Lesson } from './lesson.ts';
+import type { Role, Run } from './messages.ts';
 import { actionsOf, hasCards, rolesOf, type Person } from './run.ts';
 
 export interface Draw {
@@ -22,8 +22,23 @@ export function inTurn(people: readonly Person[], played: number): readonly Pers
   return [...people.slice(first), ...people.slice(0, first)];
 }
 
-export const wipesDisks = (lesson: Lesson): boolean =>
-  actionsOf(lesson).some((one) => 'pull' in one && one.pull === 'restartWiped');
+const isWipe = (action: Action): boolean => 'pull' in action && action.pull === 'restartWiped';
+
+export const wipesDisks = (lesson: Lesson): boolean => actionsOf(lesson).some(isWipe);
+
+const actsOf = ({ steps }: Lesson): readonly Act[] => steps.flatMap(({ acts = [] }) => acts);
+
+/** The roles that act, in the order of their first acts. */
+const actingIn = (acts: readonly Act[]): readonly Role[] => [
+  ...new Set(acts.flatMap(({ who }) => (who === 'all' ? [] : who))),
+];
+
+/** How many people can play if only bots may lose their disks; `Infinity` if the lesson wipes none. */
+export function peopleWithoutWipe(lesson: Lesson): number {
+  const acts = actsOf(lesson);
+  const wiped = actingIn(acts.filter(({ does }) => does.some(isWipe)));
+  return Math.min(...wiped.map((role) => actingIn(acts).indexOf(role)));
+}
 
 /** People get the roles that act first. */
 export function castOf(
@@ -31,9 +46,7 @@ export function castOf(
   { people, bots, facilitator, holder, random }: Draw,
 ): Run['cast'] {
   const roles = rolesOf(lesson, people.length);
-  const acting = lesson.steps.flatMap(({ acts = [] }) =>
-    acts.flatMap(({ who }) => (who === 'all' ? [] : who)),
-  );
+  const acting = actingIn(actsOf(lesson));
   // An act may name roles that exist only in a larger room.
   const wanted = [...new Set([...acting, ...roles])].filter((role) => roles.includes(role));
   let players = [...people, ...bots].slice(0, roles.length);

@@ -5,7 +5,7 @@
 import { agendas, lessonNamed } from '#lessons/index.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { defaultProtocol } from '#protocols/registry.ts';
-import { castOf, inTurn, wipesDisks } from '../../lesson/cast.ts';
+import { castOf, inTurn, peopleWithoutWipe, wipesDisks } from '../../lesson/cast.ts';
 import { Conductor, noProgress, type Surroundings } from '../../lesson/conductor.ts';
 import { firstRun, runAgain, runBefore } from '../../lesson/moves.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
@@ -231,11 +231,13 @@ export class Conducting {
     willing: readonly Person[],
     holder: MemberId | null,
   ): Promise<Run['cast']> {
-    const { bots: own, session } = this.#visit;
+    const { bots: own, session, group } = this.#visit;
     // A wiped disk takes the key with it. Only one role is safe from that, and the conductor gets it.
     const isAtRisk = ({ id }: Person): boolean =>
       wipesDisks(lesson) && id !== session.id && session.facilitators.includes(id);
-    const people = willing.filter((person) => !isAtRisk(person));
+    // In a group, no person's tab obeys a wipe: see room-lessons.svelte.ts.
+    const peopleMax = group ? peopleWithoutWipe(lesson) : Infinity;
+    const people = willing.filter((person) => !isAtRisk(person)).slice(0, peopleMax);
     const missing = (): number =>
       rolesOf(lesson, people.length).length - people.length - own.visits.length;
     const problem = missing() > 0 ? await own.add(missing()) : '';

@@ -303,8 +303,14 @@ export class RoomLessons implements LessonActions {
     return true;
   }
 
+  /**
+   * A wipe takes the key with it, and what the founder has given to that key: a place in the big room, or a deputy's
+   * rights. So neither a deputy nor the guest who runs a group can order it for such a key (T1).
+   */
   async #wipe(): Promise<void> {
-    const { session, bots } = this.#visit;
+    const { session, bots, group } = this.#visit;
+    const isPerson = session.options.seat.role !== 'bot';
+    if (isPerson && (group || session.isFacilitator)) return;
     if (this.onWipe) return this.onWipe();
     await session.forensics.loseDisk();
     await bots.remove(session.id);

@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { LoopbackHub } from '#lib/mesh/loopback.ts';
 import { abandonedAfterMs } from '#lib/room/attendance.ts';
+import type { EpochRun } from '#lib/room/epoch/epoch-run.ts';
 import { muteMs, mutedWords } from '#lib/room/guard/budgets.ts';
 import { lastWordMs, type Member, openMember } from '#lib/room/member.ts';
 import type { RoomMessage } from '#lib/room/messages.ts';
@@ -10,6 +11,7 @@ import type { Seat } from '#lib/room/seats/seats.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { type Keys, newKeys, until } from '../mesh/members.ts';
 import { firstOrder } from './first-order.ts';
+import { sectionWith } from './guard/desk.ts';
 
 const code = 'ABCDEF';
 const founder = newKeys();
@@ -175,4 +177,20 @@ test('[T5] reports with numbers that a liar has driven beyond their bounds mute 
   const { budgets } = ben.session.guard;
   await until('all are refused', () => budgets.refused.get(eve.session.id) === 30);
   expect(budgets.isMuted(eve.session.id)).toBe(false);
+});
+
+test('[T6] a replica that is secretly cut off answers a watcher no more than a crashed one does', () => {
+  const { session } = ben;
+  let requests = 0;
+  const run = { membership: { members: [] }, isReadyFor: () => true, deliver: () => requests++ };
+  const ask = (): void => {
+    session.run = run as unknown as EpochRun;
+    session.relays.messenger.take(eve.session.id, sectionWith('request'));
+    session.run = null;
+  };
+  session.mesh.setFaults(ana.session.id, { cutIn: true, cutOut: true });
+  ask();
+  session.setSecret(true);
+  ask();
+  expect(requests).toBe(1);
 });

@@ -234,6 +234,11 @@ export class RoomSession {
     this.mesh.leave(reason);
   }
 
+  /** Such a replica is as silent as a crashed one, also for watchers, whose links it has not cut. */
+  get #isSecretlyCutOff(): boolean {
+    return this.#isSecret && this.mesh.hasOwnFaults;
+  }
+
   #rolesOf(member: MemberId): readonly Role[] {
     if (this.door.removed.includes(member)) return [];
     const role = this.run?.membership.members.includes(member) ? 'seat' : 'watcher';
@@ -243,6 +248,7 @@ export class RoomSession {
   /** Handles a message that the guard let pass. */
   #receive(from: MemberId, { type, body }: Typed): void {
     if (this.#left) return;
+    if (type === 'request' && this.#isSecretlyCutOff) return;
     if (isOf(workerRows, type)) this.run?.deliver(from, type, body);
     else if (isOf(traceRows, type)) this.#onTrace(from, type, body);
     else if (isOf(roomRows, type)) void this.#onRoom(from, type, body);
@@ -345,8 +351,7 @@ export class RoomSession {
         return this.#changed();
       case 'trace':
         // For all screens; this tab's own shows it at once.
-        // A replica that is secretly cut off is as silent as a crashed one, also for watchers.
-        if (run.seated && !(this.#isSecret && this.mesh.hasOwnFaults))
+        if (run.seated && !this.#isSecretlyCutOff)
           this.relays.messenger.tellScreens(sectionOfBody('steps', news.bytes));
         this.#onTrace(this.id, 'steps', news.bytes);
         return run.machine?.traceTaken();

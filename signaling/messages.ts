@@ -9,7 +9,7 @@
  * A room is named by its code and its founder's id together. People type the code alone; links carry both.
  */
 import * as v from 'valibot';
-import { authorityLimits, orderSchema } from './authority.ts';
+import { authorityLimits, delegationSchema, orderSchema } from './authority.ts';
 import { nameSchema } from './names.ts';
 
 /** Limits of the signaling server, with what they stop. */
@@ -203,6 +203,8 @@ export const toTabSchema = v.variant('type', [
     founder: memberIdSchema,
     /** Everybody whose connection to the server is open, the receiver included. */
     members: v.pipe(v.array(presentSchema), v.maxLength(signalingLimits.membersPerRoomMax)),
+    /** The newest one, if the founder has ever changed it. A former deputy may be the first member that a tab meets. */
+    delegation: v.exactOptional(delegationSchema),
   }),
   /** Somebody joined, or came back on a new connection. */
   v.strictObject({ type: v.literal('arrived'), member: presentSchema }),

@@ -176,7 +176,12 @@ function admit(room: Room, { member, connection, at }: Present, now: number): Ou
   outgoing.push(...seat(room, { member, connection, at }));
   const members = [...room.present.values()].map((present) => present.member);
   const { code, founder } = room;
-  outgoing.push({ to: connection, message: { type: 'joined', code, founder, members } });
+  const delegation = room.order?.delegation;
+  const changed = delegation && delegation.edition > 0 ? { delegation } : {};
+  outgoing.push({
+    to: connection,
+    message: { type: 'joined', code, founder, members, ...changed },
+  });
   if (isFacilitator(room, member.id)) outgoing.push(...showWaiting(room, connection));
   outgoing.push(...tellOthers(room, member.id, { type: 'arrived', member }));
   return outgoing;

@@ -136,6 +136,30 @@ describe('a guest', () => {
   });
 });
 
+describe('a latecomer', () => {
+  test('[T1] follows no withdrawn deputy, though that one is the first to reach it', async () => {
+    const ofDeputy = await signedBy(ben, { door: { ...openDoor, removed: [eve.id] } });
+    await founder.delegate(() => []);
+    const late = keeperOf(eve);
+    await late.hearOf(newestOf(founder).order.delegation);
+    expect(await late.offer(ofDeputy)).toBeNull();
+    expect(late.newest).toBeNull();
+    await late.offer(newestOf(founder));
+    expect(late.newest).toBe(founder.newest);
+  });
+
+  test('[T2] believes no withdrawal that the founder did not sign', async () => {
+    const ofDeputy = await signedBy(ben);
+    const late = keeperOf(eve);
+    const terms = { room: code, edition: 9, deputies: [] };
+    await late.hearOf({ ...ofDeputy.order.delegation, ...terms });
+    await late.hearOf(await signDelegation(terms, textSignerOf(eve)));
+    await late.hearOf(await signDelegation({ ...terms, room: 'GHJKMN' }, textSignerOf(ana)));
+    await late.offer(ofDeputy);
+    expect(late.newest).toBe(ofDeputy);
+  });
+});
+
 describe('a deputy', () => {
   test('[T1] leads at once', async () => {
     await deputy.order(() => ({ frozen: 1 }));

@@ -87,7 +87,8 @@ function orders(newBus: () => RoomBus): void {
     expect(codeIn(await (await connect(one)).join(code, cy))).toBe(code);
     bensTab.carry(orderOf(code, ana, { ...bens, number: 2_000 }));
     await bensTab.settle();
-    expect(codeIn(await (await connect(two)).join(code, dee))).toBe(code);
+    const joined = await (await connect(two)).join(code, dee);
+    expect(joined).toMatchObject({ type: 'joined', code, delegation: { edition: 1 } });
   });
 }
 

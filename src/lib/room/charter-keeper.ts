@@ -15,6 +15,7 @@ import {
   type Order,
   outranks,
   signDelegation,
+  signerOf,
 } from '#signaling/authority.ts';
 import type { Clock } from '../tab/clock.ts';
 import {
@@ -22,6 +23,7 @@ import {
   charterProblem,
   countAfter,
   firstCharter,
+  isDelegationOf,
   signCharter,
   type SignedCharter,
   signedCharterSchema,
@@ -74,6 +76,8 @@ export class CharterKeeper {
   #newest: SignedCharter | null = null;
   /** The last charter passed to `adopted`. A charter that is replaced while it is being stored is never passed. */
   #adopted: SignedCharter | null = null;
+  /** The newest delegation that came without a charter. */
+  #announced: Delegation | null = null;
   /** This tab's recent changes, each with its count in {@link Charter.changes}. */
   #recent: readonly (OwnChange & { readonly count: number })[] = [];
   /** Orders are written one after the other: each builds on the one before. */
@@ -110,10 +114,19 @@ export class CharterKeeper {
     const problem = await charterProblem(signed, this.#options, this.#newest?.charter ?? null);
     if (problem) return problem;
     // A newer one may have come while the signatures were checked.
-    if (!this.#isNews(signed.order)) return null;
+    if (!this.#isNews(signed.order) || this.#isWithdrawn(signed.order)) return null;
     await this.#adopt(signed);
     void this.#inTurn(() => this.#repeatLost());
     return null;
+  }
+
+  /**
+   * Takes a delegation that came without its charter, if the founder signed it. From now on no order of a deputy whom
+   * it has withdrawn is followed, even if that deputy is the only member that this tab hears.
+   */
+  async hearOf(delegation: Delegation): Promise<void> {
+    if (!(await isDelegationOf(delegation, this.#options))) return;
+    if (delegation.edition > (this.#announced?.edition ?? 0)) this.#announced = delegation;
   }
 
   /** Whether `order`, which came without its charter, is signed and is not older than the one that this tab follows. */
@@ -207,6 +220,12 @@ export class CharterKeeper {
     const edition = last ? last.delegation.edition + 1 : 0;
     const terms = { room: code, edition, deputies: [...deputies] };
     return { delegation: await signDelegation(terms, textSignerOf(seat.signer)), number: 0 };
+  }
+
+  #isWithdrawn(order: Order): boolean {
+    const announced = this.#announced;
+    if (!announced || order.delegation.edition >= announced.edition) return false;
+    return ![this.#options.founder, ...announced.deputies].includes(signerOf(order));
   }
 
   #isNews(order: Order): boolean {

@@ -15,7 +15,10 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { defaultProtocol } from '#protocols/registry.ts';
 import {
   authorityLimits,
+  type Delegation,
+  delegationText,
   facilitatorsOf,
+  founderOf,
   type Order,
   orderProblem,
   orderSchema,
@@ -167,6 +170,13 @@ export async function signGenesis(genesis: Genesis, signer: Signer): Promise<Sig
 interface RoomName {
   readonly code: string;
   readonly founder: MemberId;
+}
+
+/** Whether the founder of this room has signed `delegation` for it. */
+export async function isDelegationOf(delegation: Delegation, room: RoomName): Promise<boolean> {
+  if (delegation.room !== room.code || founderOf(delegation) !== room.founder) return false;
+  const { founderKey: publicKey, signature } = delegation;
+  return isSigned({ publicKey, text: delegationText(delegation), signature });
 }
 
 /** Why `order` does not hold in this room, in words, or `null`. Costs at most two signature checks. */

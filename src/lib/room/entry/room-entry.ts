@@ -228,6 +228,7 @@ export class RoomEntry {
         if (!isMemberId(founder)) return;
         if (!this.#connector.mayBeFounder(founder, code)) return this.#distrust();
         if (!this.#visit) await this.#goInside(code, founder, this.#options.wantsSeat);
+        if (event.delegation) void this.#visit?.session.gossip.keeper.hearOf(event.delegation);
         // Those who went while this tab had no server.
         const gone = [...this.#present].filter((id) => !members.some((one) => one.id === id));
         for (const id of gone) this.#visit?.session.noteMember(id, { present: false });

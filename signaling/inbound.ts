@@ -1,4 +1,4 @@
-/** Parses the WebSocket texts that tabs send. */
+/** Parses the WebSocket texts that tabs send, at a cost that fits their size. */
 import * as v from 'valibot';
 import { toServerSchema, type ToServer } from './messages.ts';
 
@@ -13,15 +13,34 @@ function hasPrototypeKey(value: unknown, depth = 0): boolean {
   return Object.values(value).some((inner) => hasPrototypeKey(inner, depth + 1));
 }
 
+/** The longest order has some 530 values, and the news of 128 waiting guests some 640. */
+const valuesOfMessageMax = 1_024;
+
+/**
+ * Parses JSON with at most `valuesMax` values; `undefined` for any other text. Budgets count bytes, and 64 KiB of tiny
+ * values take hundreds of times as long to parse and check as one string of that size.
+ */
+export function parseSmallJson(text: string, valuesMax = valuesOfMessageMax): unknown {
+  let values = 0;
+  let isInString = false;
+  for (let at = 0; at < text.length; at++) {
+    const sign = text[at];
+    if (sign === '\\') at++;
+    else if (sign === '"') isInString = !isInString;
+    else if (!isInString && (sign === ',' || sign === '[' || sign === '{')) values++;
+    if (values > valuesMax) return undefined;
+  }
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
 /** What `text` says, or `null` when it is not a message. Never throws; `text` is bounded by the socket. */
 export function parseToServer(text: string): ToServer | null {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return null;
-  }
+  const value = parseSmallJson(text);
   if (hasPrototypeKey(value)) return null;
-  const result = v.safeParse(toServerSchema, value);
+  const result = v.safeParse(toServerSchema, value, { abortEarly: true });
   return result.success ? result.output : null;
 }

@@ -66,6 +66,8 @@ function iceOptionsOf({ ice, host }: Options, stun: Stun | null, log: Log): IceO
 async function main(): Promise<void> {
   const options = optionsOf(process.argv.slice(2), process.env);
   if (typeof options === 'string') fail(options);
+  // Small buffers share blocks of 8 KiB. A frame's header would keep its whole block while a tab does not read it.
+  Buffer.poolSize = 0;
   const { host, tls, origins, isProxy, firstLetters } = options;
   const log = options.json ? await openJsonLog() : wordsLog;
   const server = tls ? createTlsServer(tls, log) : createServer(serverOptions);

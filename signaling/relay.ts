@@ -17,6 +17,6 @@ export function relay(context: Context, guest: Guest, frame: Buffer): void {
   if (!isOfSize || from === null) return rebuke(guest);
   count(guest.counts.messages, 'relayed');
   const to = frame.toString('hex', 0, relayHeaderBytes);
-  Buffer.from(from, 'hex').copy(frame);
+  frame.write(from, 'hex');
   context.rooms.pass(guest, to, { frame });
 }

@@ -17,6 +17,13 @@ export const outboxLimits = {
 /** The memory of a waiting message besides its bytes. */
 const overheadBytes = 256;
 
+/** A frame is a part of a whole TCP read, and would keep all 64 KiB of that in memory while it waits. */
+function copyOf(frame: Buffer): Buffer {
+  const copy = Buffer.allocUnsafeSlow(frame.length);
+  frame.copy(copy);
+  return copy;
+}
+
 export class Outbox {
   #waitingBytes = 0;
   readonly #bySender = new Map<string, number>();
@@ -63,7 +70,7 @@ export class Outbox {
       process.nextTick(() => this.stream.uncork());
     }
     // If the socket fails during the write, its close event follows.
-    this.socket.send(data, () => {
+    this.socket.send(typeof data === 'string' ? data : copyOf(data), () => {
       this.#waitingBytes -= bytes;
       changed(-bytes);
     });

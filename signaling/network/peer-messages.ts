@@ -3,10 +3,13 @@
  * payload into JSON again, however deep.
  */
 import * as v from 'valibot';
+import { parseSmallJson } from '../inbound.ts';
 import { peerIdPattern } from '../messages.ts';
 
 /** PeerJS has seven fields in an offer. */
 const fieldsMax = 16;
+/** Of a whole message. An offer has some 15. */
+const valuesMax = 64;
 
 const fieldsOf = <T extends v.GenericSchema>(value: T) =>
   v.pipe(v.record(v.string(), value), v.maxEntries(fieldsMax));
@@ -28,12 +31,9 @@ export type PeerMessage = v.InferOutput<typeof peerMessageSchema>;
 
 /** The message without unknown fields; `null` if it is none. Never throws; `text` is bounded by the socket. */
 export function parsePeerMessage(text: string): PeerMessage | null {
-  try {
-    const result = v.safeParse(peerMessageSchema, JSON.parse(text), { abortEarly: true });
-    return result.success ? result.output : null;
-  } catch {
-    return null;
-  }
+  const value = parseSmallJson(text, valuesMax);
+  const result = v.safeParse(peerMessageSchema, value, { abortEarly: true });
+  return result.success ? result.output : null;
 }
 
 /** The room of an id that matches {@link peerIdPattern}. */

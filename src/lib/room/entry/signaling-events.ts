@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Order } from '#signaling/authority.ts';
+import { parseSmallJson } from '#signaling/inbound.ts';
 import {
   signalingLimits,
   toTabSchema,
@@ -43,12 +44,8 @@ export type Entry =
 /** `null` when it is not a message of the signaling server. */
 export function parseToTab(data: unknown): ToTab | null {
   if (typeof data !== 'string' || data.length > signalingLimits.messageBytesMax) return null;
-  try {
-    const result = v.safeParse(toTabSchema, JSON.parse(data));
-    return result.success ? result.output : null;
-  } catch {
-    return null;
-  }
+  const result = v.safeParse(toTabSchema, parseSmallJson(data), { abortEarly: true });
+  return result.success ? result.output : null;
 }
 
 type Server = Extract<ToTab, { type: 'welcome' }>['iceServers'][number];

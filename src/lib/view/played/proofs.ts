@@ -48,7 +48,7 @@ export class Proofs {
 
   /** Resolves to the facts that `message` proves for the first time. */
   async offer(from: MemberId, message: unknown): Promise<readonly Proved[]> {
-    const { success, output } = v.safeParse(roomMessageSchema, message);
+    const { success, output } = v.safeParse(roomMessageSchema, message, { abortEarly: true });
     if (!success) return [];
     try {
       if (output.type === 'evidence') this.#archive?.offer(from, output.evidence);

@@ -1,0 +1,105 @@
+/** Input that is small for the budgets, and would be large for the processor or the memory. */
+import type { Duplex } from 'node:stream';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { WebSocket } from 'ws';
+import { parseToTab } from '#lib/room/entry/signaling-events.ts';
+import { authorityLimits } from '#signaling/authority.ts';
+import { parseToServer } from '#signaling/inbound.ts';
+import { signalingLimits } from '#signaling/messages.ts';
+import { parsePeerMessage } from '#signaling/network/peer-messages.ts';
+import { unreadPongBytesMax } from '#signaling/network/sockets.ts';
+import { repeated } from './flood.ts';
+import { identity, orderOf, stranger } from './identity.ts';
+import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
+
+const ana = identity('Ana');
+const longMs = 60_000;
+const patiently = { timeout: longMs, interval: 10 };
+
+let server: LiveServer;
+let tab: Tab;
+/** The two ends of the tab's TCP connection. */
+let wire: Duplex;
+let serversEnd: Duplex;
+
+beforeEach(async () => {
+  // A fast clock, so that nobody waits for a budget.
+  server = await openServer({ now: () => 100 * performance.now(), pingEveryMs: 10 * longMs });
+  server.server.on('upgrade', (_request, stream) => (serversEnd = stream));
+  tab = await Tab.connect(server.url);
+  wire = (tab.socket as unknown as { _socket: Duplex })._socket;
+  codeIn(await tab.create(ana));
+});
+afterEach(async () => {
+  vi.restoreAllMocks();
+  tab.socket.terminate();
+  await server.close();
+});
+
+test('[T8] thousands of tiny values are not parsed: by no server, and by no tab', async () => {
+  const parse = vi.spyOn(JSON, 'parse');
+  const members = Array.from({ length: 5_000 }, () => ({}));
+  const text = JSON.stringify({ type: 'linked', before: '\\"\\', members });
+  tab.send(text);
+  expect(await tab.next()).toEqual({ type: 'error', error: 'bad-message' });
+  expect([parseToTab(text), parsePeerMessage(text)]).toEqual([null, null]);
+  expect(parse.mock.calls.some(([parsed]) => parsed === text)).toBe(false);
+});
+
+test('[T8] the longest honest messages are parsed', () => {
+  const people = (length: number) => Array.from({ length }, () => ({ member: stranger('[,{"') }));
+  const order = orderOf('234567', ana, {
+    admitted: people(authorityLimits.admittedMax),
+    removed: people(authorityLimits.removedMax),
+    deputies: people(authorityLimits.deputiesMax),
+  });
+  const room = { code: '234567', founder: ana.member.id };
+  const resume = { type: 'resume', ...room, order, member: ana.member, proof: '0'.repeat(128) };
+  const signal = { type: 'signal', to: room.founder, data: '",'.repeat(20_000) };
+  for (const one of [resume, signal]) expect(parseToServer(JSON.stringify(one))).toEqual(one);
+  const came = people(signalingLimits.waitingPerRoomMax).map(({ member: { id, name } }) => ({
+    id,
+    name,
+    wiped: false,
+  }));
+  const waiting = { type: 'waiting', came, left: came.map(({ id }) => id) };
+  expect(parseToTab(JSON.stringify(waiting))).toEqual(waiting);
+});
+
+test(
+  '[T8] pongs do not pile up for a client that pings and never reads',
+  async () => {
+    // As if the system's buffers were full.
+    serversEnd.cork();
+    const ping = Buffer.concat([Buffer.of(0x89, 0x80 | 125, 0, 0, 0, 0), Buffer.alloc(125)]);
+    wire.write(repeated(ping, 1_000));
+    tab.send({ type: 'leave' });
+    await expect.poll(() => server.signaling.metrics(), patiently).toContain('type="leave"');
+    expect(serversEnd.writableLength).toBeGreaterThan(0);
+    expect(serversEnd.writableLength).toBeLessThan(2 * unreadPongBytesMax);
+    serversEnd.uncork();
+  },
+  longMs,
+);
+
+test('[T8] a frame that waits keeps no other bytes in memory', async () => {
+  const frame = Buffer.concat([Buffer.from(ana.member.id, 'hex'), Buffer.of(0)]);
+  const send = vi.spyOn(WebSocket.prototype, 'send');
+  wire.write(repeated(Buffer.concat([Buffer.of(0x82, 0x80 | 17, 0, 0, 0, 0), frame]), 10));
+  await tab.relayed(10);
+  const kept = send.mock.calls.map(([data]) => (data as Buffer).buffer.byteLength);
+  expect(new Set(kept)).toEqual(new Set([frame.length]));
+});
+
+test(
+  '[T8] a frame that comes byte by byte closes its socket',
+  async () => {
+    wire.write(Buffer.of(0x82, 0x80 | 126, 0xff, 0xff, 0, 0, 0, 0));
+    for (let i = 0; i < 60_000 && tab.closeCode === null && wire.writable; i += 1) {
+      wire.write(Buffer.of(0));
+      await new Promise((resolve) => setImmediate(resolve));
+    }
+    expect(await tab.ended()).toBe(1008);
+  },
+  longMs,
+);

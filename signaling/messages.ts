@@ -44,7 +44,8 @@ const codeInLink = /#\/(?:r|watch)\/([^/?#\s]+)/i;
  * that hosts signaling, the others are for members, lowest first.
  */
 export const peerIdOf = (code: string, slot: number): string => `synod-${code}-${slot}`;
-export const peerIdPattern = new RegExp(`^synod-[${codeAlphabet}]{${codeLength}}-(\\d{1,2})$`);
+/** Each slot has one spelling: the holder of `…-01` could spend the budgets of slot 1, and call in its name. */
+export const peerIdPattern = new RegExp(`^synod-[${codeAlphabet}]{${codeLength}}-([1-9]?\\d)$`);
 
 /**
  * Finds the room code in what people type or paste: `pkc-xjw`, `Room code: PKC XJW`, a link. `null` if there is none.

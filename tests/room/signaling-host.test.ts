@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { PeerCall } from '#lib/mesh/webrtc/peerjs-call.ts';
 import type { PeerLine } from '#lib/mesh/webrtc/peerjs-line.ts';
-import { callsPerSlot, SignalingHost } from '#lib/room/entry/signaling-host.ts';
+import { callsPerSlot, SignalingHost, slotOf } from '#lib/room/entry/signaling-host.ts';
 import { peerIdOf, type ToTab } from '#signaling/messages.ts';
 import { rates } from '#signaling/rate.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
@@ -89,4 +89,9 @@ test('[T8] a flood of signals cuts nobody off, and calling again refills no budg
   const again = call(3);
   again?.enter(eve);
   expect(again?.heard.map(({ type }) => type)).toEqual(['welcome']);
+});
+
+test('[T8] a second spelling of a place spends nothing of its budget', () => {
+  const ids = ['1', '01', '10', '64'].map((slot) => `synod-${room.code}-${slot}`);
+  expect(ids.map(slotOf)).toEqual([1, 0, 10, 64]);
 });

@@ -70,6 +70,7 @@ test('an offer reaches the id it is for, with its sender’s', async () => {
 test.each([
   ['an id of another app', () => place('my-game-1')],
   ['an id with more after it', () => place('synod-ABCDEF-1-x')],
+  ['a second spelling of a place', () => place('synod-ABCDEF-01')],
   ['no id', () => at('/peerjs/peerjs?key=peerjs')],
   ['a long address', () => place('synod-ABCDEF-1', 't'.repeat(600))],
   ['another path', () => at('/elsewhere')],

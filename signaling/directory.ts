@@ -14,8 +14,9 @@ import type { Arrival, ConnectionId, Outgoing, Room } from './room.ts';
 /** An empty room is kept this long, so that phones that all went to sleep find it when they wake. */
 export const emptyRoomMs = 30 * 60_000;
 /**
- * Beyond so many rooms with one code, the unused ones among them are given up, and `resume` makes them again. Stops a
- * script with many keys from growing the message in which one process tells another all rooms of a code.
+ * So many unused rooms that tabs have rebuilt with one code are given up, and `resume` makes them again. Stops a script
+ * with many keys from growing the message in which one process tells another all rooms of a code. Other rooms do not
+ * count: the script would learn from the loss of its own rooms that the code is in use.
  */
 export const roomsPerCodeMax = 8;
 
@@ -126,10 +127,8 @@ function stepEntry(directory: RoomDirectory, event: Entering, now: number): Outg
 function makeRoom(directory: RoomDirectory, event: Entering, now: number): Room | null {
   if (!mayMakeRoom(event)) return null;
   const { code, founder, type } = event;
-  const others = roomsWith(directory, code);
-  if (others.length >= roomsPerCodeMax) {
-    for (const room of others) if (room.rebuilt && isUnused(room)) dropRoom(directory, room);
-  }
+  const unused = roomsWith(directory, code).filter((room) => room.rebuilt && isUnused(room));
+  if (unused.length >= roomsPerCodeMax) for (const room of unused) dropRoom(directory, room);
   return addRoom(directory, createRoom({ code, founder, rebuilt: type === 'resume', now }));
 }
 

@@ -129,15 +129,16 @@ export function enter(
   if (admission === 'waiting') {
     return [...disconnect(room, connection, now), ...wait(room, arrival)];
   }
-  const at = Math.max(arrival.at, room.newcomers.at);
-  if (!isSettled(room, member.id) && !take(room.newcomers, rates.newcomersPerRoom, at)) {
-    return refuse(connection, 'room-busy');
-  }
   const name = room.known.get(member.id)?.name ?? member.name;
   // A rebuilt room has lost its names, and the first to return may have taken another's. Tabs tell such doubles apart.
   const wasIn = room.known.has(member.id) || room.rebuilt;
   const keepsName = isFacilitator(room, member.id) || (how === 'returning' && wasIn);
   if (!keepsName && isNameTaken(room, { ...member, name })) return refuse(connection, 'name-taken');
+  // After the name: entries that are refused for it show on no screen, and must not use up the budget of the room.
+  const at = Math.max(arrival.at, room.newcomers.at);
+  if (!isSettled(room, member.id) && !take(room.newcomers, rates.newcomersPerRoom, at)) {
+    return refuse(connection, 'room-busy');
+  }
   return admit(room, { ...arrival, member: { ...member, name } }, now);
 }
 

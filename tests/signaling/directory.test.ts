@@ -263,6 +263,27 @@ describe('guests who wait', () => {
   });
 });
 
+describe('what nobody sees', () => {
+  test('[T7] entries with a taken name do not use up the budget for newcomers', () => {
+    const directory = open();
+    const eve = stranger('Ana');
+    for (let i = 0; i < rates.newcomersPerRoom.burst; i += 1) join(directory, 2, eve);
+    expect(join(directory, 3, ben)[0]).toMatchObject({ message: { type: 'joined' } });
+  });
+
+  test('[T8] the rooms that a guesser loses do not tell whether their code is in use', () => {
+    const keptBy = (directory: RoomDirectory): boolean[] => {
+      const keys = Array.from({ length: roomsPerCodeMax }, () => stranger('Eve'));
+      for (const member of keys) {
+        act(directory, { type: 'resume', connection: 2, member, founder: member.id });
+        act(directory, { type: 'disconnect', connection: 2, founder: member.id });
+      }
+      return keys.map(({ id }) => roomAt(directory, { code, founder: id }) !== undefined);
+    };
+    expect(keptBy(open())).toEqual(keptBy(createDirectory()));
+  });
+});
+
 describe('memory', () => {
   test('is bounded when new keys come and go, and never forgets present members', () => {
     const directory = open();
@@ -284,7 +305,7 @@ describe('memory', () => {
       act(directory, { type: 'resume', connection: 2, member, founder: member.id });
       act(directory, { type: 'disconnect', connection: 2, founder: member.id });
     }
-    expect(roomsWith(directory, code).length).toBeLessThanOrEqual(roomsPerCodeMax);
+    expect(roomsWith(directory, code).length).toBeLessThanOrEqual(roomsPerCodeMax + 1);
     expect(roomAt(directory, name)).toBeDefined();
   });
 });

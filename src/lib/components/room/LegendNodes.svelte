@@ -29,6 +29,7 @@
       heardAgoMs: 0,
       silence: null,
       heardLaterMs: 0,
+      witnessesNeeded: 1,
       summary: {
         role,
         term: 3,

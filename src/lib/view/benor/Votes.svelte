@@ -45,7 +45,7 @@
               {#if detailOf(summary)?.hasFlipped}<span class="doing soft">by coin</span>{/if}
             {/if}
           </td>
-          {#each tallies as { name, needed, votes }, step (step)}
+          {#each tallies as { needed, votes }, step (step)}
             <td class:few={needed <= 3}>
               {#each { length: needed }, i}
                 {@const vote = votes[i]}

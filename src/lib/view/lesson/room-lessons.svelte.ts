@@ -86,6 +86,7 @@ export class RoomLessons implements LessonActions {
   #tickedAt = 0;
   #said = { text: '', at: 0 };
   /** By member: when it last got the whole workshop as an answer. */
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- no screen reads it
   readonly #answeredAt = new Map<MemberId, number>();
 
   constructor(visit: Visit, screen: RoomScreen, nameOf: NameOf) {

@@ -16,8 +16,6 @@ const turnCost = 16_384;
 const fragmentsMax = 32;
 /** Pieces of an unfinished frame: the largest comes in some 200. Stops frames sent byte by byte, each kept by itself. */
 const piecesMax = 2_048;
-/** A ping is answered only while less than this waits. Stops a client that pings and never reads. Browsers send none. */
-export const unreadPongBytesMax = 4_096;
 /** A socket that was refused may read why for this long. */
 export const farewellMs = 1_000;
 
@@ -42,7 +40,6 @@ export class Sockets {
       maxPayload: messageBytesMax,
       maxFragments: fragmentsMax,
       maxBufferedChunks: piecesMax,
-      autoPong: false,
       perMessageDeflate: false,
     });
   }
@@ -53,9 +50,6 @@ export class Sockets {
       const meter = opened(socket);
       const chargeFrame = (): void => meter.charge(costs.frame);
       socket.on('ping', chargeFrame).on('pong', chargeFrame);
-      socket.on('ping', (data) => {
-        if (socket.bufferedAmount < unreadPongBytesMax) socket.pong(data);
-      });
       socket.on('message', (_data, isBinary) => meter.charge(isBinary ? costs.frame : costs.text));
       socket.once('close', () => meter.close());
       this.#read(upgrade.stream, meter);

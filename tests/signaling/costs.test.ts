@@ -7,25 +7,21 @@ import { authorityLimits } from '#signaling/authority.ts';
 import { parseToServer } from '#signaling/inbound.ts';
 import { signalingLimits } from '#signaling/messages.ts';
 import { parsePeerMessage } from '#signaling/network/peer-messages.ts';
-import { unreadPongBytesMax } from '#signaling/network/sockets.ts';
 import { repeated } from './flood.ts';
 import { identity, orderOf, stranger } from './identity.ts';
 import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
 
 const ana = identity('Ana');
 const longMs = 60_000;
-const patiently = { timeout: longMs, interval: 10 };
 
 let server: LiveServer;
 let tab: Tab;
-/** The two ends of the tab's TCP connection. */
+/** The tab's TCP connection. */
 let wire: Duplex;
-let serversEnd: Duplex;
 
 beforeEach(async () => {
   // A fast clock, so that nobody waits for a budget.
-  server = await openServer({ now: () => 100 * performance.now(), pingEveryMs: 10 * longMs });
-  server.server.on('upgrade', (_request, stream) => (serversEnd = stream));
+  server = await openServer({ now: () => 100 * performance.now(), silenceMs: Infinity });
   tab = await Tab.connect(server.url);
   wire = (tab.socket as unknown as { _socket: Duplex })._socket;
   codeIn(await tab.create(ana));
@@ -65,22 +61,6 @@ test('[T8] the longest honest messages are parsed', () => {
   const waiting = { type: 'waiting', came, left: came.map(({ id }) => id) };
   expect(parseToTab(JSON.stringify(waiting))).toEqual(waiting);
 });
-
-test(
-  '[T8] pongs do not pile up for a client that pings and never reads',
-  async () => {
-    // As if the system's buffers were full.
-    serversEnd.cork();
-    const ping = Buffer.concat([Buffer.of(0x89, 0x80 | 125, 0, 0, 0, 0), Buffer.alloc(125)]);
-    wire.write(repeated(ping, 1_000));
-    tab.send({ type: 'leave' });
-    await expect.poll(() => server.signaling.metrics(), patiently).toContain('type="leave"');
-    expect(serversEnd.writableLength).toBeGreaterThan(0);
-    expect(serversEnd.writableLength).toBeLessThan(2 * unreadPongBytesMax);
-    serversEnd.uncork();
-  },
-  longMs,
-);
 
 test('[T8] a frame that waits keeps no other bytes in memory', async () => {
   const frame = Buffer.concat([Buffer.from(ana.member.id, 'hex'), Buffer.of(0)]);

@@ -54,11 +54,15 @@ test('a room that is full', async ({ page, baseURL }) => {
   const signaling = `${(baseURL ?? '').replace('http', 'ws')}/signal`;
   const tabs = [await Tab.connect(signaling)];
   const code = codeIn(await at(tabs, 0).create(identity('Host')));
+  const members: string[] = [];
   for (let n = 1; n < signalingLimits.membersPerRoomMax; n++) {
-    const tab = await Tab.connect(signaling);
+    const [tab, guest] = [await Tab.connect(signaling), identity(`Guest ${n}`)];
     tabs.push(tab);
-    await tab.join(code, identity(`Guest ${n}`));
+    members.push(guest.member.id);
+    await tab.join(code, guest);
   }
+  // A guest without a link would have to make room.
+  at(tabs, 0).send({ type: 'linked', members });
   await joinRoom(page, { code, url: '' }, 'Late');
   await expect(heading(page)).toHaveText('This room is full');
   at(tabs, 1).send({ type: 'leave' });

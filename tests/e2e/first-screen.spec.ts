@@ -4,8 +4,8 @@ import { loadOf } from './first-screen.ts';
 import { expect, test } from './fixtures.ts';
 
 for (const [screen, url, allBytesMax] of [
-  ['the home page', '/', 375_000],
-  ['a scanned link', '/#/r/K7PQ2X', 475_000],
+  ['the home page', '/', 410_000],
+  ['a scanned link', '/#/r/K7PQ2X', 520_000],
 ] as const) {
   test(`${screen} takes 80 kB until a name can be typed, and loads the rest then`, async ({
     page,

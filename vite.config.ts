@@ -22,12 +22,17 @@ export default defineConfig({
   optimizeDeps: {
     include: [
       '@noble/ciphers/chacha.js',
+      '@noble/ciphers/utils.js',
+      '@noble/curves/bls12-381.js',
       '@noble/curves/ed25519.js',
       '@noble/hashes/hkdf.js',
       '@noble/hashes/sha2.js',
+      '@noble/hashes/sha3.js',
       '@noble/hashes/utils.js',
+      'fflate',
       'idb',
       'peerjs',
+      'pure-rand/generator/xoroshiro128plus',
       'simple-peer',
       'uqr',
       'valibot',

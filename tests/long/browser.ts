@@ -97,9 +97,9 @@ export class LongBrowser {
     return all > 0 ? { all, largest: Math.max(...held) } : null;
   }
 
-  /** Memory in MB of each process that runs a tab and its workers, after the pages have collected their garbage. */
+  /** Memory in MB of each process that runs a tab and its workers, after both have collected their garbage. */
   async tabMemory(): Promise<ReadonlyMap<number, number>> {
-    for (const page of this.pages) await page.requestGC();
+    for (const page of this.pages) await collectGarbage(page);
     const renderers = (await this.#processes()).filter(({ type }) => type === 'renderer');
     return new Map(renderers.map(({ id, kB }) => [id, (kB * 1_024) / 1e6]));
   }
@@ -120,4 +120,20 @@ export class LongBrowser {
     if (this.ownsServer) await this.server.kill();
     await rm(this.folder, { recursive: true, force: true });
   }
+}
+
+/** Playwright's `requestGC` leaves out the workers, so this sends each of them the same command. */
+async function collectGarbage(page: Page): Promise<void> {
+  await page.requestGC();
+  const session = await page.context().newCDPSession(page);
+  const workers: string[] = [];
+  session.on('Target.attachedToTarget', ({ sessionId }) => workers.push(sessionId));
+  await session.send('Target.setAutoAttach', { autoAttach: true, waitForDebuggerOnStart: false });
+  for (const sessionId of workers) {
+    const answered = new Promise((go) => session.once('Target.receivedMessageFromTarget', go));
+    const message = JSON.stringify({ id: 1, method: 'HeapProfiler.collectGarbage' });
+    await session.send('Target.sendMessageToTarget', { sessionId, message });
+    await answered;
+  }
+  await session.detach();
 }

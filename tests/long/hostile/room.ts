@@ -170,14 +170,30 @@ export const setFlooding = (member: Member, isFlooding: boolean): Promise<void> 
     isFlooding,
   );
 
-/** Presses the key for help. Resolves to the ms until its sheet is drawn, and closes the sheet. */
+/**
+ * Presses the key for help, and closes its sheet again. Resolves to the ms from the moment at which the browser got the key
+ * to the frame that shows the sheet. The page measures it, so the delays of this script do not count.
+ */
 export async function timePress(page: Page): Promise<number> {
   const timeout = frozenMs;
   await page.bringToFront();
-  const pressedAt = performance.now();
+  const timing = await page.evaluateHandle(() => ({
+    ms: new Promise<number>((resolve) => {
+      const onKey = ({ timeStamp }: KeyboardEvent): void => {
+        const onFrame = (): void => {
+          if (!document.querySelector('dialog[open]')) return void requestAnimationFrame(onFrame);
+          // A task after the frame's callbacks runs when the frame is drawn.
+          setTimeout(() => resolve(performance.now() - timeStamp));
+        };
+        requestAnimationFrame(onFrame);
+      };
+      addEventListener('keydown', onKey, { capture: true, once: true });
+    }),
+  }));
   await page.keyboard.press('?');
   await page.waitForFunction(() => document.querySelector('dialog[open]'), null, { timeout });
-  const ms = performance.now() - pressedAt;
+  const ms = await timing.evaluate((one) => one.ms);
+  await timing.dispose();
   await page.keyboard.press('Escape');
   await page.waitForFunction(() => !document.querySelector('dialog[open]'), null, { timeout });
   return ms;

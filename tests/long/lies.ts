@@ -83,6 +83,13 @@ async function endure(room: Room, liar: Tab, what: string): Promise<string> {
   return `${told} lies told in ${seconds} s`;
 }
 
+/** Whether the tab has stopped hearing somebody who overspent their budget (T5). */
+const hasMuted = (tab: Tab): Promise<boolean> =>
+  tab.inPage(({ synod }) => {
+    const session = synod.screen?.session;
+    return session?.mesh.links().some(({ peer }) => session.guard.budgets.isMuted(peer)) ?? false;
+  });
+
 export async function lies(options: LongOptions, report: Report): Promise<void> {
   const { profile, protocol, switches } = options;
   const { behaviours } = harnessOf(protocol);
@@ -94,6 +101,7 @@ export async function lies(options: LongOptions, report: Report): Promise<void> 
     if (!liar) throw new Error('a room needs a liar');
     await room.startWriting(load);
     const problems: string[] = [];
+    const limitsHit: string[] = [];
     for (const { id, title } of behaviours) {
       try {
         const fared = await endure(room, liar, id);
@@ -105,7 +113,15 @@ export async function lies(options: LongOptions, report: Report): Promise<void> 
         report.progress(String(error));
         await turn(liar, null);
       }
+      for (const tab of room.tabs) {
+        if (await hasMuted(tab)) limitsHit.push(`after ${id}, ${tab.name} has muted a peer`);
+      }
     }
+    report.verdict({
+      title: 'the lies of the menu stay inside the budget',
+      looked: behaviours.length,
+      problems: limitsHit,
+    });
     report.verdict({
       title: 'the room goes on with one liar of four',
       looked: behaviours.length,

@@ -5,14 +5,9 @@
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { list } from '#protocols/contract/words.ts';
 import { isSame } from '#protocols/kit/same.ts';
+import type { Ballots } from './ballots.ts';
 import { isUp, unexpected, type Lesson, type LessonOutcome, type Seen } from './lesson.ts';
-import {
-  lessonLimits,
-  type LessonProgress,
-  type LessonReport,
-  type LessonRun,
-  type LessonVote,
-} from './messages.ts';
+import type { LessonProgress, LessonReport, LessonRun, Vote } from './messages.ts';
 import { entered } from './moves.ts';
 import { Words } from './report.ts';
 import {
@@ -24,23 +19,23 @@ import {
   isAsking,
   isElected,
   isRunning,
+  mayAskAgain,
   mention,
-  sealOf,
+  roundOf,
   sorted,
   stepOf,
+  votingOf,
   type Person,
 } from './run.ts';
 import { seenOf, without, type LastReport, type ConductorKnowledge } from './seen.ts';
+import { changedVoting, withCounts, withVoting } from './voting.ts';
 
 /** All in ms. */
 export const patience = {
-  vote: 60_000,
-  /** People talk before they accuse somebody. */
-  accusation: 180_000,
-  /** What is left of it once four in five have voted, and once all have. */
-  lastVotes: 15_000,
+  /** The countdown of a vote, once the lecturer has started it. */
+  vote: 30_000,
+  /** Once all have answered, for a last change. */
   change: 2_000,
-  open: 4_000,
   act: 30_000,
   /** For the reports that bots have acted. */
   lateAct: 5_000,
@@ -54,8 +49,10 @@ export const patience = {
 
 /** What the driver knows at a tick. */
 export interface ConductorInput {
-  /** The people who may answer questions. */
-  readonly voters: readonly Person[];
+  /** The people who are here and may answer questions. */
+  readonly voters: ReadonlySet<MemberId>;
+  /** `false` while the driver may not have heard from all of them yet, as after a reload. */
+  readonly areVotersKnown: boolean;
   readonly present: readonly MemberId[];
   readonly convicted: readonly MemberId[];
   readonly wiped: readonly MemberId[];
@@ -64,9 +61,18 @@ export interface ConductorInput {
   readonly now: number;
 }
 
+/** Where the conductor counts votes. It outlasts a lesson. */
+export interface BallotBox {
+  readonly ballots: Ballots;
+  /** Whether a new question announces that the lecturer may save who answered what. */
+  isByName(): boolean;
+}
+
 export const noProgress: LessonProgress = {
   secondsLeft: 0,
-  done: [],
+  isCounting: false,
+  answered: 0,
+  voters: 0,
   waiting: [],
   helped: [],
   gone: [],
@@ -82,34 +88,35 @@ export class Conductor {
   readonly #reports = new Map<MemberId, LessonReport>();
   /** By player: when its replica last changed in this phase, as a value of `#elapsed`. */
   readonly #changedAt = new Map<MemberId, number>();
-  /** As they were when the vote closed. */
-  readonly #seals = new Map<MemberId, string>();
+  readonly #box: BallotBox;
   readonly #look: () => ConductorInput;
-  /** In ms: since the phase began, and when the vote closes. */
+  /** In ms since the phase began: now, the end of the countdown, and the moment at which all had answered. */
   #elapsed = 0;
-  #closesAt = 0;
+  #closesAt: number | null = null;
+  #completeAt: number | null = null;
 
-  constructor(lesson: Lesson, run: LessonRun, look: () => ConductorInput) {
+  constructor(lesson: Lesson, run: LessonRun, look: () => ConductorInput, box: BallotBox) {
     this.lesson = lesson;
     this.#words = new Words(lesson);
     this.run = run;
     this.#look = look;
-    // After a reload the seals are lost. The voters send them again.
-    this.#go(run.phase === 'open' ? { ...run, phase: 'ask' } : run);
+    this.#box = box;
+    this.#go(run);
   }
 
   get progress(): LessonProgress {
     const { present, wiped } = this.#look();
     const { phase, cast } = this.run;
     const ids = (people: readonly Person[]) => sorted(people).map(({ id }) => id);
-    const asked = isAsking(this.run) ? this.#voters : this.#actors;
-    const isDone = ({ id }: Person) =>
-      this.#reports.get(id)?.[isAsking(this.run) ? 'seal' : 'actedBy'];
-    const end = phase === 'ask' ? this.#closesAt : phase === 'act' ? patience.act : 0;
+    const actors = isAsking(this.run) ? [] : this.#actors;
+    const end = phase === 'act' ? patience.act : (this.#closesAt ?? 0);
+    const { answered, missing } = this.#turnout();
     return {
       secondsLeft: Math.max(0, Math.ceil((end - this.#elapsed) / 1_000)),
-      done: ids(asked.filter(isDone)),
-      waiting: ids(asked.filter((one) => !isDone(one))),
+      isCounting: this.#closesAt !== null,
+      answered,
+      voters: answered + missing,
+      waiting: ids(actors.filter(({ id }) => !this.#reports.get(id)?.actedBy)),
       helped: ids(
         cast.filter(({ id, isBot }) => !isBot && this.#reports.get(id)?.actedBy === 'bot'),
       ),
@@ -122,13 +129,36 @@ export class Conductor {
     this.run = { ...this.run, epoch };
   }
 
-  /** Files a report under its sender. Without a role, only the vote in it counts. */
+  /** Files the report of a player. */
   onReport(from: MemberId, report: LessonReport): void {
-    if (report.turn !== this.run.turn) return;
-    const isPlayer = this.run.cast.some(({ id }) => id === from);
+    if (report.turn !== this.run.turn || !this.run.cast.some(({ id }) => id === from)) return;
     const before = this.#reports.get(from)?.replica ?? null;
-    if (isPlayer && !isSame(report.replica, before)) this.#changedAt.set(from, this.#elapsed);
-    this.#reports.set(from, isPlayer ? report : { ...report, replica: null, actedBy: null });
+    if (!isSame(report.replica, before)) this.#changedAt.set(from, this.#elapsed);
+    this.#reports.set(from, report);
+  }
+
+  /** Counts a vote if it answers the open round. The driver has checked that `from` may vote. */
+  onVote(from: MemberId, vote: Vote): void {
+    const { lesson, run } = this;
+    const voting = votingOf(run);
+    const { ask } = stepOf(lesson, run);
+    if (run.phase !== 'ask' || !ask || !voting || vote.turn !== roundOf(voting)) return;
+    if (vote.answer < choicesOf(lesson, run, ask).answers.length)
+      this.#box.ballots.cast(from, vote, (id) => this.#look().voters.has(id));
+  }
+
+  /** The open vote closes in `patience.vote`. Nothing makes a countdown longer, but a freeze. */
+  startCountdown(): void {
+    if (this.run.phase === 'ask') this.#closesAt ??= this.#elapsed + patience.vote;
+  }
+
+  /** Opens the second round of the vote that has just closed. Does nothing unless `mayAskAgain`. */
+  askAgain(): void {
+    const voting = votingOf(this.run);
+    if (!voting || !mayAskAgain(this.run)) return;
+    const turn = this.run.turn + 1;
+    const run = changedVoting(this.run, { phase: 'ask', turns: [...voting.turns, turn] });
+    this.#go({ ...run, turn, phase: 'ask' });
   }
 
   /** `ms` have passed. Ends the phase if what it waits for has happened. */
@@ -144,12 +174,10 @@ export class Conductor {
     const { run, lesson } = this;
     switch (run.phase) {
       case 'ask':
-        this.#seals.clear();
-        for (const [id, { seal }] of this.#reports) if (seal) this.#seals.set(id, seal);
-        return this.#go({ ...run, phase: 'open' });
-      case 'open': {
+        return this.#go({ ...changedVoting(run, { phase: 'voted' }), phase: 'voted' });
+      case 'voted': {
         const phase = stepOf(lesson, run).cluster ? 'setup' : 'act';
-        return this.#go({ ...run, phase, votes: [...run.votes, ...this.#opened()] });
+        return this.#go({ ...changedVoting(run, { phase: 'over' }), phase });
       }
       case 'setup':
         return this.#go({ ...run, phase: 'act' });
@@ -162,35 +190,24 @@ export class Conductor {
     }
   }
 
-  get #voters(): readonly Person[] {
-    return this.#look().voters.slice(0, lessonLimits.peopleMax);
-  }
-
   get #actors(): readonly Person[] {
     return this.run.cast.filter(({ id }) => actOf(this.lesson, this.run, id));
   }
 
   #go(run: LessonRun): void {
     if (run.turn !== this.run.turn) this.#reports.clear();
-    this.run = run;
+    this.run = withCounts(this.lesson, withVoting(run, this.#box.isByName()), this.#box.ballots);
     this.#elapsed = 0;
     this.#changedAt.clear();
-    const { ask = {} } = stepOf(this.lesson, run);
-    this.#closesAt = 'suspects' in ask ? patience.accusation : patience.vote;
+    this.#closesAt = null;
+    this.#completeAt = null;
   }
 
   #isDue(): boolean {
     const isOverdue = this.#elapsed >= patience.total;
     switch (this.run.phase) {
-      case 'ask': {
-        const { done, waiting } = this.progress;
-        const left = waiting.length === 0 ? patience.change : patience.lastVotes;
-        const areMostIn = done.length > 0 && done.length >= 4 * waiting.length;
-        if (areMostIn) this.#closesAt = Math.min(this.#closesAt, this.#elapsed + left);
-        return this.#elapsed >= this.#closesAt;
-      }
-      case 'open':
-        return this.#opened().length === this.#seals.size || this.#elapsed >= patience.open;
+      case 'ask':
+        return this.#isVoteOver();
       case 'act':
         return this.#elapsed >= (this.run.isLate ? patience.lateAct : patience.act);
       case 'setup':
@@ -204,17 +221,23 @@ export class Conductor {
     }
   }
 
-  /** One vote for each voter, if it matches the seal and is an answer to the question. */
-  #opened(): LessonRun['votes'] {
-    const { step, turn } = this.run;
-    const { ask } = stepOf(this.lesson, this.run);
-    const choices = ask ? choicesOf(this.lesson, this.run, ask).answers.length : 0;
-    return this.#voters.flatMap(({ id }) => {
-      const isSealed = (vote: LessonVote): boolean =>
-        sealOf(id, turn, vote) === this.#seals.get(id);
-      const opened = this.#reports.get(id)?.opened.find(isSealed);
-      return opened && opened.answer < choices ? { step, id, answer: opened.answer } : [];
-    });
+  /** No share of the voters ends a vote, since a script can have any number of keys. */
+  #isVoteOver(): boolean {
+    const { answered, missing } = this.#turnout();
+    const isComplete = answered > 0 && missing === 0 && this.#look().areVotersKnown;
+    this.#completeAt = isComplete ? (this.#completeAt ?? this.#elapsed) : null;
+    const lastChange = (this.#completeAt ?? Infinity) + patience.change;
+    return this.#elapsed >= Math.min(this.#closesAt ?? Infinity, lastChange);
+  }
+
+  /** Somebody who has answered counts also after leaving. */
+  #turnout(): { answered: number; missing: number } {
+    const voting = votingOf(this.run);
+    if (!voting || !isAsking(this.run)) return { answered: 0, missing: 0 };
+    const answers = this.#box.ballots.answersIn(roundOf(voting));
+    let missing = 0;
+    for (const id of this.#look().voters) if (!answers.has(id)) missing++;
+    return { answered: answers.size, missing };
   }
 
   #isReady({ all, leader, L, Z }: Seen): boolean {

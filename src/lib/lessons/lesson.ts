@@ -75,10 +75,12 @@ export type LessonQuestion = {
   readonly text: string;
   /** Why the tempting answer is wrong. */
   readonly why: string;
-} & (
-  | { readonly answers: readonly [string, string, string]; readonly right: 0 | 1 | 2 }
-  | { readonly suspects: Who; readonly right: LessonRole }
-);
+} &
+  /** 2 to 6 answers. `right`: the place of one, from 0; `null` if none is right. */
+  (
+    | { readonly answers: readonly string[]; readonly right: number | null }
+    | { readonly suspects: Who; readonly right: LessonRole }
+  );
 
 /** `all`: everybody with a seat. */
 export type Who = LessonRole | readonly LessonRole[] | 'all';

@@ -1,21 +1,25 @@
 /**
  * What the conductor of a lesson and its participants tell each other. Cut links do not stop these messages.
  *
- * No message has a name: a text has `{id}` in its place, so that the facilitator can rename or hide a person later.
+ * No text has a name: it has `{id}` in its place, so that the facilitator can rename or hide a person later.
  * Only the conductor sends sentences. A report has numbers and ids (T6).
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { logTailMax, textSchema, type Frozen } from '#protocols/contract/summary.ts';
-import { digestSchema } from '#protocols/kit/encoding/digest.ts';
 
 /** The seats in the order of the ring, and the newcomer. */
 export const roles = ['L', 'A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'Z'] as const;
 export type LessonRole = (typeof roles)[number];
 
 export const lessonLimits = {
-  /** People who answer one question, and people with a score in one lesson. */
-  peopleMax: 100,
+  /** People whose votes a workshop keeps: more than a room and its hall hold at once. */
+  votersMax: 2_000,
+  /** To one question. An accusation has one for each suspect. */
+  answersMax: roles.length,
+  /** People whose scores everybody sees. */
+  bestMax: 10,
+  nameMax: 100,
   stepsMax: 16,
   questionsMax: 5,
   /** Finished lessons that a workshop keeps. Every latecomer gets them all. */
@@ -24,22 +28,23 @@ export const lessonLimits = {
   itemsMax: 24,
   /** In a report: the newest events of this step. */
   notesMax: 64,
-  /** In a report: the last changes of a vote. The conductor computes a digest for each. */
-  openedMax: 8,
   /** Any number in a report. A sum of such numbers still fits into the conductor's own message. */
   countMax: 1_000_000_000,
   /** A sealed report is padded to this size, so that its length tells nothing. */
   sealedReportBytes: 4_096,
+  /** The same for a vote, and for its confirmation. */
+  sealedVoteBytes: 96,
+  /** All ballots, packed. */
+  sealedBallotsBytes: 400_000,
 } as const;
 
-const { peopleMax, stepsMax, itemsMax } = lessonLimits;
+const { answersMax, stepsMax, itemsMax } = lessonLimits;
 const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
   v.pipe(v.array(item), v.maxLength(lengthMax));
-const hex = (digitsMax: number) => v.pipe(textSchema(digitsMax), v.regex(/^(?:[\da-f]{2})*$/));
+const hex = (digitsMax: number) => v.pipe(textSchema(digitsMax), v.regex(/^[\da-f]*$/));
 /** The output of `Envelopes` for so many bytes: they follow a nonce, and a tag follows them. */
 const sealed = (bytes: number) => hex(2 * (24 + bytes + 16));
 const text = textSchema(1_000);
-const people = list(replicaIdSchema, peopleMax);
 const players = list(replicaIdSchema, roles.length);
 type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 
@@ -56,13 +61,31 @@ const resultSchema = v.strictObject({
   at: integerSchema,
 });
 
+/** People vote; the vote is closed; the cluster starts; they act; the step waits; it is over; all steps are. */
+export const phases = ['ask', 'voted', 'setup', 'act', 'watch', 'result', 'verdict'] as const;
+
+/** The turn at which each round of a question began. */
+const turns = v.pipe(list(integerSchema, 2), v.minLength(1));
+
+const votingSchema = v.strictObject({
+  step: integerSchema,
+  turns,
+  /** `over`: the lesson has gone on. */
+  phase: v.picklist(['ask', 'voted', 'over']),
+  /** Whether the screens said that the lecturer may save who answered what. */
+  isByName: v.boolean(),
+  /** By round and answer. Empty until everybody may know them. */
+  counts: list(list(integerSchema, answersMax), 2),
+});
+/** The vote on one question. Who voted what is not in it: see ballots.ts. */
+export type Voting = Of<typeof votingSchema>;
+
 const runSchema = v.strictObject({
   lesson: textSchema(64),
   /** Changes whenever a step begins, also across lessons. */
   turn: integerSchema,
   step: integerSchema,
-  /** People vote; they open their seals; the cluster starts; they act; the step waits; it is over; all steps are. */
-  phase: v.picklist(['ask', 'open', 'setup', 'act', 'watch', 'result', 'verdict']),
+  phase: v.picklist(phases),
   /** The epoch of this step's cluster; 0: it has yet to be started. */
   epoch: integerSchema,
   /** While roles are secret, only the conductor has the true ones: see secret-roles.ts. */
@@ -74,39 +97,50 @@ const runSchema = v.strictObject({
   replayTo: integerSchema,
   /** Whether bots now act for the people who have not. */
   isLate: v.boolean(),
-  votes: list(
-    v.strictObject({ step: integerSchema, id: replicaIdSchema, answer: integerSchema }),
-    lessonLimits.questionsMax * peopleMax,
-  ),
+  votes: list(votingSchema, lessonLimits.questionsMax),
   results: list(resultSchema, stepsMax),
 });
 /** The state of one lesson. */
 export type LessonRun = Of<typeof runSchema>;
 export type Player = LessonRun['cast'][number];
 
-const pollSchema = v.strictObject({
+export const pollSchema = v.strictObject({
   step: integerSchema,
+  turns,
+  isByName: v.boolean(),
   given: text,
   text,
-  /** `chosenBy`: only for accusations, and only the first few people. */
-  answers: list(v.strictObject({ text, count: integerSchema, chosenBy: text }), roles.length),
-  /** `null`, and no `why`, if the run has not shown the answer. */
+  /** `count`: in the last round. `before`: in the first, if the question was asked again. */
+  answers: list(
+    v.strictObject({ text, count: integerSchema, before: v.nullable(integerSchema) }),
+    answersMax,
+  ),
+  /** `null` if there is no right answer; also, and without a `why`, if the run has not shown it. */
   right: v.nullable(integerSchema),
   why: text,
 });
 export type Poll = Of<typeof pollSchema>;
 
-const recordSchema = v.strictObject({
+export const recordSchema = v.strictObject({
   lesson: textSchema(64),
   title: text,
   verdict: text,
   results: list(resultSchema, stepsMax),
   polls: list(pollSchema, lessonLimits.questionsMax),
-  /** Right answers, by person. */
-  points: list(v.strictTuple([replicaIdSchema, integerSchema]), peopleMax),
 });
-/** What is kept of a lesson that has reached its verdict. */
+/** What is kept of a lesson that has reached its verdict, or was stopped after a vote. */
 export type LessonRecord = Of<typeof recordSchema>;
+
+/** The highest scores first. They have names, since only facilitators know the names of the hall. */
+export const bestSchema = list(
+  v.strictObject({
+    id: replicaIdSchema,
+    name: textSchema(lessonLimits.nameMax),
+    sum: integerSchema,
+  }),
+  lessonLimits.bestMax,
+);
+export type Best = Of<typeof bestSchema>;
 
 export const workshopSchema = v.strictObject({
   /** `null`: the workshop is over, and screens show its summary. */
@@ -116,22 +150,46 @@ export const workshopSchema = v.strictObject({
   /** The minutes of the agenda; `null` for a single lesson. */
   agenda: v.nullable(integerSchema),
   isScored: v.boolean(),
+  /** Empty unless `isScored`. */
+  best: bestSchema,
+  /** Whether the next questions announce that the lecturer may save who answered what. */
+  isByName: v.boolean(),
   past: list(recordSchema, lessonLimits.pastMax),
 });
 export type Workshop = Of<typeof workshopSchema>;
 
-const progressSchema = v.strictObject({
-  /** Until the vote closes, or until bots act. */
+export const progressSchema = v.strictObject({
+  /** Until the vote closes, or until bots act; 0 while no countdown runs. */
   secondsLeft: integerSchema,
-  /** Who has answered or acted, who has not, for whom a bot has acted, and who has a role but is gone. */
-  done: people,
-  waiting: people,
+  /** Whether the lecturer has started the countdown of this vote. */
+  isCounting: v.boolean(),
+  /** How many have answered in this round, and how many could: they, and all others who are here. */
+  answered: integerSchema,
+  voters: integerSchema,
+  /** Players: who has yet to act, for whom a bot has acted, and who is gone. */
+  waiting: players,
   helped: players,
   gone: players,
   /** Whether the step has waited for unusually long. */
   isSlow: v.boolean(),
 });
 export type LessonProgress = Of<typeof progressSchema>;
+
+export const voteSchema = v.strictObject({
+  turn: integerSchema,
+  answer: v.pipe(integerSchema, v.maxValue(answersMax - 1)),
+});
+/** `turn`: that of the round. */
+export type Vote = Of<typeof voteSchema>;
+
+export const ownVotesSchema = v.strictObject({
+  /** The newest one that the conductor has counted and stored. This confirms it. */
+  vote: v.nullable(voteSchema),
+  /** `null` unless the room keeps a score. */
+  score: v.nullable(integerSchema),
+});
+/** What the conductor tells one person alone. */
+export type OwnVotes = Of<typeof ownVotesSchema>;
 
 // From a participant.
 
@@ -203,13 +261,9 @@ const replicaSchema = v.strictObject({
 });
 export type ReplicaReport = Of<typeof replicaSchema>;
 
-const voteSchema = v.strictObject({ answer: count, salt: hex(32) });
-export type LessonVote = Of<typeof voteSchema>;
-
 /** What a tab keeps of its part for a reload. */
 export const memorySchema = v.strictObject({
   turn: integerSchema,
-  votes: list(voteSchema, lessonLimits.openedMax),
   firstEntry: text,
 });
 export type Memory = Of<typeof memorySchema>;
@@ -219,10 +273,6 @@ export const reportSchema = v.strictObject({
   /** `null` without a role, and until its replica runs in the lesson's epoch. */
   replica: v.nullable(replicaSchema),
   actedBy: v.nullable(v.picklist(['person', 'bot'])),
-  /** The digest of its last vote. */
-  seal: v.nullable(digestSchema),
-  /** Once the vote is closed: its last few, since a change may have come too late. */
-  opened: list(voteSchema, lessonLimits.openedMax),
 });
 export type LessonReport = Of<typeof reportSchema>;
 
@@ -242,6 +292,13 @@ export const lessonMessageSchemas = [
     version: integerSchema,
     /** A player seals it while roles are secret: in a large room, other tabs forward it. */
     report: v.union([reportSchema, sealed(lessonLimits.sealedReportBytes)]),
+  }),
+  // These are sealed for their receiver: a `Vote`, `OwnVotes`, and all ballots for another facilitator.
+  v.strictObject({ type: v.literal('lessonVote'), sealed: sealed(lessonLimits.sealedVoteBytes) }),
+  v.strictObject({ type: v.literal('lessonOwn'), sealed: sealed(lessonLimits.sealedVoteBytes) }),
+  v.strictObject({
+    type: v.literal('lessonBallots'),
+    sealed: sealed(lessonLimits.sealedBallotsBytes),
   }),
 ] as const;
 export type LessonMessage = Of<(typeof lessonMessageSchemas)[number]>;

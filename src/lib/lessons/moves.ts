@@ -41,8 +41,8 @@ export function entered(lesson: Lesson, run: LessonRun, step: number): LessonRun
   if (step >= lesson.steps.length) return { ...run, phase: 'verdict' };
   const { ask, cluster } = stepOf(lesson, { step });
   const isLate = step < run.replayTo;
-  const isAsked = ask && !isLate && !run.votes.some((vote) => vote.step === step);
+  const voting = run.votes.find((vote) => vote.step === step)?.phase ?? 'ask';
   const afterQuestion = cluster ? 'setup' : 'act';
-  const phase = isAsked ? 'ask' : afterQuestion;
+  const phase = ask && !isLate && voting !== 'over' ? voting : afterQuestion;
   return { ...run, turn: run.turn + 1, step, phase, isLate, epoch: cluster ? 0 : run.epoch };
 }

@@ -1,8 +1,7 @@
 /**
- * One member's part in a lesson: its vote, its act, and the report about its own replica. People and bots act through
+ * One member's part in a lesson: its act, and the report about its own replica. People and bots act through
  * the same methods.
  */
-import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { shortCommand } from '#protocols/contract/command-text.ts';
@@ -18,7 +17,6 @@ import {
   type ReplicaReport,
   type LessonReport,
   type LessonRun,
-  type LessonVote,
   type Memory,
 } from './messages.ts';
 import { counted, noteOn, reportOn, Words } from './report.ts';
@@ -30,7 +28,6 @@ import {
   isAsking,
   isElected,
   playersOf,
-  sealOf,
   stepOf,
 } from './run.ts';
 
@@ -58,8 +55,6 @@ interface Wanted {
 
 export class Participant {
   readonly id: MemberId;
-  /** Its last answers to the question of this step. */
-  votes: readonly LessonVote[] = [];
   actedBy: LessonReport['actedBy'] = null;
   /** The first command that its replica had in its log. */
   firstEntry = '';
@@ -94,17 +89,7 @@ export class Participant {
   }
 
   get report(): LessonReport {
-    const { votes, actedBy } = this;
-    const vote = votes.at(-1);
-    const { turn, phase } = this.#run;
-    const seal = vote ? sealOf(this.id, turn, vote) : null;
-    return {
-      turn,
-      replica: this.#replicaReport(),
-      actedBy,
-      seal,
-      opened: phase === 'ask' ? [] : votes,
-    };
+    return { turn: this.#run.turn, replica: this.#replicaReport(), actedBy: this.actedBy };
   }
 
   /** Whether its owner has used other controls, so that the replica is not as the lesson needs it. */
@@ -142,7 +127,6 @@ export class Participant {
       this.firstEntry = '';
     }
     if (run.turn !== before.turn) {
-      this.votes = [];
       this.actedBy = null;
       this.#sentBefore = null;
       this.#isPerformed = false;
@@ -174,13 +158,12 @@ export class Participant {
   }
 
   get memory(): Memory {
-    return { turn: this.#run.turn, votes: this.votes, firstEntry: this.firstEntry };
+    return { turn: this.#run.turn, firstEntry: this.firstEntry };
   }
 
   /** Goes on after a reload. */
-  remember({ turn, votes, firstEntry }: Memory): void {
+  remember({ turn, firstEntry }: Memory): void {
     if (turn === this.#run.turn) {
-      this.votes = votes;
       this.firstEntry = firstEntry;
       this.#isReloaded = true;
     }
@@ -194,13 +177,6 @@ export class Participant {
     if (!awaited || awaited.on !== event.note) return;
     this.#awaited = null;
     this.#perform(awaited.rest);
-  }
-
-  /** Gives or changes its answer, while the question is open. */
-  answer(answer: number): void {
-    const vote = { answer, salt: bytesToHex(randomBytes(16)) };
-    if (this.#run.phase === 'ask')
-      this.votes = [...this.votes, vote].slice(-lessonLimits.openedMax);
   }
 
   press(by: 'person' | 'bot'): void {

@@ -1,17 +1,15 @@
 /** What follows from a lesson and the state of its run: who plays what, what is hidden, and the verdict. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { sha256Hex } from '#protocols/kit/encoding/digest.ts';
 import type { Act, LessonCluster, Lesson, LessonQuestion, LessonStep, Who } from './lesson.ts';
 import {
-  lessonLimits,
   roles,
   type LessonRecord,
   type Player,
   type Poll,
-  type LessonVote,
   type LessonRole,
   type LessonRun,
+  type Voting,
 } from './messages.ts';
 
 export type Person = Omit<Player, 'role'>;
@@ -35,7 +33,7 @@ export const isSecret = (step: LessonStep | undefined): boolean =>
 export const hasCards = ({ steps }: Lesson): boolean => steps.some(isSecret);
 /** A lesson that plays a scenario chooses the fate of single messages, which only the simulator can. */
 export const isForRooms = ({ steps }: Lesson): boolean => !steps[0].cluster.scenario;
-export const isAsking = ({ phase }: LessonRun): boolean => phase === 'ask' || phase === 'open';
+export const isAsking = ({ phase }: LessonRun): boolean => phase === 'ask' || phase === 'voted';
 /** Whether the step waits for the cluster or for acts. */
 export const isRunning = ({ phase }: LessonRun): boolean =>
   ['setup', 'act', 'watch'].includes(phase);
@@ -100,7 +98,7 @@ export function choicesOf(
   lesson: Lesson,
   run: LessonRun,
   ask: LessonQuestion,
-): { answers: readonly string[]; right: number } {
+): { answers: readonly string[]; right: number | null } {
   if ('answers' in ask)
     return { answers: ask.answers.map((text) => filled(run, text)), right: ask.right };
   const suspects = sorted(playersOf(lesson, run, ask.suspects));
@@ -110,60 +108,53 @@ export function choicesOf(
   };
 }
 
-/** It covers the voter and the turn, so that nobody can copy a seal, and a salt, so that nobody can guess it. */
-export const sealOf = (id: MemberId, turn: number, { answer, salt }: LessonVote): string =>
-  sha256Hex(`${id} ${turn} ${answer} ${salt}`);
+/** The vote on the question of this step, once that has been asked. */
+export const votingOf = ({ votes, step }: LessonRun): Voting | undefined =>
+  votes.find((one) => one.step === step);
 
-/** A screen names this many of those who chose one suspect. */
-const accusersMax = 20;
+/** The turn that the votes of the newest round name. */
+export const roundOf = ({ turns }: Voting): number => turns.at(-1) ?? 0;
 
-function accusersOf(votes: LessonRun['votes']): string {
-  const names = votes.slice(0, accusersMax).map(({ id }) => mention(id));
-  return names.join(', ') + (votes.length > accusersMax ? ' and others' : '');
+/** A question has at most two rounds, and the second comes before its answer is shown. */
+export const mayAskAgain = (run: LessonRun): boolean =>
+  run.phase === 'voted' && votingOf(run)?.turns.length === 1;
+
+/** The results from the question of `step` up to the one that answers it; `null` before that one. */
+export function settlingResults(
+  { steps }: Lesson,
+  run: LessonRun,
+  step: number,
+): LessonRun['results'] | null {
+  const settling = steps.findIndex(({ settles }, i) => settles && i >= step);
+  const results = run.results.filter((one) => one.step >= step && one.step <= settling);
+  return results.at(-1)?.step === settling ? results : null;
 }
 
-/** The questions that a result has answered so far. */
+/** The questions whose counts are in `run`. One has its right answer once a result has shown that. */
 export function pollsOf(lesson: Lesson, run: LessonRun): readonly Poll[] {
-  return lesson.steps.flatMap(({ ask }, step): Poll | [] => {
-    const settling = lesson.steps.findIndex(({ settles }, i) => settles && i >= step);
-    const results = run.results.filter((one) => one.step >= step && one.step <= settling);
-    if (!ask || results.at(-1)?.step !== settling) return [];
+  return run.votes.flatMap(({ step, turns, isByName, counts }): Poll | [] => {
+    const { ask } = stepOf(lesson, { step });
+    if (!ask || counts.length === 0) return [];
     const choices = choicesOf(lesson, run, ask);
-    const answers = choices.answers.map((text, answer) => {
-      const votes = run.votes.filter((vote) => vote.step === step && vote.answer === answer);
-      return {
-        text,
-        count: votes.length,
-        chosenBy: 'suspects' in ask ? accusersOf(votes) : '',
-      };
-    });
-    const isShown = results.every(({ isExpected }) => isExpected);
+    const answers = choices.answers.map((text, answer) => ({
+      text,
+      count: counts.at(-1)?.[answer] ?? 0,
+      before: counts.at(-2)?.[answer] ?? null,
+    }));
+    const isShown = settlingResults(lesson, run, step)?.every(({ isExpected }) => isExpected);
     const answer = isShown
       ? { right: choices.right, why: filled(run, ask.why) }
       : { right: null, why: '' };
-    return { step, given: filled(run, ask.given), text: filled(run, ask.text), answers, ...answer };
+    const texts = { given: filled(run, ask.given), text: filled(run, ask.text) };
+    return { step, turns, isByName, ...texts, answers, ...answer };
   });
 }
 
 export function lessonRecordOf(lesson: Lesson, run: LessonRun): LessonRecord {
-  const { results, votes } = run;
-  const polls = pollsOf(lesson, run);
+  const { results } = run;
   const other = results.find(({ isExpected }) => !isExpected);
   const verdict = other
     ? `This run did not go as the lesson expects. ${other.text}`
     : filled(run, lesson.verdict);
-  const points = added(
-    votes.map(({ id, step, answer }) => [
-      id,
-      Number(polls.some((one) => one.step === step && one.right === answer)),
-    ]),
-  ).slice(0, lessonLimits.peopleMax);
-  return { lesson: lesson.id, title: lesson.title, verdict, results, polls, points };
-}
-
-/** The sum for each person, the highest first. */
-export function added(points: LessonRecord['points']): LessonRecord['points'] {
-  const sums = new Map<MemberId, number>();
-  for (const [id, more] of points) sums.set(id, (sums.get(id) ?? 0) + more);
-  return [...sums].sort(([, a], [, b]) => b - a);
+  return { lesson: lesson.id, title: lesson.title, verdict, results, polls: pollsOf(lesson, run) };
 }

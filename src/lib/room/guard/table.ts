@@ -83,6 +83,10 @@ export const roomRows: Readonly<Record<RoomMessage['type'], MessageRule>> = {
   // Lessons: a tab looks at its part five times a second.
   lesson: { from: facilitators, kB: 512, rate: [25, 2_000], travels: 'to all' },
   lessonReport: { from: all, kB: 64, rate: [15, 200], travels: 'to one' },
+  // A vote and its confirmation go out at most once in such a look, and all ballots once a second.
+  lessonVote: { from: all, kB: 0.4, rate: [15, 6], travels: 'to one' },
+  lessonOwn: { from: facilitators, kB: 0.4, rate: [15, 6], travels: 'to one' },
+  lessonBallots: { from: facilitators, kB: 801, rate: [4, 2_000], travels: 'to one' },
 
   // From one epoch to the next. A tab asks for the state once a second.
   ended: { from: all, kB: 0.3, rate: [16, 5], travels: 'newest' },

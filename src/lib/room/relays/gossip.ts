@@ -267,6 +267,9 @@ export class Gossip {
       case 'lookBack':
       case 'lesson':
       case 'lessonReport':
+      case 'lessonVote':
+      case 'lessonOwn':
+      case 'lessonBallots':
         this.#options.forScreens({ ...message, from });
         return null;
       case 'stepped':

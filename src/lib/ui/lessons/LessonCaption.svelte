@@ -3,6 +3,7 @@
   import Explained from '#lib/ui/kit/Explained.svelte';
   import Icon from '#lib/ui/kit/Icon.svelte';
   import Predictions from './Predictions.svelte';
+  import VoteNote from './VoteNote.svelte';
 
   /** The lower part of a lesson, where the thumb is: the answers, or one sentence and one button. */
   interface Props {
@@ -45,7 +46,7 @@
       {#if isOver && own && room && !room.isConductor}{room.conductorName} will start the next step.{/if}
     </p>
   </div>
-  {#if question}
+  {#if question && !poll}
     <div class="answers" class:many={question.answers.length > 3} role="group" aria-label="Answers">
       {#each question.answers as { answer, text } (answer)}
         {#if own}
@@ -53,6 +54,7 @@
             type="button"
             class:primary={own.chosen === answer}
             aria-pressed={own.chosen === answer}
+            disabled={phase === 'voted'}
             onclick={() => actions.answer(answer)}
           >
             {text}{#if own.chosen === answer}<Icon name="lock" />{/if}
@@ -61,10 +63,7 @@
       {/each}
     </div>
     <p class="soft note">
-      {#if !room}Guess first. Then you will see it happen.
-      {:else if !own}Answer on your own device.
-      {:else if own.chosen === null}Just guess. Nobody can read your answer before the vote closes.
-      {:else}Your answer is sealed. You can change it until the vote closes.{/if}
+      {#if room}<VoteNote {view} {own} />{:else}Guess first. Then you will see it happen.{/if}
     </p>
   {:else if poll}
     <Predictions {poll} chosen={own?.chosen ?? null} isAlone={!room} />

@@ -19,6 +19,7 @@
   let isOpen = $state(false);
   let isStarting = $state(false);
   let isScored = $derived(lessons.workshop?.isScored ?? false);
+  let isByName = $derived(lessons.workshop?.isByName ?? false);
   /** The chosen lesson, while the facilitator decides who gets its card. */
   let dealing = $state.raw<Lesson | null>(null);
 
@@ -36,7 +37,7 @@
   ) {
     const agenda = agendas.get(minutes)?.includes(lesson) ? minutes : null;
     isStarting = true;
-    await lessons.conducting?.start(lesson, { agenda, isScored, holder });
+    await lessons.conducting?.start(lesson, { agenda, isScored, isByName, holder });
     close();
   }
 </script>
@@ -88,6 +89,9 @@
         {/if}
         <label class="checkable">
           <input type="checkbox" bind:checked={isScored} />Keep a score
+        </label>
+        <label class="checkable">
+          <input type="checkbox" bind:checked={isByName} />Save answers by name, and tell everybody
         </label>
       </div>
       <LessonList

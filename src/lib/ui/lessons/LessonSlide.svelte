@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
   import type { Workshop } from '#lib/lessons/messages.ts';
-  import type { LessonActions, LessonView, WorkshopResults } from './view.ts';
+  import type { LessonActions, LessonView } from './view.ts';
   import Explained from '#lib/ui/kit/Explained.svelte';
   import Icon from '#lib/ui/kit/Icon.svelte';
   import Board from '#lib/ui/stage/Board.svelte';
@@ -20,7 +20,6 @@
     readonly room: {
       header: TimeHeader;
       workshop: Workshop;
-      scores: WorkshopResults['scores'];
       conductorName: string;
       isConductor: boolean;
       isWall: boolean;
@@ -82,11 +81,9 @@
         <h2>{question.text}</h2>
         {#if room}
           <p class="soft number">
-            {progress.done.length} of {progress.done.length + progress.waiting.length} have answered.
-            {#if progress.done.length > 0 && question.missing.length > 0 && question.missing.length < 4}
-              Missing: {question.missing.join(', ')}.
-            {/if}
-            <strong>{progress.secondsLeft} s left</strong>
+            {progress.answered} of {progress.voters} have answered.
+            {#if view.phase === 'voted'}<strong>The vote is closed.</strong>
+            {:else if progress.isCounting}<strong>{progress.secondsLeft} s left</strong>{/if}
           </p>
         {/if}
       {:else if record}
@@ -97,7 +94,7 @@
               {#if room}<small class="soft">{source}</small>{/if}
             </li>{/each}
         </ol>
-        {#if room?.workshop.isScored}<Scores scores={room.scores} />{/if}
+        {#if view.best}<Scores best={view.best} />{/if}
         {@render ending?.()}
       {:else if view.isHidden && !secrets.length}
         <h2>The cards are secret</h2>

@@ -9,17 +9,16 @@
 <div>
   <p class="soft">{poll.text}</p>
   <ul aria-label="Predictions">
-    {#each poll.answers as { text, count, chosenBy }, i (i)}
+    {#each poll.answers as { text, count, before }, i (i)}
       {#if poll.answers.length <= 3 || count > 0 || i === poll.right}
         <li class:right={i === poll.right}>
-          {#if !isAlone}<span class="count number">{count} ×</span>{/if}
+          {#if !isAlone}<span class="count number">
+              {before === null ? '' : `${before} → `}{count} ×
+            </span>{/if}
           <span>
             {text}
             {#if i === poll.right}<span class="tag tone-ok">✓ right</span>{/if}
             {#if i === chosen}<span class="tag">your answer</span>{/if}
-            {#if !isAlone && chosenBy !== ''}<span class="soft">
-                chosen by {chosenBy}
-              </span>{/if}
           </span>
         </li>
       {/if}

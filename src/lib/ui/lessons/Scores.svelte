@@ -1,9 +1,8 @@
 <script lang="ts">
-  import type { WorkshopResults } from './view.ts';
+  import type { Best } from '#lib/lessons/messages.ts';
 
-  /** The best ten. */
-  const { scores }: { scores: WorkshopResults['scores'] } = $props();
-  const best = $derived(scores.filter(({ sum }) => sum > 0).slice(0, 10));
+  /** The best few. */
+  const { best }: { best: Best } = $props();
 </script>
 
 <p>

@@ -16,9 +16,10 @@
     if (phase === 'verdict') return after;
     if (phase === 'result') return step + 1 < steps.length ? 'Next step' : 'See the verdict';
     if (isAlone) return 'Skip';
+    if (phase === 'voted') return 'Go on';
     return phase === 'ask' ? 'Close the vote' : phase === 'act' ? 'Let a bot do it' : 'Skip';
   });
-  const isDue = $derived(view.phase === 'result' || view.phase === 'verdict');
+  const isDue = $derived(['voted', 'result', 'verdict'].includes(view.phase));
 </script>
 
 <div>

@@ -16,7 +16,7 @@
     readonly isWall: boolean;
   }
   const { screen, workshop, isWall, notes, foot }: Props = $props();
-  const { conducting, summary } = $derived(screen.lessons);
+  const { conducting, past } = $derived(screen.lessons);
   const saving = new Saving('Saved.');
   const recordings = $derived(
     screen.session.isFacilitator ? 'the recording' : 'your own recording',
@@ -24,24 +24,24 @@
 
   function press() {
     if (saving.isBusy) saving.cancel();
-    else void saving.run((progress) => saveWorkshop(screen.session, summary.past, progress));
+    else void saving.run((progress) => saveWorkshop(screen.session, past, progress));
   }
 </script>
 
 <Slide {isWall} {notes} {foot}>
   {#snippet head()}<h1>What we have seen</h1>{/snippet}
   <div class="verdicts">
-    {#each summary.past as { title, verdict }, i (i)}
+    {#each past as { title, verdict }, i (i)}
       <div>
         <h2>{title}</h2>
         <Explained text={verdict} />
       </div>
     {:else}<p>No lesson has reached its end.</p>{/each}
-    {#if workshop.isScored}<Scores scores={summary.scores} />{/if}
+    {#if workshop.isScored}<Scores best={workshop.best} />{/if}
   </div>
   {#snippet caption()}
     <div class="row wrap">
-      {#if summary.past.length > 0}
+      {#if past.length > 0}
         <p role="status">
           {saving.text ||
             `What surprised you? One file has the predictions, the results and ${recordings}.`}

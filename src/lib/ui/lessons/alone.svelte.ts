@@ -1,4 +1,5 @@
 /** A lesson for one person. The page conducts it, and time stands still while the person reads a question or a result. */
+import { ownAnswer } from '#lib/lessons/public-view.ts';
 import { isRunning } from '#lib/lessons/run.ts';
 import { scriptLink } from '#lib/simulator/scripts/script-link.ts';
 import { LookBack } from '#lib/ui/time/look-back.svelte.ts';
@@ -9,6 +10,7 @@ import {
   lessonView,
   nextToAct,
   partAlone,
+  partWithNames,
   viewWithNames,
   type LessonActions,
   type LessonView,
@@ -60,7 +62,7 @@ export class LessonAlone implements LessonActions {
   }
 
   answer(answer: number): void {
-    this.#played.participants[0]?.answer(answer);
+    this.#played.answer(answer);
     this.next();
   }
 
@@ -102,7 +104,7 @@ export class LessonAlone implements LessonActions {
   #resume(): void {
     const played = this.#played;
     const isSkipped = ({ phase, step, replayTo } = played.run) =>
-      phase === 'open' || phase === 'setup' || step < replayTo;
+      phase === 'setup' || step < replayTo;
     played.tick(0);
     while (isSkipped() && !played.conductor.progress.isSlow) played.tick();
     this.#publish();
@@ -111,9 +113,13 @@ export class LessonAlone implements LessonActions {
   }
 
   #publish(): void {
-    const { lesson, run, conductor, participants, nameOf } = this.#played;
+    const { lesson, run, conductor, participants, nameOf, vote } = this.#played;
     const progress = { ...conductor.progress, waiting: [] };
-    const own = partAlone(lesson, run, participants);
-    this.view = viewWithNames(lessonView(lesson, run, progress, own), nameOf);
+    const view = viewWithNames(lessonView(lesson, run, progress, null), nameOf);
+    const answer = ownAnswer(view, { vote, score: null }, null);
+    this.view = {
+      ...view,
+      own: partWithNames(partAlone(lesson, run, participants), answer, nameOf),
+    };
   }
 }

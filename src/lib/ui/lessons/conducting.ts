@@ -4,7 +4,9 @@
  */
 import { agendas, lessonNamed } from '#lib/lessons/content/index.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { isSame } from '#protocols/kit/same.ts';
 import { defaultProtocol } from '#protocols/registry.ts';
+import type { Ballots } from '#lib/lessons/ballots.ts';
 import { castOf, castInTurn, isLie, peopleWithoutWipe, wipesDisks } from '#lib/lessons/cast.ts';
 import { Conductor, noProgress, type ConductorInput } from '#lib/lessons/conductor.ts';
 import { firstRun, runAgain, runBefore } from '#lib/lessons/moves.ts';
@@ -12,8 +14,11 @@ import type { Lesson } from '#lib/lessons/lesson.ts';
 import {
   lessonLimits,
   type LessonProgress,
+  type LessonRecord,
   type LessonReport,
   type LessonRun,
+  type Vote,
+  type Voting,
   type Workshop,
 } from '#lib/lessons/messages.ts';
 import {
@@ -25,19 +30,22 @@ import {
   lessonRecordOf,
   rolesOf,
   sorted,
+  votingOf,
   type Person,
 } from '#lib/lessons/run.ts';
 import { areRolesSecret, publicRun, secretSeatsOf } from '#lib/lessons/secret-roles.ts';
+import { countsOf, unfinishedRecord } from '#lib/lessons/voting.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
 import type { Orders } from '#lib/ui/facilitator/orders.ts';
 import type { LessonSeals } from './envelopes.ts';
+import type { VoteCounter } from './vote-counter.ts';
 
 /** A member that has not reported for this long counts as gone, in ms. */
 const silentMs = 10_000;
 /** A step waits this long for somebody who is gone, and then begins again without them. */
 const goneMsMax = 20_000;
 
-export interface LessonPlan extends Pick<Workshop, 'agenda' | 'isScored'> {
+export interface LessonPlan extends Pick<Workshop, 'agenda' | 'isScored' | 'isByName'> {
   /** Who gets the first secret card; `null`: it is drawn. */
   readonly holder: MemberId | null;
 }
@@ -60,6 +68,7 @@ export class Conducting {
   readonly #visit: Visit;
   readonly #screen: FacilitatorScreen;
   readonly #envelopes: LessonSeals;
+  readonly #counter: VoteCounter;
   #conductor: Conductor | null = null;
   /** For how many ms each member has not reported. */
   readonly #silent = new Map<MemberId, number>();
@@ -67,18 +76,52 @@ export class Conducting {
   #work: Promise<void> = Promise.resolve();
   #working = 0;
   #goneMs = 0;
+  /** As of the last tick. */
+  #voters: ReadonlySet<MemberId> = new Set();
+  /** For so many more ms, voters may still be on their way back to this tab: after a reload or a takeover. */
+  #returningMs: number;
 
   /** @param workshop as this tab last knew it: before a reload, or from the conductor */
-  constructor(visit: Visit, screen: FacilitatorScreen, envelopes: LessonSeals, workshop: Workshop) {
+  constructor(
+    visit: Visit,
+    screen: FacilitatorScreen,
+    envelopes: LessonSeals,
+    counter: VoteCounter,
+    workshop: Workshop,
+  ) {
     this.#visit = visit;
     this.#screen = screen;
     this.#envelopes = envelopes;
+    this.#counter = counter;
     this.workshop = workshop;
+    this.#returningMs = workshop.run?.phase === 'ask' ? silentMs : 0;
     this.#conduct(workshop.run);
   }
 
   get progress(): LessonProgress {
     return this.#conductor?.progress ?? noProgress;
+  }
+
+  /** Who has voted what. Another facilitator has them as they were at most a second ago. */
+  get ballots(): Ballots {
+    return this.#counter.ballots;
+  }
+
+  /** The votes on the question of this step so far, by round and answer; empty without one. Never for a wall. */
+  get tally(): Voting['counts'] {
+    const { run } = this.workshop;
+    const lesson = lessonNamed(run?.lesson);
+    const voting = run && votingOf(run);
+    return lesson && voting ? countsOf(lesson, run, voting, this.ballots) : [];
+  }
+
+  /** The finished lessons, and what the running one has so far. */
+  get records(): readonly LessonRecord[] {
+    const { run, past } = this.workshop;
+    const lesson = lessonNamed(run?.lesson);
+    if (!run || !lesson || run.phase === 'verdict') return past;
+    const record = unfinishedRecord(lesson, publicRun(lesson, run), this.ballots);
+    return record ? [...past, record].slice(-lessonLimits.pastMax) : past;
   }
 
   /** The workshop as every member may know it. */
@@ -106,6 +149,7 @@ export class Conducting {
   takeOver(): Promise<void> {
     return this.#inTurn(async () => {
       const { run } = this.workshop;
+      this.#returningMs = silentMs;
       this.#conduct(run && { ...run, turn: Date.now() });
       if (run?.phase !== 'verdict') await this.#restart(runAgain);
       await this.#visit.facilitator.conductLessons(this.#visit.session.id);
@@ -123,7 +167,7 @@ export class Conducting {
         castInTurn(guestsFirst, this.workshop.past.length),
         holder,
       );
-      this.workshop = { ...this.workshop, ...plan };
+      this.workshop = { ...this.workshop, ...plan, past: this.records };
       this.#conduct(firstRun(lesson, cast, Date.now()));
       if (session.conductor !== session.id) await facilitator.conductLessons(session.id);
     });
@@ -131,11 +175,30 @@ export class Conducting {
 
   /** Ends the phase. After a verdict, the next lesson of the agenda begins, or the summary. */
   next(): void {
-    const { run, agenda, isScored } = this.workshop;
+    const { run, agenda, isScored, isByName } = this.workshop;
     const lesson = upcoming(this.workshop);
     if (run?.phase !== 'verdict') this.#conductor?.next();
     else if (!lesson) this.finish();
-    else if (this.#working === 0) void this.start(lesson, { agenda, isScored, holder: null });
+    else if (this.#working === 0)
+      void this.start(lesson, { agenda, isScored, isByName, holder: null });
+  }
+
+  startCountdown(): void {
+    this.#conductor?.startCountdown();
+  }
+
+  askAgain(): void {
+    this.#conductor?.askAgain();
+  }
+
+  /** Holds from the next question on. */
+  setByName(isByName: boolean): void {
+    this.workshop = { ...this.workshop, isByName };
+  }
+
+  /** Gives a person's votes and score to their new id. Only the tab that conducts, or that did so last, may call it. */
+  movePerson(from: MemberId, to: MemberId): void {
+    this.#counter.move(from, to);
   }
 
   back(): void {
@@ -155,6 +218,7 @@ export class Conducting {
 
   /** Shows the summary on all screens. */
   finish(): void {
+    this.workshop = { ...this.workshop, past: this.records };
     this.#conduct(null);
   }
 
@@ -177,12 +241,20 @@ export class Conducting {
     this.#conductor?.onReport(from, report);
   }
 
+  /** Bots and screens have no vote. */
+  onVote(from: MemberId, vote: Vote): void {
+    if (this.#voters.has(from)) this.#conductor?.onVote(from, vote);
+  }
+
   tick(ms: number): void {
     const { session, facilitator } = this.#visit;
     const conductor = this.#conductor;
+    this.#count(ms);
     if (!conductor) return this.#silent.clear();
     for (const { id } of session.gossip.members.present())
       this.#silent.set(id, (this.#silent.get(id) ?? 0) + ms);
+    this.#voters = new Set(this.#people.map(({ id }) => id));
+    this.#returningMs -= ms;
     conductor.tick(session.freeze.frozen ? 0 : ms);
     const { run, lesson } = conductor;
     if (run !== this.workshop.run) {
@@ -207,10 +279,24 @@ export class Conducting {
     }
   }
 
+  #count(ms: number): void {
+    this.#counter.tick(ms, this.workshop);
+    const { best } = this.#counter;
+    if (!isSame(best, this.workshop.best)) this.workshop = { ...this.workshop, best };
+  }
+
   #conduct(run: LessonRun | null): void {
     const lesson = lessonNamed(run?.lesson);
-    this.#conductor = lesson && run ? new Conductor(lesson, run, () => this.#surroundings()) : null;
-    this.workshop = { ...this.workshop, run: lesson ? run : null };
+    const counter = this.#counter;
+    const box = {
+      get ballots() {
+        return counter.ballots;
+      },
+      isByName: () => this.workshop.isByName,
+    };
+    this.#conductor =
+      lesson && run ? new Conductor(lesson, run, () => this.#surroundings(), box) : null;
+    this.workshop = { ...this.workshop, run: this.#conductor?.run ?? null };
   }
 
   #inTurn(work: () => Promise<void>): Promise<void> {
@@ -278,7 +364,8 @@ export class Conducting {
     const { forensics } = this.#visit.session;
     const cast = this.workshop.run?.cast.map(({ id }) => id) ?? [];
     return {
-      voters: this.#people,
+      voters: this.#voters,
+      areVotersKnown: this.#returningMs <= 0,
       present: this.#present.map(({ id }) => id),
       convicted: cast.filter((id) =>
         forensics.cases?.convictions.some(({ accused }) => accused === id),

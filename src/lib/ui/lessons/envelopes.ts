@@ -1,5 +1,5 @@
 /**
- * Seals the cards and reports of a lesson between two members, so that the tabs that forward them cannot read them.
+ * Seals the cards, reports and votes of a lesson between two members, so that the tabs that forward them cannot read them.
  * Both ends derive one key from their identities by X25519.
  */
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
@@ -8,19 +8,32 @@ import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import { deflateSync, inflateSync } from 'fflate';
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { ballotsSchema, type StoredBallots } from '#lib/lessons/ballots.ts';
 import {
   lessonLimits,
   reportSchema,
   roles,
   type LessonReport,
   type LessonRole,
+  type OwnVotes,
+  type Vote,
 } from '#lib/lessons/messages.ts';
 import type { Identity } from '#lib/room/seats/identity.ts';
 
 const cipher = managedNonce(xchacha20poly1305);
-const reportTextSchema = v.pipe(v.string(), v.parseJson(), reportSchema);
+/** More than the most voters with the longest names in the most rounds. */
+const ballotsBytesMax = 2_000_000;
+
+const textOf = (bytes: Uint8Array | null): string | null =>
+  bytes && new TextDecoder().decode(bytes);
+
+function parsed<T>(schema: v.GenericSchema<unknown, T>, bytes: Uint8Array | null): T | null {
+  const result = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), textOf(bytes));
+  return result.success ? result.output : null;
+}
 
 export class LessonSeals {
   readonly #own: Identity;
@@ -35,12 +48,12 @@ export class LessonSeals {
 
   /** `null` while the key of `to` is unknown. */
   sealCard(to: MemberId, role: LessonRole): string | null {
-    return this.#seal(to, role);
+    return this.#seal(to, utf8ToBytes(role));
   }
 
   /** `null` unless it is a card that `from` has sealed for this member. */
   openCard(from: MemberId, sealed: string): LessonRole | null {
-    const text = this.#open(from, sealed);
+    const text = textOf(this.#open(from, sealed));
     return roles.find((role) => role === text) ?? null;
   }
 
@@ -50,7 +63,7 @@ export class LessonSeals {
     const { replica } = report;
     const text = JSON.stringify(report);
     if (text.length <= sealedReportBytes || !replica?.notes.length)
-      return this.#seal(to, text.padEnd(sealedReportBytes));
+      return this.#seal(to, utf8ToBytes(text.padEnd(sealedReportBytes)));
     return this.sealReport(to, {
       ...report,
       replica: { ...replica, notes: replica.notes.slice(1) },
@@ -59,19 +72,42 @@ export class LessonSeals {
 
   /** `null` unless it is a well-formed report that `from` has sealed for this member. */
   openReport(from: MemberId, sealed: string): LessonReport | null {
-    const parsed = v.safeParse(reportTextSchema, this.#open(from, sealed));
-    return parsed.success ? parsed.output : null;
+    return parsed(reportSchema, this.#open(from, sealed));
   }
 
-  #seal(to: MemberId, text: string): string | null {
+  /** All sealed votes and confirmations have one length. */
+  sealVote(to: MemberId, vote: Vote | OwnVotes): string | null {
+    return this.#seal(to, utf8ToBytes(JSON.stringify(vote).padEnd(lessonLimits.sealedVoteBytes)));
+  }
+
+  /** `null` unless `from` has sealed it for this member, and it fits `schema`. */
+  openVote<T>(from: MemberId, sealed: string, schema: v.GenericSchema<unknown, T>): T | null {
+    return parsed(schema, this.#open(from, sealed));
+  }
+
+  sealBallots(to: MemberId, ballots: StoredBallots): string | null {
+    return this.#seal(to, deflateSync(utf8ToBytes(JSON.stringify(ballots)), { level: 1 }));
+  }
+
+  openBallots(from: MemberId, sealed: string): StoredBallots | null {
+    const packed = this.#open(from, sealed);
+    try {
+      const bytes = packed && inflateSync(packed, { out: new Uint8Array(ballotsBytesMax) });
+      return parsed(ballotsSchema, bytes);
+    } catch {
+      return null;
+    }
+  }
+
+  #seal(to: MemberId, bytes: Uint8Array): string | null {
     const key = this.#sharedWith(to);
-    return key && bytesToHex(cipher(key).encrypt(utf8ToBytes(text)));
+    return key && bytesToHex(cipher(key).encrypt(bytes));
   }
 
-  #open(from: MemberId, sealed: string): string | null {
+  #open(from: MemberId, sealed: string): Uint8Array | null {
     const key = this.#sharedWith(from);
     try {
-      return key && new TextDecoder().decode(cipher(key).decrypt(hexToBytes(sealed)));
+      return key && cipher(key).decrypt(hexToBytes(sealed));
     } catch {
       return null;
     }

@@ -15,11 +15,13 @@ import type { LessonReplica } from '#lib/lessons/replica.ts';
 import {
   memorySchema,
   workshopSchema,
+  type LessonRecord,
   type LessonReport,
   type LessonRun,
   type Workshop,
 } from '#lib/lessons/messages.ts';
 import { Participant } from '#lib/lessons/participant.ts';
+import { withNames } from '#lib/lessons/run.ts';
 import { areRolesSecret, withCard } from '#lib/lessons/secret-roles.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
 import type { SessionNews } from '#lib/room/session.ts';
@@ -29,16 +31,16 @@ import { tabNotes } from '#lib/tab/storage/site-data.ts';
 import { MemberMap } from '#protocols/kit/collections/member-map.ts';
 import { Conducting, type FacilitatorScreen } from './conducting.ts';
 import { LessonSeals } from './envelopes.ts';
+import { RoomVotes } from './room-votes.ts';
 import { tabReplica } from './tab-replica.ts';
 import {
   lessonView,
   ownPart,
-  summaryOf,
+  partWithNames,
   viewWithNames,
   type LessonActions,
   type LessonView,
   type NameOf,
-  type WorkshopResults,
 } from './view.ts';
 
 /** In ms: how often a tab looks at its part, and how often it repeats a message that has not changed. */
@@ -47,8 +49,16 @@ const repeatMs = 2_000;
 /** A member gets the whole workshop at most this often, in ms: a small report must not cause a large answer each time. */
 const workshopPauseMs = 1_000;
 
-const noWorkshop: Workshop = { run: null, cards: [], agenda: null, isScored: false, past: [] };
-const noReport: LessonReport = { turn: 0, replica: null, actedBy: null, seal: null, opened: [] };
+const noWorkshop: Workshop = {
+  run: null,
+  cards: [],
+  agenda: null,
+  isScored: false,
+  best: [],
+  isByName: false,
+  past: [],
+};
+const noReport: LessonReport = { turn: 0, replica: null, actedBy: null };
 
 /** A workshop, and the conductor that it comes from. */
 const keptSchema = v.strictObject({ by: replicaIdSchema, workshop: workshopSchema });
@@ -63,8 +73,8 @@ export class RoomLessons implements LessonActions {
   /** As every member knows it; `null` until it has arrived. */
   workshop = $state.raw<Workshop | null>(null);
   view = $state.raw<LessonView | null>(null);
-  /** The finished lessons; up to date only while no step runs. */
-  summary = $state.raw<WorkshopResults>({ past: [], scores: [] });
+  /** The finished lessons, with names; up to date only while no lesson runs. */
+  past = $state.raw<readonly LessonRecord[]>([]);
   /** `null` unless this member is a facilitator. */
   conducting = $state.raw<Conducting | null>(null);
   /** Whether this tab conducts, and the name of the facilitator who does. */
@@ -75,6 +85,7 @@ export class RoomLessons implements LessonActions {
   readonly #nameOf: NameOf;
   readonly #replica: LessonReplica;
   readonly #envelopes: LessonSeals;
+  readonly #votes: RoomVotes;
   readonly #stop: () => void;
   #participant: Participant | null = null;
   #progress = noProgress;
@@ -94,13 +105,16 @@ export class RoomLessons implements LessonActions {
     this.#screen = screen;
     this.#nameOf = nameOf;
     this.#envelopes = new LessonSeals(seat.identity, (member) => session.relays.keyOf(member));
+    this.#votes = new RoomVotes(visit, this.#envelopes, (from, vote) =>
+      this.conducting?.onVote(from, vote),
+    );
     this.#replica = tabReplica(session, {
       noted: (event) => this.#participant?.note(event),
       wipe: () => void this.#wipe(),
     });
     const stop = session.listen((news) => this.#onSessionNews(news));
     this.isOn = session.conductor !== null;
-    const loaded = seat.get(this.#key).then((kept) => {
+    const loaded = Promise.all([seat.get(this.#key), this.#votes.load()]).then(([kept]) => {
       const parsed = v.safeParse(keptSchema, kept.ok ? kept.value : null);
       this.#kept ??= parsed.success ? parsed.output : { by: session.id, workshop: noWorkshop };
       this.#tick();
@@ -112,7 +126,7 @@ export class RoomLessons implements LessonActions {
   }
 
   answer(answer: number): void {
-    this.#participant?.answer(answer);
+    if (this.view) this.#votes.answer(this.view, answer);
     this.#tick();
   }
 
@@ -150,6 +164,7 @@ export class RoomLessons implements LessonActions {
       }
       this.#tick();
     }
+    if ('sealed' in news) this.#votes.receive(news.from, news);
     if (news.type === 'charter') this.#tick();
   }
 
@@ -165,6 +180,7 @@ export class RoomLessons implements LessonActions {
     if (now - (this.#answeredAt.get(to) ?? -Infinity) < workshopPauseMs) return;
     this.#answeredAt.set(to, now);
     gossip.say(to, this.#message(this.workshop));
+    this.#votes.remind(to);
   }
 
   #adopt(workshop: Workshop, version: number): void {
@@ -189,11 +205,18 @@ export class RoomLessons implements LessonActions {
       // A withdrawn deputy may have written anything. None of it stays on a screen, or is conducted further.
       this.#kept = { by: session.founder, workshop: noWorkshop };
       this.conducting?.follow(noWorkshop);
+      this.#votes.counter.follow();
       this.#forget();
     }
     this.conducting = session.isFacilitator
       ? (this.conducting ??
-        new Conducting(this.#visit, this.#screen, this.#envelopes, this.#kept.workshop))
+        new Conducting(
+          this.#visit,
+          this.#screen,
+          this.#envelopes,
+          this.#votes.counter,
+          this.#kept.workshop,
+        ))
       : null;
     if (conductor === null) return this.#forget();
     this.#timer = clock.setTimeout(() => this.#tick(), tickMs);
@@ -248,11 +271,18 @@ export class RoomLessons implements LessonActions {
     if (known) participant?.follow(known, ms);
     this.#report(conductor, participant?.report ?? noReport);
 
-    const own =
+    const best = this.workshop?.isScored ? this.workshop.best : null;
+    const view =
+      lesson && run
+        ? viewWithNames(lessonView(lesson, run, this.#progress, best), this.#nameOf)
+        : null;
+    this.#votes.tick(conductor, view);
+    const role =
       lesson && known && participant && session.gossip.wantsSeat
         ? ownPart(lesson, known, participant)
         : null;
-    this.#show(conductor, lesson && run ? lessonView(lesson, run, this.#progress, own) : null);
+    const own = view && role && partWithNames(role, this.#votes.answerIn(view), this.#nameOf);
+    this.#show(conductor, view && { ...view, own });
   }
 
   /** `null` for a player who cannot read its card yet. */
@@ -286,13 +316,12 @@ export class RoomLessons implements LessonActions {
   }
 
   /** Names are looked up anew each time: the facilitator can change them. */
-  #show(conductor: MemberId, unnamed: LessonView | null): void {
+  #show(conductor: MemberId, view: LessonView | null): void {
     this.conductorName = this.#nameOf(conductor);
-    if (this.workshop && (!unnamed || unnamed.record)) {
-      const summary = summaryOf(this.workshop.past, this.#nameOf);
-      if (!isSame(summary, this.summary)) this.summary = summary;
+    if (this.workshop && !view) {
+      const past = withNames(this.workshop.past, this.#nameOf);
+      if (!isSame(past, this.past)) this.past = past;
     }
-    const view = unnamed && viewWithNames(unnamed, this.#nameOf);
     if (isSame(view, this.view)) return;
     const finished = view?.record && !this.view?.record && lessonNamed(view.id);
     if (finished) noteFinished(finished);

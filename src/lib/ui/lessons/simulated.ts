@@ -9,10 +9,11 @@ import {
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { hasSettings, setsLinks, type ReplicaAction } from '#lib/controls/actions.ts';
+import { Ballots } from '#lib/lessons/ballots.ts';
 import { Conductor, type ConductorInput } from '#lib/lessons/conductor.ts';
 import { runBefore, runFrom } from '#lib/lessons/moves.ts';
 import type { Lesson } from '#lib/lessons/lesson.ts';
-import type { LessonRun } from '#lib/lessons/messages.ts';
+import type { LessonRun, Vote } from '#lib/lessons/messages.ts';
 import type {
   ProtocolEvent,
   ControlledState,
@@ -20,7 +21,15 @@ import type {
   OnAnswer,
 } from '#lib/lessons/replica.ts';
 import { Participant } from '#lib/lessons/participant.ts';
-import { lessonClusterOf, hasCards, isElected, playersOf, rolesOf } from '#lib/lessons/run.ts';
+import {
+  lessonClusterOf,
+  hasCards,
+  isElected,
+  playersOf,
+  rolesOf,
+  roundOf,
+  votingOf,
+} from '#lib/lessons/run.ts';
 import { Random } from '#lib/simulator/random.ts';
 import { replicaNumbered } from '#lib/simulator/machine.ts';
 import { expiryActions, scriptActionsOf } from '#lib/ui/alone/actions.ts';
@@ -31,16 +40,19 @@ import { Timeline } from '#lib/ui/alone/timeline.ts';
 const tickMs = 100;
 /** A scenario is played this many times slower, so that people can follow it. */
 const slowdown = 6;
+/** The one person who answers the questions. */
+const voter = replicaNumbered(0);
 
 export class SimulatedLesson {
   readonly lesson: Lesson;
   conductor: Conductor;
-  /** By machine. The person votes through the first. */
+  /** By machine. */
   readonly participants: readonly Participant[];
   /** Replaced whenever a cluster starts. */
   timeline!: Timeline;
   readonly #harnesses: readonly AnyHarness[];
   readonly #seed: number;
+  readonly #box = { ballots: new Ballots(), isByName: () => false };
   #epoch = 0;
   /** By machine. */
   #names: readonly string[] = [];
@@ -73,7 +85,7 @@ export class SimulatedLesson {
     this.#harnesses = harnesses;
     this.#seed = seed;
     const run = runFrom(lesson, this.#cast(), step);
-    this.conductor = new Conductor(lesson, run, () => this.#surroundings());
+    this.conductor = new Conductor(lesson, run, () => this.#surroundings(), this.#box);
     this.participants = run.cast.map(
       ({ id }, i) => new Participant(id, this.#replica(i), lesson, run),
     );
@@ -86,6 +98,17 @@ export class SimulatedLesson {
 
   readonly nameOf = (id: MemberId): string =>
     this.#names[this.run.cast.findIndex((one) => one.id === id)] ?? '';
+
+  /** The person's newest vote. */
+  get vote(): Vote | null {
+    return this.#box.ballots.newest().get(voter) ?? null;
+  }
+
+  /** Gives or changes the person's answer, while a question is open. */
+  answer(answer: number): void {
+    const voting = votingOf(this.run);
+    if (voting) this.conductor.onVote(voter, { turn: roundOf(voting), answer });
+  }
 
   /** Lets at most a tenth of a second pass. */
   tick(ms = tickMs): void {
@@ -112,11 +135,13 @@ export class SimulatedLesson {
 
   back(): void {
     const run = runBefore(this.lesson, this.run, this.#cast());
-    this.conductor = new Conductor(this.lesson, run, () => this.#surroundings());
+    this.conductor = new Conductor(this.lesson, run, () => this.#surroundings(), this.#box);
     this.#exchange(0);
   }
 
   #exchange(ms: number): void {
+    // One person has nobody to discuss with.
+    if (this.run.phase === 'voted') this.conductor.next();
     if (this.run.epoch === 0) this.#start();
     for (const one of this.participants) one.follow(this.run, ms);
     for (const one of this.participants) this.conductor.onReport(one.id, one.report);
@@ -170,7 +195,8 @@ export class SimulatedLesson {
   #surroundings(): ConductorInput {
     const { last, now } = this.timeline;
     return {
-      voters: [{ id: replicaNumbered(0), isBot: false }],
+      voters: new Set([voter]),
+      areVotersKnown: true,
       present: this.participants.map(({ id }) => id),
       convicted: last.convictions.map(({ accused }) => accused as MemberId),
       wiped: [],

@@ -6,64 +6,39 @@
 
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { list } from '#protocols/contract/words.ts';
-import type { Lesson, LessonStep } from '#lib/lessons/lesson.ts';
-import type { LessonRecord, Poll, LessonProgress, LessonRun } from '#lib/lessons/messages.ts';
+import type { Lesson } from '#lib/lessons/lesson.ts';
+import type { Best, Poll, LessonProgress, LessonRun } from '#lib/lessons/messages.ts';
 import type { Participant } from '#lib/lessons/participant.ts';
+import type { OwnAnswer, PublicView } from '#lib/lessons/public-view.ts';
 import {
   actOf,
-  added,
   choicesOf,
   filled,
   isAsking,
   isSecret,
+  mayAskAgain,
   mention,
   playersOf,
   pollsOf,
   lessonRecordOf,
+  roundOf,
   secretStep,
   stepOf,
+  votingOf,
   withNames,
 } from '#lib/lessons/run.ts';
 
-export interface LessonView
-  extends
-    Pick<LessonRun, 'turn' | 'step' | 'phase' | 'epoch'>,
-    Pick<Lesson, 'id' | 'title' | 'chapter'> {
-  readonly steps: readonly string[];
-  /** Whether the screen must show nothing of the cluster. */
-  readonly isHidden: boolean;
-  readonly look: LessonStep['look'];
-  /** What happens now, or what has happened. */
-  readonly caption: string;
-  /** Whose reports the result in `caption` comes from. */
-  readonly source: string;
-  /** What the lesson waits for, and what bots have done. */
-  readonly status: string;
-  readonly progress: LessonProgress;
-  readonly question: {
-    readonly given: string;
-    readonly text: string;
-    /** `answer`: the number to vote with. */
-    readonly answers: readonly { readonly answer: number; readonly text: string }[];
-    /** Whether the answers are people. */
-    readonly isAccusation: boolean;
-    /** Those who have yet to answer. */
-    readonly missing: readonly string[];
-  } | null;
-  /** The question that the result has just answered. */
-  readonly poll: Poll | null;
-  /** `null` before the verdict. */
-  readonly record: LessonRecord | null;
+export interface LessonView extends PublicView {
   /** `null` for somebody who only watches. */
   readonly own: OwnPart | null;
 }
 
 /** Never shown on a wall. */
-export interface OwnPart {
+export interface OwnPart extends OwnAnswer, OwnRole {}
+
+interface OwnRole {
   /** Whether this person only watches and answers questions in this lesson. */
   readonly isAudience: boolean;
-  /** The answer to `question` or `poll`. */
-  readonly chosen: number | null;
   /** The label of the one thing to do; empty if there is none. */
   readonly button: string;
   /** The secret card, and what this tab's replica has learned. */
@@ -80,50 +55,36 @@ export interface LessonActions {
   undo(): void;
 }
 
-/** The finished lessons of a workshop, with names. */
-export interface WorkshopResults {
-  readonly past: readonly LessonRecord[];
-  /** Right answers by person, the highest first. */
-  readonly scores: readonly {
-    readonly id: MemberId;
-    readonly name: string;
-    readonly sum: number;
-  }[];
-}
-
 export type NameOf = (id: MemberId) => string;
-
-export const summaryOf = (past: readonly LessonRecord[], nameOf: NameOf): WorkshopResults => ({
-  past: withNames(past, nameOf),
-  scores: added(past.flatMap(({ points }) => points)).map(([id, sum]) => ({
-    id,
-    name: nameOf(id),
-    sum,
-  })),
-});
 
 const alphabetically = (a: string, b: string): number => a.localeCompare(b, 'en');
 
 /** Suspects and what they say are sorted by name, so that the order tells nothing about the roles. */
-export function viewWithNames(unnamed: LessonView, nameOf: NameOf): LessonView {
+export function viewWithNames(unnamed: PublicView, nameOf: NameOf): PublicView {
   const view = withNames(unnamed, nameOf);
-  const { question, own } = view;
+  const { question } = view;
   if (!question?.isAccusation) return view;
   const answers = question.answers.toSorted((a, b) => alphabetically(a.text, b.text));
-  return {
-    ...view,
-    question: { ...question, answers },
-    own: own && { ...own, testimonies: own.testimonies.toSorted(alphabetically) },
-  };
+  return { ...view, question: { ...question, answers } };
 }
 
-/** Its texts have mentions in the place of names: see {@link viewWithNames}. */
+/** The same for one person's part. */
+export function partWithNames(role: OwnRole, answer: OwnAnswer, nameOf: NameOf): OwnPart {
+  const named = withNames(role, nameOf);
+  return { ...named, ...answer, testimonies: named.testimonies.toSorted(alphabetically) };
+}
+
+/**
+ * Its texts have mentions in the place of names: see {@link viewWithNames}.
+ *
+ * @param best `null` unless the room keeps a score
+ */
 export function lessonView(
   lesson: Lesson,
   run: LessonRun,
   progress: LessonProgress,
-  own: OwnPart | null,
-): LessonView {
+  best: Best | null,
+): PublicView {
   const { id, title, chapter } = lesson;
   const { turn, step, phase, epoch } = run;
   const { ask, say, look } = stepOf(lesson, run);
@@ -133,13 +94,17 @@ export function lessonView(
     step < run.replayTo
       ? `Back to step ${run.replayTo + 1}. Bots play the earlier steps again.`
       : undefined;
+  const voting = votingOf(run);
   const question = ask &&
+    voting &&
     isAsking(run) && {
+      turn: roundOf(voting),
+      round: voting.turns.length === 1 ? (1 as const) : (2 as const),
+      isByName: voting.isByName,
       given: filled(run, ask.given),
       text: filled(run, ask.text),
       answers: choicesOf(lesson, run, ask).answers.map((text, answer) => ({ answer, text })),
       isAccusation: 'suspects' in ask,
-      missing: progress.waiting.map(mention),
     };
   return {
     id,
@@ -152,19 +117,20 @@ export function lessonView(
     look,
     progress,
     record,
-    own,
+    best,
     steps: lesson.steps.map((one) => one.title),
     isHidden: isAsking(run) || secretStep(lesson, run) !== undefined,
     caption: record?.verdict ?? replay ?? result?.text ?? filled(run, say),
     source: result?.source ?? '',
     status: statusOf(lesson, run, progress),
     question: question || null,
+    mayAskAgain: mayAskAgain(run),
     poll: pollOf(lesson, run),
   };
 }
 
 /** Of a person in a room. */
-export function ownPart(lesson: Lesson, run: LessonRun, participant: Participant): OwnPart {
+export function ownPart(lesson: Lesson, run: LessonRun, participant: Participant): OwnRole {
   const { id, act, actedBy, firstEntry } = participant;
   const secret = secretStep(lesson, run);
   // The cards are dealt after the question of their step, when its cluster has started.
@@ -174,7 +140,6 @@ export function ownPart(lesson: Lesson, run: LessonRun, participant: Participant
     : [];
   return {
     isAudience: !run.cast.some((one) => one.id === id),
-    chosen: chosenBy(lesson, run, participant),
     button: act && run.phase === 'act' && !actedBy ? filled(run, act.label) : '',
     secrets: secrets.flatMap((text) => text || []),
     testimonies: [],
@@ -194,7 +159,7 @@ export function nextToAct(
   return waiting.filter(({ act }) => act === first || isSecret(step));
 }
 
-export function partAlone(lesson: Lesson, run: LessonRun, all: readonly Participant[]): OwnPart {
+export function partAlone(lesson: Lesson, run: LessonRun, all: readonly Participant[]): OwnRole {
   const act = nextToAct(lesson, run, all)[0]?.act;
   const who =
     !act || act.who === 'all'
@@ -203,7 +168,6 @@ export function partAlone(lesson: Lesson, run: LessonRun, all: readonly Particip
 
   return {
     isAudience: false,
-    chosen: all[0] ? chosenBy(lesson, run, all[0]) : null,
     button: !act ? '' : act.card ? 'Give the cards to bots' : `${who}: ${filled(run, act.label)}`,
     secrets: [],
     testimonies: testimonies(lesson, run, all),
@@ -226,15 +190,11 @@ function testimonies(
   });
 }
 
-const pollOf = (lesson: Lesson, run: LessonRun): Poll | null =>
-  (run.phase === 'result' && stepOf(lesson, run).settles && pollsOf(lesson, run).at(-1)) || null;
-
-function chosenBy(lesson: Lesson, run: LessonRun, { id, votes }: Participant): number | null {
-  const step = pollOf(lesson, run)?.step;
-  return (
-    (isAsking(run) ? votes.at(-1) : run.votes.find((one) => one.id === id && one.step === step))
-      ?.answer ?? null
-  );
+function pollOf(lesson: Lesson, run: LessonRun): Poll | null {
+  const isSettled = run.phase === 'result' && stepOf(lesson, run).settles;
+  const asked = isSettled ? lesson.steps.findLastIndex(({ ask }, i) => ask && i <= run.step) : -1;
+  const step = run.phase === 'voted' ? run.step : asked;
+  return pollsOf(lesson, run).find((poll) => poll.step === step) ?? null;
 }
 
 const names = (ids: readonly MemberId[]): string => list(ids.map(mention));

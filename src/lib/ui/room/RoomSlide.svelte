@@ -87,7 +87,7 @@
   <LessonSlide
     view={lesson}
     actions={lessons}
-    room={{ header, workshop, scores: lessons.summary.scores, conductorName, isConductor, isWall }}
+    room={{ header, workshop, conductorName, isConductor, isWall }}
     picture={header.epoch === lesson.epoch && lesson.epoch > 0 ? picture : null}
     {corner}
     {notes}

@@ -6,18 +6,15 @@ import { findTheLiar } from '#lib/lessons/content/find-the-liar.ts';
 import { twoAreLeft } from '#lib/lessons/content/two-are-left.ts';
 import { whoTakesOver } from '#lib/lessons/content/who-takes-over.ts';
 import { castOf, castInTurn, peopleWithoutWipe } from '#lib/lessons/cast.ts';
-import { Conductor, noProgress, patience } from '#lib/lessons/conductor.ts';
-import { firstRun, runAgain } from '#lib/lessons/moves.ts';
-import type { LessonReport } from '#lib/lessons/messages.ts';
+import { noProgress, patience } from '#lib/lessons/conductor.ts';
 import type { Participant } from '#lib/lessons/participant.ts';
-import { isAsking, lessonRecordOf, sealOf } from '#lib/lessons/run.ts';
+import { isAsking, lessonRecordOf } from '#lib/lessons/run.ts';
 import { publicRun } from '#lib/lessons/secret-roles.ts';
 import { roomMessageSchema } from '#lib/room/messages.ts';
 import { replicaNumbered } from '#lib/simulator/machine.ts';
 import { SimulatedLesson } from '#lib/ui/lessons/simulated.ts';
 import { lessonView, ownPart, viewWithNames } from '#lib/ui/lessons/view.ts';
-import { runIn, workshopPage } from '#lib/ui/saved-run/workshop-file.ts';
-import { pass, play, playTo } from './play.ts';
+import { pass, playTo } from './play.ts';
 import { size } from '../setup/size.ts';
 
 const persons = (length: number, isBot = false) =>
@@ -33,103 +30,6 @@ const draw = {
 };
 const conditions = ({ timeline }: SimulatedLesson) =>
   timeline.last.replicas.map(({ condition }) => condition);
-
-describe('votes', () => {
-  function poll() {
-    const voters = persons(5);
-    const cast = castOf(twoAreLeft, { ...draw, people: voters });
-    const around = {
-      voters,
-      present: voters.map(({ id }) => id),
-      convicted: [],
-      wiped: [],
-      isForked: false,
-      now: 0,
-    };
-    const conductor = new Conductor(twoAreLeft, firstRun(twoAreLeft, cast, 0), () => around);
-    const { turn } = conductor.run;
-    const vote = (i: number, answer: number, sealedBy = i) => {
-      const opened = { answer, salt: 'ab' };
-      const report: LessonReport = {
-        turn,
-        replica: null,
-        actedBy: null,
-        seal: sealOf(replicaNumbered(sealedBy), turn, opened),
-        opened: [opened],
-      };
-      conductor.onReport(replicaNumbered(i), report);
-    };
-    return { conductor, vote };
-  }
-
-  test('a report has only a salted digest until the vote is closed', async () => {
-    const played = await SimulatedLesson.open(twoAreLeft, 1);
-    const voter = played.participants[0] as Participant;
-    voter.answer(2);
-    const { seal, opened } = voter.report;
-    voter.answer(2);
-    expect(opened).toEqual([]);
-    expect(voter.report.seal).not.toBe(seal);
-    played.next();
-    voter.answer(1);
-    expect(voter.report.opened).toMatchObject([{ answer: 2 }, { answer: 2 }]);
-  });
-
-  test('a change that comes too late leaves the earlier vote, also if the step begins again', async () => {
-    const played = await SimulatedLesson.open(twoAreLeft, 1);
-    played.participants[0]?.answer(2);
-    played.tick();
-    played.conductor.next();
-    played.participants[0]?.answer(0);
-    played.tick();
-    expect(runAgain(twoAreLeft, played.run, played.run.cast)).toMatchObject({
-      phase: 'setup',
-      votes: [{ answer: 2 }],
-    });
-  });
-
-  test('a changed vote counts before the close; a later change, a late vote and a copied seal do not', () => {
-    const { conductor, vote } = poll();
-    for (const [i, answer] of [
-      [0, 0],
-      [0, 1],
-      [1, 0],
-    ] as const)
-      vote(i, answer);
-    vote(2, 1, 0);
-    conductor.next();
-    vote(1, 1);
-    vote(3, 1);
-    conductor.tick(patience.open);
-    expect(conductor.run.votes).toMatchObject([{ id: replicaNumbered(0), answer: 1 }]);
-  });
-
-  test.each([
-    [3, patience.vote],
-    [4, patience.lastVotes],
-    [5, patience.change],
-  ])('with %i of 5 answers, the vote closes after %i ms', (count, ms) => {
-    const { conductor, vote } = poll();
-    for (let i = 0; i < count; i++) vote(i, 0);
-    conductor.tick(0);
-    conductor.tick(ms - 1);
-    expect(conductor.run.phase).toBe('ask');
-    conductor.tick(1);
-    expect(conductor.run.phase).toBe('open');
-  });
-
-  test('a right answer gets a point, but not if the step was skipped', async () => {
-    for (const isSkipped of [false, true]) {
-      const played = await SimulatedLesson.open(twoAreLeft, 1);
-      played.participants[0]?.answer(1);
-      playTo(played, ({ phase }) => phase === (isSkipped ? 'watch' : 'result'));
-      played.next();
-      expect(lessonRecordOf(twoAreLeft, played.run).points).toEqual([
-        [replicaNumbered(0), isSkipped ? 0 : 1],
-      ]);
-    }
-  });
-});
 
 describe('acts', () => {
   async function acting() {
@@ -217,17 +117,12 @@ test('before the evidence, only the liar’s own screen tells who lies; and all 
       type: 'lesson',
       version: 1,
       progress,
-      workshop: { run, cards: [], agenda: null, isScored: false, past: [] },
+      workshop: { run, cards: [], agenda: null, isScored: false, best: [], isByName: false, past: [] },
     });
     for (const [i, one] of played.participants.entries()) {
       v.assert(roomMessageSchema, { type: 'lessonReport', version: 1, report: one.report });
-      const view = lessonView(
-        findTheLiar,
-        publicRun(findTheLiar, run),
-        progress,
-        ownPart(findTheLiar, run, one),
-      );
-      const text = JSON.stringify(view);
+      const view = lessonView(findTheLiar, publicRun(findTheLiar, run), progress, null);
+      const text = JSON.stringify([view, ownPart(findTheLiar, run, one)]);
       expect(view.isHidden).toBe(true);
       // Every player appears equally often.
       expect(new Set(run.cast.map(({ id }) => text.split(id).length)).size).toBe(1);
@@ -275,19 +170,4 @@ describe('roles', () => {
     expect(cast.filter(({ isBot }) => isBot).map(({ role }) => role)).toEqual(['A', 'Z']);
     expect(peopleWithoutWipe(twoAreLeft)).toBe(Infinity);
   });
-});
-
-test('the file of a workshop contains the run, and no markup of a guest', async () => {
-  const record = {
-    ...(await play(twoAreLeft, 1)),
-    verdict: '<script id="run" type="application/gzip"><img>',
-  };
-  const run = Uint8Array.from({ length: 70_000 }, (_, i) => i + 31);
-  const page = workshopPage([record], 'https://example.org/', run);
-  expect(page).not.toContain('<img>');
-  expect(page).toContain('Eva and Ida will crash.');
-  expect(page).toContain(`https://example.org/#/moment/${record.results[0]?.at}`);
-  const pause = () => Promise.resolve();
-  expect(await runIn(new TextEncoder().encode(page), pause)).toEqual(run);
-  expect(await runIn(run, pause)).toBe(run);
 });

@@ -13,6 +13,7 @@ import type { Lesson } from '#lib/lessons/lesson.ts';
 import {
   lessonLimits,
   reportSchema,
+  voteSchema,
   workshopSchema,
   type ReplicaReport,
   type LessonReport,
@@ -20,13 +21,12 @@ import {
 } from '#lib/lessons/messages.ts';
 import { entered, firstRun } from '#lib/lessons/moves.ts';
 import { otherWord, Words } from '#lib/lessons/report.ts';
-import { actOf, playersOf, lessonRecordOf, rolesOf, sealOf, withNames } from '#lib/lessons/run.ts';
+import { actOf, playersOf, lessonRecordOf, rolesOf, withNames } from '#lib/lessons/run.ts';
 import { publicRun, secretSeatsOf, withCard } from '#lib/lessons/secret-roles.ts';
 import { createIdentity } from '#lib/room/seats/identity.ts';
 import { replicaNumbered } from '#lib/simulator/machine.ts';
 import { LessonSeals } from '#lib/ui/lessons/envelopes.ts';
 import { SimulatedLesson } from '#lib/ui/lessons/simulated.ts';
-import { summaryOf } from '#lib/ui/lessons/view.ts';
 import { pass, playTo } from './play.ts';
 import { nonEmpty, present } from '../setup/present.ts';
 import { isFullSize } from '../setup/size.ts';
@@ -68,7 +68,6 @@ function* withText(value: unknown, text: string): Generator {
 describe('reports', () => {
   test('[T6] no field of a report takes a word', async () => {
     const played = await SimulatedLesson.open(whoTakesOver, 1);
-    played.participants[1]?.answer(0);
     playTo(played, ({ phase }) => phase === 'result');
     const reports = played.participants.map(({ report }) => report);
     expect(reports.some(({ replica }) => replica?.notes.length)).toBe(true);
@@ -92,7 +91,7 @@ describe('reports', () => {
     playTo(played, ({ phase }) => phase === 'verdict');
     const record = lessonRecordOf(whoTakesOver, played.run);
     expect(JSON.stringify(record)).not.toMatch(/Ana|Ben|Eva/);
-    expect(summaryOf([record], () => 'Guest').past[0]?.results[0]?.text).toContain('Guest leads');
+    expect(withNames(record, () => 'Guest').results[0]?.text).toContain('Guest leads');
   });
 
   test('[T4] a seat that claims to lead does not become the leader of a result', async () => {
@@ -132,7 +131,7 @@ describe('reports', () => {
   test('[T4] one huge count does not decide a sum', async () => {
     const played = await withLiar(whoTalks, 1, claiming({ messages: lessonLimits.countMax }));
     expect(firstResult(played)?.figure).toBeLessThan(150);
-    const workshop = { run: played.run, cards: [], agenda: null, isScored: false, past: [] };
+    const workshop = { run: played.run, cards: [], agenda: null, isScored: false, best: [], isByName: false, past: [] };
     expect(v.is(workshopSchema, workshop)).toBe(true);
   });
 
@@ -162,20 +161,6 @@ describe('reports', () => {
       return phase === 'result';
     });
     expect(played.run.results).toEqual(honest.run.results);
-  });
-
-  test.each([
-    ['one vote, however often it is opened', 1, 1],
-    ['no vote for an answer that does not exist', 7, 0],
-  ])('[T4] a voter has %s', async (_, answer, count) => {
-    const vote = { answer, salt: '' };
-    const played = await withLiar(twoAreLeft, 0, (report) => ({
-      ...report,
-      seal: sealOf(replicaNumbered(0), report.turn, vote),
-      opened: Array.from({ length: lessonLimits.openedMax }, () => vote),
-    }));
-    playTo(played, ({ phase }) => phase === 'act');
-    expect(played.run.votes).toHaveLength(count);
   });
 });
 
@@ -236,6 +221,18 @@ describe('envelopes', () => {
     const card = anas.sealCard(ben.id, 'L') ?? '';
     expect([bens.openCard(ana.id, card), eves.openCard(ana.id, card)]).toEqual(['L', null]);
     expect(anas.sealCard(ben.id, 'L')).not.toBe(card);
+  });
+
+  test('[T6] only its receiver opens a vote or the ballots, and all votes have one length', () => {
+    const vote = { turn: Date.now(), answer: 2 };
+    const sealed = bens.sealVote(ana.id, vote) ?? '';
+    const opened = [anas, eves].map((seals) => seals.openVote(ben.id, sealed, voteSchema));
+    expect(opened).toEqual([vote, null]);
+    expect(anas.sealVote(ben.id, { vote, score: 200 })).toHaveLength(sealed.length);
+    const ballots = { turns: [1], voters: [[ana.id, 'Ana', '2']] } as const;
+    const all = anas.sealBallots(ben.id, ballots) ?? '';
+    expect([bens.openBallots(ana.id, all), eves.openBallots(ana.id, all)]).toEqual([ballots, null]);
+    expect(bens.openBallots(ana.id, sealed)).toBeNull();
   });
 
   test('[T6] only the conductor opens a sealed report, and all have one length', async () => {

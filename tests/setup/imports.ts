@@ -83,6 +83,7 @@ const uiFeatures = [
   'alone',
   'saved-run',
   'learn',
+  'results',
   'lessons',
   'embed',
   'room',

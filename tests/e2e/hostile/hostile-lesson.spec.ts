@@ -27,17 +27,15 @@ const listen = (page: Page) =>
   });
 const told = (page: Page) => page.evaluate(() => Reflect.get(globalThis, 'told') as string[]);
 
-/** A lesson order of its own, and a report with votes that match no seal. */
+/** A lesson order of its own, and a vote that it has not sealed. */
 const forge = (page: Page) =>
   page.evaluate(() => {
     const { session, lessons } = globalThis.synod.screen ?? {};
     if (!session?.conductor || !lessons?.workshop || !lessons.view) throw new Error('no lesson');
-    const { turn, progress } = lessons.view;
+    const { progress } = lessons.view;
     const workshop = { ...lessons.workshop, run: null };
     session.gossip.tellAll({ type: 'lesson', version: 2 ** 50, workshop, progress });
-    const opened = Array.from({ length: 8 }, () => ({ answer: 1, salt: '' }));
-    const report = { turn, replica: null, actedBy: null, seal: 'a'.repeat(64), opened };
-    session.gossip.say(session.conductor, { type: 'lessonReport', version: 0, report });
+    session.gossip.say(session.conductor, { type: 'lessonVote', sealed: 'ab'.repeat(136) });
   });
 
 const cardOf = (page: Page) =>
@@ -82,8 +80,9 @@ test('[T6] a console learns no secret role, and its forged orders and votes coun
   expect(await told(dan)).toEqual([]);
 
   await tap(ana, 'Close the vote');
+  await tap(ana, 'Go on');
   await expect(ben.getByRole('region', { name: 'Now' })).toContainText(
-    /has crashed\..*Reported by.*1 ×\s+Cleo.*chosen by Ben(?!,)/s,
+    /has crashed\..*Reported by.*1 ×\s+Cleo/s,
   );
   await expect.poll(async () => new Set(await told(dan)).size).toBe(3);
 });
@@ -110,7 +109,7 @@ test('[T1] a deputy leads instead of the founder, and nothing that it sent outla
     const { session, lessons } = globalThis.synod.screen ?? {};
     if (!session || !lessons?.workshop || !lessons.view) throw new Error('no lesson');
     lessons.close();
-    const record = { lesson: '', title: 'RUDE', verdict: '', results: [], polls: [], points: [] };
+    const record = { lesson: '', title: 'RUDE', verdict: '', results: [], polls: [] };
     const workshop = { ...lessons.workshop, run: null, past: [record] };
     const { progress } = lessons.view;
     const tellAll = session.gossip.tellAll.bind(session.gossip);

@@ -88,11 +88,12 @@ async function oneActsOneIsLateOneDoesNothing(room: Room, dan: Page): Promise<vo
   await tap(ben, answerOf(twoAreLeft, 0, 'wrong'));
   await tap(ben, right);
   await ben.reload();
-  await says(ben, 'Your answer is sealed');
+  await says(ben, 'Your answer is counted');
   await expect(wall.getByText('1 of 2 have answered.')).toBeVisible();
   await expectHidden(ben);
   await expectAccessible(ben);
   await tap(wall, 'Close the vote');
+  await tap(wall, 'Go on');
   await tap(ben, crash);
   await expect(ben.getByRole('columnheader', { name: 'Ben crashed' })).toBeVisible();
   await expectStanding(wall, 'Ben', /crashed/);
@@ -129,6 +130,7 @@ async function findingTheLiar(wall: Page, phones: readonly Tab[]): Promise<void>
   await choose(wall, findTheLiar.title);
   await tap(wall, 'Draw at random');
   for (const { page } of phones) await tap(page, answerOf(findTheLiar, 0, 'right'));
+  await tap(wall, 'Go on');
   for (const label of ['Show my card', actLabel(findTheLiar, 0)])
     for (const { page } of phones) await tap(page, label);
   await tap(wall, 'Next step');
@@ -141,6 +143,7 @@ async function findingTheLiar(wall: Page, phones: readonly Tab[]): Promise<void>
   const { name, page: liar } = at(liars, 0);
   await expect(liar.getByText(liarsCard)).toBeVisible();
   for (const { page } of phones) await tap(page, name);
+  await tap(wall, 'Go on');
   await says(wall, new RegExp(`3 ×\\s+${name}\\s+✓ right`));
   await expect(wall.getByLabel('Convictions')).toContainText(`signed by ${name}`);
   await tap(wall, 'See the verdict');
@@ -151,6 +154,7 @@ async function findingTheLiar(wall: Page, phones: readonly Tab[]): Promise<void>
 async function splitting(wall: Page): Promise<void> {
   await choose(wall, bothSides.title);
   await tap(wall, 'Close the vote');
+  await tap(wall, 'Go on');
   for (const [step, { result }] of bothSides.steps.entries()) {
     await expectStep(wall, bothSides, step);
     await tap(wall, 'Let a bot do it');
@@ -194,7 +198,8 @@ test('a wall and three phones play three lessons, and take one file home', async
 
   const file = await context.newPage();
   await file.goto(pathToFileURL(`${outputDir}/workshop.html`).href);
-  await expect(file.getByText(`1 × ${answerOf(twoAreLeft, 0, 'right')} (right)`)).toBeVisible();
+  const row = `${answerOf(twoAreLeft, 0, 'right')} (right) 1 (100 %)`;
+  await expect(file.getByRole('row', { name: row })).toBeVisible();
   const opened = file.waitForEvent('popup');
   await press(
     file

@@ -128,7 +128,7 @@ test('in the lesson, a commander who lies and orders with one press gives two or
   await press(lever(page, 'Lessons'));
   await press(page.getByRole('button', { name: 'Whom do you believe?' }));
   const forward = page.getByRole('button', {
-    name: /^(Close the vote|Let a bot do it|Skip|Next step)$/,
+    name: /^(Close the vote|Go on|Let a bot do it|Skip|Next step)$/,
   });
   await expect
     .poll(() => forward.evaluateAll(pressOnToThirdResult), {

@@ -84,6 +84,7 @@ const workshop: Scene = async (context) => {
   await press(wall.getByRole('button', { name: twoAreLeft.title }));
   for (const [i, guest] of guests.entries())
     await press(lever(guest, i === 1 ? 'Yes. All who are left agree.' : 'No. Pizza has to wait.'));
+  await press(lever(wall, 'Go on'));
   const now = wall.getByRole('region', { name: 'Now' });
   const acts = guests.map((guest) =>
     guest.getByRole('region', { name: 'Now' }).getByRole('button', { name: /^(Crash|Write)/ }),

@@ -47,7 +47,7 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
   new RoomLessons({ session, group } as unknown as Visit, screen, String);
   let wipes = 0;
   controls.onWipe = () => wipes++;
-  await kept;
+  await new Promise((resolve) => setTimeout(resolve));
   for (const news of [
     { type: 'steps', from: self, batch },
     { type: 'lesson', from: conductor, version: 1, workshop, progress: noProgress },

@@ -18,6 +18,7 @@
   import ScreenNote from '#lib/ui/room/ScreenNote.svelte';
   import { setRoomProtocol } from '#lib/ui/protocols/protocol-context.ts';
   import LessonPicker from '#lib/ui/lessons/LessonPicker.svelte';
+  import ResultsButton from '#lib/ui/lessons/ResultsButton.svelte';
   import RoomSlide from '#lib/ui/room/RoomSlide.svelte';
   import { tabNotes } from '#lib/tab/storage/site-data.ts';
   import { setLookBack } from '#lib/ui/time/context.ts';
@@ -165,6 +166,7 @@
       {#snippet orders()}
         {#if !lessons.isOn}
           {#if lessons.conducting}<LessonPicker {lessons} members={view.members} />{/if}
+          <ResultsButton session={screen.session} {lessons} />
           {@render toWall()}
         {/if}
       {/snippet}

@@ -94,7 +94,7 @@
               {#if room}<small class="soft">{source}</small>{/if}
             </li>{/each}
         </ol>
-        {#if view.best}<Scores best={view.best} />{/if}
+        {#if view.best}<Scores best={view.best} own={own?.score ?? null} />{/if}
         {@render ending?.()}
       {:else if view.isHidden && !secrets.length}
         <h2>The cards are secret</h2>

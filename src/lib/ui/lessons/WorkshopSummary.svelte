@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Workshop } from '#lib/lessons/messages.ts';
-  import { saveWorkshop } from '#lib/ui/saved-run/export.ts';
   import { Saving } from '#lib/ui/saved-run/saving.svelte.ts';
   import type { RoomSession } from '#lib/room/session.ts';
   import type { RoomLessons } from './room-lessons.svelte.ts';
@@ -24,7 +23,11 @@
 
   function press() {
     if (saving.isBusy) saving.cancel();
-    else void saving.run((progress) => saveWorkshop(screen.session, past, progress));
+    else
+      void saving.run(async (progress) => {
+        const { saveWorkshop } = await import('#lib/ui/results/save.ts');
+        return saveWorkshop(screen.session, past, progress);
+      });
   }
 </script>
 

@@ -24,6 +24,8 @@ import { VoteCounter } from './vote-counter.ts';
 const repeatMs = 1_500;
 const changeMs = 150;
 const sharePauseMs = 1_000;
+/** The ballots are sent again after so many ms, since nobody confirms them. */
+const shareAgainMs = 10_000;
 
 const noVotes: OwnVotes = { vote: null, score: null };
 
@@ -112,6 +114,7 @@ export class RoomVotes {
     this.#own = { by: id, votes: this.counter.ownOf(id) };
     for (const member of this.#untold) this.#tell(member);
     this.#untold.clear();
+    if (now - this.#sharedAt >= shareAgainMs) this.#shared.clear();
     if (now - this.#sharedAt >= sharePauseMs) this.#share(now);
   }
 

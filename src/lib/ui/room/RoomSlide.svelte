@@ -4,6 +4,7 @@
   import { keyAction } from '#lib/ui/kit/keys.ts';
   import ConductorButtons from '#lib/ui/lessons/ConductorButtons.svelte';
   import LessonPicker from '#lib/ui/lessons/LessonPicker.svelte';
+  import ResultsButton from '#lib/ui/lessons/ResultsButton.svelte';
   import LessonSlide from '#lib/ui/lessons/LessonSlide.svelte';
   import WorkshopSummary from '#lib/ui/lessons/WorkshopSummary.svelte';
   import FreezeButton from '#lib/ui/facilitator/FreezeButton.svelte';
@@ -69,6 +70,7 @@
   {#if conducting}
     <FreezeButton isFrozen={header.frozen} onFreeze={actions.freeze} />
     <LessonPicker {lessons} members={view.members} quiet />
+    <ResultsButton session={screen.session} {lessons} />
     {#if lesson && workshop && isConductor}
       <ConductorButtons view={lesson} {workshop} {conducting} />
     {:else if lesson}

@@ -2,9 +2,7 @@
 import type { RunLine } from '#lib/room/recording/lines.ts';
 import { savedRun, type SaveOptions } from '#lib/room/recording/saved-run.ts';
 import type { RoomSession } from '#lib/room/session.ts';
-import type { LessonRecord } from '#lib/lessons/messages.ts';
 import { download } from '#lib/ui/kit/download.ts';
-import { workshopPage } from './workshop-file.ts';
 
 /** Saves what was signed in this epoch, for `npm run verify`. Does nothing if the protocol signs nothing. */
 export async function saveTranscript({ forensics, gossip, options }: RoomSession): Promise<void> {
@@ -25,18 +23,4 @@ export async function saveRun(
   const name = `synod-${options.anonymous ? 'anonymous' : session.options.code}.run.gz`;
   download(new Blob([file], { type: 'application/gzip' }), name);
   return missing;
-}
-
-/** Saves the lessons of a workshop with the recordings. Resolves to those that are missing. */
-export async function saveWorkshop(
-  session: RoomSession,
-  past: readonly LessonRecord[],
-  progress: Pick<SaveOptions, 'told' | 'signal'>,
-): Promise<RunLine['missing']> {
-  const run = session.charter?.recorded
-    ? await savedRun(session, { ...progress, anonymous: false })
-    : null;
-  const page = workshopPage(past, location.origin + location.pathname, run?.file ?? null);
-  download(new Blob([page], { type: 'text/html' }), `synod-${session.options.code}-workshop.html`);
-  return run?.missing ?? [];
 }

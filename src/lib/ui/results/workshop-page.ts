@@ -1,0 +1,76 @@
+/**
+ * The file that people take home: a web page with what was asked, predicted and seen. It loads nothing, and says of
+ * nobody what they have answered. Inside it is the recorded run: see saved-run/workshop-file.ts.
+ */
+import type { LessonRecord, Poll } from '#lib/lessons/messages.ts';
+import { runElements } from '#lib/ui/saved-run/workshop-file.ts';
+
+const escaped = (text: string): string =>
+  text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+
+/** An element with a foreign text in any language; nothing if that is empty. */
+const element = (tag: string, text: string): string =>
+  text && `<${tag} dir="auto">${escaped(text)}</${tag}>`;
+
+const styles = `body{font:1rem/1.5 system-ui;max-width:46rem;margin:auto;padding:1rem;overflow-wrap:anywhere}
+main>section>h2{margin-top:2.5em;border-top:1px solid;padding-top:1em}main h3{font-size:1em}
+.votes{width:100%;border-collapse:collapse;table-layout:fixed}
+.votes :is(th,td){padding:.3em .8em .3em 0;text-align:start;font-weight:inherit}
+.votes .right{font-weight:bold}.votes .bar{height:.7em;background:#8883}.votes .bar div{height:100%;background:currentColor}`;
+
+function barsOf({ answers, right, turns }: Poll): string {
+  const rounds = [
+    ...(turns.length > 1 ? [answers.map(({ before }) => before ?? 0)] : []),
+    answers.map(({ count }) => count),
+  ];
+  const bar = (counts: readonly number[], answer: number): string => {
+    const count = counts[answer] ?? 0;
+    const percent = Math.round((100 * count) / (counts.reduce((a, b) => a + b, 0) || 1));
+    return `<td>${count} (${percent} %)<div class="bar"><div style="width:${percent}%"></div></div>`;
+  };
+  const rows = answers.map(({ text }, i) => {
+    const bars = rounds.map((counts) => bar(counts, i)).join('');
+    return i === right
+      ? `<tr class="right"><th scope="row">${element('span', text)} (right)${bars}`
+      : `<tr><th scope="row">${element('span', text)}${bars}`;
+  });
+  const heads = ['Answer', ...(rounds.length > 1 ? ['First vote', 'Second vote'] : ['Votes'])];
+  const head = heads.map((title) => `<th scope="col"><small>${title}</small>`).join('');
+  return `<table class="votes"><tr>${head}${rows.join('')}</table>`;
+}
+
+function sectionOf({ title, verdict, polls, results }: LessonRecord, site: string | null): string {
+  const questions = polls.map(
+    (poll) =>
+      element('p', poll.given) + element('h3', poll.text) + barsOf(poll) + element('p', poll.why),
+  );
+  const moments = results.map(({ text, source, at }) => {
+    const link =
+      site &&
+      `<a target="_blank" rel="opener" href="${escaped(site)}#/moment/${at}">Watch this moment</a>`;
+    return `<li>${element('span', text)} ${element('small', source)} ${link ?? ''}`;
+  });
+  const happened = moments.length > 0 ? `<h3>What happened</h3><ol>${moments.join('')}</ol>` : '';
+  return `<section>${element('h2', title)}${questions.join('')}${happened}<p>${element('b', verdict)}</section>`;
+}
+
+/**
+ * @param records with names
+ * @param site the address of Synod, without a hash
+ * @param run a saved run; `null` if the room was not recorded
+ */
+export function workshopPage(
+  records: readonly LessonRecord[],
+  site: string,
+  run: Uint8Array | null,
+): string {
+  const note = run
+    ? 'You can read this file without a network. It also contains the recorded run. If its links no longer work, drop it on the page “Rooms” of any Synod.'
+    : 'You can read this file without a network. The room was not recorded.';
+  return `<!doctype html><html lang="en"><meta charset="utf-8"><title>Our Synod workshop</title>
+<meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
+<style>${styles}</style>
+<main><h1>Our Synod workshop</h1><p>${note}
+${records.map((record) => sectionOf(record, run && site)).join('\n')}</main>
+${runElements(run)}</html>`;
+}

@@ -117,7 +117,15 @@ test('before the evidence, only the liar’s own screen tells who lies; and all 
       type: 'lesson',
       version: 1,
       progress,
-      workshop: { run, cards: [], agenda: null, isScored: false, best: [], isByName: false, past: [] },
+      workshop: {
+        run,
+        cards: [],
+        agenda: null,
+        isScored: false,
+        best: [],
+        isByName: false,
+        past: [],
+      },
     });
     for (const [i, one] of played.participants.entries()) {
       v.assert(roomMessageSchema, { type: 'lessonReport', version: 1, report: one.report });

@@ -131,7 +131,15 @@ describe('reports', () => {
   test('[T4] one huge count does not decide a sum', async () => {
     const played = await withLiar(whoTalks, 1, claiming({ messages: lessonLimits.countMax }));
     expect(firstResult(played)?.figure).toBeLessThan(150);
-    const workshop = { run: played.run, cards: [], agenda: null, isScored: false, best: [], isByName: false, past: [] };
+    const workshop = {
+      run: played.run,
+      cards: [],
+      agenda: null,
+      isScored: false,
+      best: [],
+      isByName: false,
+      past: [],
+    };
     expect(v.is(workshopSchema, workshop)).toBe(true);
   });
 

@@ -24,6 +24,11 @@
 <button class="quiet" type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
   Notes
 </button>
+{#if view.phase === 'ask' && !view.progress.isCounting}
+  <button type="button" onclick={() => conducting.startCountdown()}>Start the countdown</button>
+{:else if view.mayAskAgain}
+  <button type="button" onclick={() => conducting.askAgain()}>Ask again</button>
+{/if}
 <StepButtons
   {view}
   after={next ? `Next: ${next.title}` : 'Finish'}

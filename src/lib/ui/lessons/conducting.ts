@@ -81,13 +81,12 @@ export class Conducting {
   /** For so many more ms, voters may still be on their way back to this tab: after a reload or a takeover. */
   #returningMs: number;
 
-  /** @param workshop as this tab last knew it: before a reload, or from the conductor */
+  /** The workshop and its ballots are as this tab last knew them: before a reload, or from the conductor */
   constructor(
     visit: Visit,
     screen: FacilitatorScreen,
     envelopes: LessonSeals,
-    counter: VoteCounter,
-    workshop: Workshop,
+    { workshop, counter }: { readonly workshop: Workshop; readonly counter: VoteCounter },
   ) {
     this.#visit = visit;
     this.#screen = screen;

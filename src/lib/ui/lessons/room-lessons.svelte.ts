@@ -210,13 +210,10 @@ export class RoomLessons implements LessonActions {
     }
     this.conducting = session.isFacilitator
       ? (this.conducting ??
-        new Conducting(
-          this.#visit,
-          this.#screen,
-          this.#envelopes,
-          this.#votes.counter,
-          this.#kept.workshop,
-        ))
+        new Conducting(this.#visit, this.#screen, this.#envelopes, {
+          workshop: this.#kept.workshop,
+          counter: this.#votes.counter,
+        }))
       : null;
     if (conductor === null) return this.#forget();
     this.#timer = clock.setTimeout(() => this.#tick(), tickMs);

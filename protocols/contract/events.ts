@@ -16,7 +16,7 @@ import { list } from './words.ts';
 export type Tone = 'plain' | 'election' | 'commit' | 'fault' | 'room' | 'warning';
 
 /** What a sentence can mention in addition to the fields of its event. */
-export interface Scene {
+export interface EventCircumstances {
   readonly who: ReplicaId;
   readonly nameOf: (id: ReplicaId) => string;
   /** `1.9 s`; empty if no timer caused the step. */
@@ -31,7 +31,7 @@ export interface Field<T> {
   /**
    * `fill` replaces placeholders in our own texts. Never pass a value through it: a name may look like a placeholder.
    */
-  say(value: T, nameOf: Scene['nameOf'], fill: (words: string) => string): Words;
+  say(value: T, nameOf: EventCircumstances['nameOf'], fill: (words: string) => string): Words;
 }
 type Fields = Readonly<Record<string, Field<unknown>>>;
 
@@ -228,14 +228,14 @@ export interface EventSentence {
 export interface EventTable<N> {
   readonly schema: v.GenericSchema<unknown, N>;
   /** `null`: the event is not shown. */
-  tell(note: N, scene: Scene): EventSentence | null;
+  tell(note: N, scene: EventCircumstances): EventSentence | null;
   /** Whether the event comes with every decision or is not shown: screens need only a sample of these. */
   isRoutine(note: N): boolean;
 }
 
 /** Matches an optional part in brackets, or the name of a field in braces. */
 const placeholders = /\[([^\]]*)\]|\{(\w+)\}/g;
-const nobody: Scene = { who: '' as ReplicaId, nameOf: () => '', waited: '' };
+const nobody: EventCircumstances = { who: '' as ReplicaId, nameOf: () => '', waited: '' };
 
 export function eventTable<K extends Kinds>(
   kinds: K,
@@ -247,7 +247,7 @@ export function eventTable<K extends Kinds>(
   });
 
   /** Puts the fields of `note` into words. */
-  function wordsOf(note: NoteOf<K>, { who, nameOf, waited }: Scene) {
+  function wordsOf(note: NoteOf<K>, { who, nameOf, waited }: EventCircumstances) {
     const { fields } = kinds[note.note] as Kind<Fields>;
     const say = (name: string): Words => {
       if (name === 'who') return nameOf(who);
@@ -264,7 +264,7 @@ export function eventTable<K extends Kinds>(
     return { fill, isShown: Object.keys(fields).every((name) => say(name) !== null) };
   }
 
-  function tell(note: NoteOf<K>, scene: Scene): EventSentence | null {
+  function tell(note: NoteOf<K>, scene: EventCircumstances): EventSentence | null {
     const kind = kinds[note.note] as Kind<Fields>;
     const { tone, sentence, once, decision } = kind;
     const { fill, isShown } = wordsOf(note, scene);

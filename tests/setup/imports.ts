@@ -59,6 +59,7 @@ const uiFeatures = [
   // What all screens share.
   'translation',
   'kit',
+  'scene',
   'site',
   'upgrade',
   'share',
@@ -152,6 +153,7 @@ const packages: Readonly<Record<string, RegExp>> = {
 const sharedFolders = [
   'contract',
   'kit',
+  'scene',
   'client',
   'checking',
   'byzantine',

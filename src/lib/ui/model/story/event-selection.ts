@@ -1,5 +1,5 @@
 /** Chooses the events for the list: each topic once for all replicas, and under load only a few decisions. */
-import type { Scene, EventSentence } from '#protocols/contract/events.ts';
+import type { EventCircumstances, EventSentence } from '#protocols/contract/events.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { seconds } from '#protocols/contract/words.ts';
 import type { TracedStep } from './causal-order.ts';
@@ -11,7 +11,10 @@ const periodMs = 3_000;
 const knownMax = 512;
 
 /** What the sentences about a step need besides its notes. */
-export function sceneOf({ from, event: { cause } }: TracedStep, nameOf: Scene['nameOf']): Scene {
+export function sceneOf(
+  { from, event: { cause } }: TracedStep,
+  nameOf: EventCircumstances['nameOf'],
+): EventCircumstances {
   return { who: from, nameOf, waited: cause.type === 'timeout' ? seconds(cause.silentTicks) : '' };
 }
 

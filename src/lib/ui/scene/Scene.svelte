@@ -1,0 +1,180 @@
+<script lang="ts">
+  import type { Scene } from '#lib/lessons/scene.ts';
+  import { columnsOf, sidesOf } from './layout.ts';
+  import SceneRing from './SceneRing.svelte';
+  import SceneSeats from './SceneSeats.svelte';
+  import { sceneSentences } from './words.ts';
+
+  /** Draws a scene. It needs no script, and its size follows the size of the text around it. */
+  interface Props {
+    /** With names. */
+    readonly scene: Scene;
+    /** For a wall: no text is smaller than the text around it. */
+    readonly large?: boolean;
+  }
+  const { scene, large = false }: Props = $props();
+  const { seats, headline, figures, eraWord } = $derived(scene);
+  const sides = $derived(sidesOf(scene));
+  const hasTable = $derived(scene.logWords !== null || seats.some(({ facts }) => facts.length > 0));
+</script>
+
+<div class="scene" class:large role="img" aria-label={sceneSentences(scene).join(' ')}>
+  <div class="parts" class:with-table={hasTable}>
+    {#if seats.length > 0}
+      <div class="sides">
+        {#each sides as side, i (i)}
+          {#if i > 0}<p class="apart"><span>cut off</span></p>{/if}
+          <div class="side" class:split={sides.length > 1} style:flex={columnsOf(side.length)}>
+            <SceneRing {scene} {side} />
+          </div>
+        {/each}
+      </div>
+    {/if}
+    {#if hasTable || headline || eraWord || figures.length > 0}
+      <div class="details">
+        {#if headline}<p class="headline">{headline}</p>{/if}
+        {#if hasTable}<SceneSeats {scene} />{/if}
+        {#if figures.length > 0}
+          <div class="figures" class:alone={!hasTable}>
+            {#each figures as { label, value, share }, i (i)}
+              <span>{label}</span>
+              <b class:wide={share === null}>{value}</b>
+              {#if share !== null}
+                <span class="bar"><span style:width="{100 * share}%"></span></span>
+              {/if}
+            {/each}
+          </div>
+        {/if}
+        {#if eraWord}<p class="era">The number in a circle is its {eraWord}.</p>{/if}
+      </div>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .scene {
+    --ground: var(--surface);
+
+    container: scene / inline-size;
+    display: grid;
+    flex: 1;
+    font-size: 0.82em;
+    line-height: 1.2;
+    color: var(--ink);
+    background: var(--ground);
+  }
+
+  .large {
+    font-size: max(0.85em, min(24px, 1em));
+  }
+
+  .parts {
+    display: flex;
+    flex-direction: column;
+    gap: 0.4em 1.5em;
+    justify-content: center;
+    min-width: 0;
+  }
+
+  .sides {
+    display: flex;
+    flex: 1;
+    min-width: 0;
+    min-height: 14.5em;
+    max-height: 26em;
+  }
+
+  .with-table .sides {
+    display: none;
+  }
+
+  .side {
+    display: flex;
+    min-width: 0;
+  }
+
+  .split {
+    --ground: var(--paper);
+
+    background: var(--ground);
+    border-radius: 0.6em;
+  }
+
+  .apart {
+    display: grid;
+    place-content: center;
+    width: 1.6em;
+    font-weight: var(--bold);
+    color: var(--fail);
+    background: repeating-linear-gradient(currentColor 0 0.5em, transparent 0 0.9em) center / 0.2em
+      100% no-repeat;
+
+    span {
+      padding-inline: 0.4em;
+      background: var(--ground);
+      writing-mode: vertical-rl;
+    }
+  }
+
+  .details {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.5em;
+    align-content: center;
+    min-width: 0;
+  }
+
+  .headline {
+    font-size: 1.15em;
+    font-weight: var(--bold);
+  }
+
+  .figures {
+    display: grid;
+    grid-template-columns: auto auto minmax(20%, 1fr);
+    gap: 0.25em 0.6em;
+    align-items: center;
+  }
+
+  .wide {
+    grid-column: span 2;
+  }
+
+  .bar {
+    display: flex;
+    height: 0.9em;
+    background: var(--sunken);
+
+    span {
+      min-width: 2px;
+      background: var(--ok);
+    }
+  }
+
+  .era {
+    color: var(--ink-soft);
+  }
+
+  @container scene (min-width: 44em) {
+    .parts {
+      flex-direction: row;
+      align-items: center;
+    }
+
+    .parts .sides {
+      display: flex;
+      height: 100%;
+      max-width: 34em;
+    }
+
+    .details {
+      flex: 1.35;
+      max-width: 46em;
+    }
+
+    .alone {
+      row-gap: 0.7em;
+      font-size: 1.25em;
+    }
+  }
+</style>

@@ -16,12 +16,16 @@ import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { isAcceptableKey, memberIdOf } from '#protocols/contract/keys.ts';
 
-/** With these limits the longest order has 19 kB, and fits into one message to the signaling server. */
+/** With these limits the longest order has 53 kB, and fits into one message to the signaling server. */
 export const authorityLimits = {
   /** In a room that is split into groups, each facilitator keeps a link with everybody. */
   deputiesMax: 4,
   /** Four times a full room: the list also has the people who have left. */
   admittedMax: 256,
+  /** A full hall, and a third more who have left. */
+  admittedGuestsMax: 2_000,
+  /** The places of a room's members. */
+  hallMembersMax: 64,
   /** A script can make keys without end. Against that, lock the room. */
   removedMax: 256,
   /** The founder begins a new edition when a deputy has used up the numbers. */
@@ -33,6 +37,28 @@ const hexSchema = (digits: number): v.GenericSchema<string> =>
 const idsSchema = (max: number): v.GenericSchema<MemberId[]> =>
   v.pipe(v.array(hexSchema(32) as v.GenericSchema<MemberId>), v.maxLength(max));
 const countSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+/**
+ * A list of a whole hall has only the first digits of each id. To make a key that fits one of 2,000 such ids takes 2^53
+ * tries.
+ */
+const shortIdDigits = 16;
+
+export const shortIdOf = (id: string): string => id.slice(0, shortIdDigits);
+
+/** Short ids in one text, without anything between them. */
+export const shortIdsSchema = v.pipe(
+  v.string(),
+  v.maxLength(authorityLimits.admittedGuestsMax * shortIdDigits),
+  v.regex(new RegExp(`^(?:[0-9a-f]{${shortIdDigits}})*$`)),
+);
+
+/** Writes ids or short ids for {@link shortIdsSchema}, each once. Of too many, the last ones stay. */
+export const packIds = (ids: readonly string[]): string =>
+  [...new Set(ids.map(shortIdOf))].slice(-authorityLimits.admittedGuestsMax).join('');
+
+export const unpackIds = (packed = ''): string[] =>
+  packed.match(new RegExp(`.{${shortIdDigits}}`, 'g')) ?? [];
 
 export const delegationSchema = v.strictObject({
   /** The room's code. */
@@ -54,6 +80,10 @@ export const doorSchema = v.strictObject({
   admitted: idsSchema(authorityLimits.admittedMax),
   /** The people who may not enter, whatever else the door says. */
   removed: idsSchema(authorityLimits.removedMax),
+  /** More people who may enter when the door is not open: those who were in the hall. See {@link packIds}. */
+  admittedGuests: v.exactOptional(shortIdsSchema),
+  /** While it is there, only the facilitators and these people are members. All others are guests in the hall. */
+  hall: v.exactOptional(v.strictObject({ members: idsSchema(authorityLimits.hallMembersMax) })),
 });
 export type Door = v.InferOutput<typeof doorSchema>;
 
@@ -97,12 +127,28 @@ export type Admission = 'admitted' | 'waiting' | 'locked' | 'removed';
 /** What `order` says to the person with this id. `null`: no order is known yet, and the door is open. */
 export function admissionOf(order: SignedOrder | null, id: string): Admission {
   if (!order) return 'admitted';
-  const { entry, admitted, removed } = order.door;
+  const { entry, removed } = order.door;
   const member = id as MemberId;
   if (facilitatorsOf(order).includes(member)) return 'admitted';
   if (removed.includes(member)) return 'removed';
-  if (entry === 'open' || admitted.includes(member)) return 'admitted';
+  if (entry === 'open' || isOnList(order.door, id)) return 'admitted';
   return entry === 'approval' ? 'waiting' : 'locked';
+}
+
+/** The server asks for each guest of a hall. */
+const lists = new WeakMap<Door, ReadonlySet<string>>();
+
+/** Whether `door` admits this person by name. */
+export function isOnList(door: Door, id: string): boolean {
+  const list = lists.get(door) ?? new Set([...door.admitted, ...unpackIds(door.admittedGuests)]);
+  lists.set(door, list);
+  return list.has(id) || list.has(shortIdOf(id));
+}
+
+/** Whether `order` puts this person into the hall, if it admits them. Those who find no place as members are there too. */
+export function isInHall(order: SignedOrder | null, id: string): boolean {
+  if (!order?.door.hall) return false;
+  return ![...facilitatorsOf(order), ...order.door.hall.members].includes(id as MemberId);
 }
 
 /** Whether `a` replaces `b`, which is of the same room and founder (rule 4). Any order replaces `null`. */
@@ -177,8 +223,11 @@ export function delegationText(delegation: Omit<Delegation, 'signature'>): strin
 /** What a facilitator signs. */
 export function orderText(order: Omit<SignedOrder, 'signature'>): string {
   const { delegation, number, door, charter, signerKey } = order;
-  const lists = [door.admitted, door.removed].map((ids) => ids.join(','));
-  const words = [number, charter, signerKey, door.entry, ...lists, delegationText(delegation)];
+  const people = [door.admitted, door.removed].map((ids) => ids.join(','));
+  const words = [number, charter, signerKey, door.entry, ...people, delegationText(delegation)];
+  // Only if they are there, so that the orders of earlier versions keep their signatures.
+  if (door.admittedGuests !== undefined) words.push(`guests:${door.admittedGuests}`);
+  if (door.hall) words.push(`hall:${door.hall.members.join(',')}`);
   return `synod/order/1 ${words.join(' ')}`;
 }
 

@@ -13,7 +13,7 @@ function hasPrototypeKey(value: unknown, depth = 0): boolean {
   return Object.values(value).some((inner) => hasPrototypeKey(inner, depth + 1));
 }
 
-/** The longest order has some 530 values, and the news of 128 waiting guests some 640. */
+/** The longest order has some 600 values, and the news of 128 guests some 640. */
 const valuesOfMessageMax = 1_024;
 
 /**

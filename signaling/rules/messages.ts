@@ -6,10 +6,13 @@
  * A tab proves its key once per connection: it signs {@link proofText} with the nonce of `welcome`. So nobody can take
  * another member's seat, and a member that comes back replaces its own stale connection.
  *
+ * A room has members, who link with each other, and it may have a hall. A guest in the hall has only its socket, and
+ * exchanges binary messages with the facilitators.
+ *
  * A room is named by its code and its founder's id together. People type the code alone; links carry both.
  */
 import * as v from 'valibot';
-import { authorityLimits, delegationSchema, orderSchema } from './authority.ts';
+import { authorityLimits, delegationSchema, orderSchema, shortIdsSchema } from './authority.ts';
 import { nameSchema } from './names.ts';
 
 /** Limits of the signaling server, with what they stop. */
@@ -18,15 +21,24 @@ export const signalingLimits = {
   messageBytesMax: 65_536,
   signalCharactersMax: 60_000,
   membersPerRoomMax: 64,
+  /** Guests in the hall of one room. As many may wait for approval while an order keeps the hall open. */
+  hallGuestsMax: 1_500,
   /** Guests who wait for approval in one room. One more displaces the one that has waited longest, who asks again. */
   waitingPerRoomMax: 128,
+  /** People who came, and people who left, in one message to a facilitator. */
+  newsMax: 128,
   roomsMax: 10_000,
   /** One link frame with its seal and its two headers. */
   relayBytesMax: 16_512,
+  /** A frame of a guest in the hall, with its header. A facilitator's frame to the hall may be as long as any message. */
+  guestFrameBytesMax: 2_048,
 } as const;
 
 /** Header of each binary message: a member id of 32 hex digits, as bytes. */
 export const relayHeaderBytes = 16;
+
+/** In place of a member id: a facilitator's frame for every guest in the hall. */
+export const wholeHall = 'f'.repeat(2 * relayHeaderBytes);
 
 /** Digits and capitals that nobody confuses: no 0 O 1 I L, and no U beside V. */
 export const codeAlphabet = '23456789ABCDEFGHJKMNPQRSTVWXYZ';
@@ -134,8 +146,15 @@ export const toServerSchema = v.variant('type', [
   }),
   /** An order of the sender's room. Its signatures count, not who carries it. */
   v.strictObject({ type: v.literal('order'), order: orderSchema }),
-  /** From a facilitator: all who have made a link. In a full room they keep their places; others may lose theirs. */
-  v.strictObject({ type: v.literal('linked'), members: linkedSchema }),
+  /**
+   * From a facilitator: all who have made a link, and the `guests` who have spoken to it from the hall. In a full room
+   * they keep their places; others may lose theirs.
+   */
+  v.strictObject({
+    type: v.literal('linked'),
+    members: linkedSchema,
+    guests: v.exactOptional(shortIdsSchema),
+  }),
   v.strictObject({ type: v.literal('leave') }),
 ]);
 export type ToServer = v.InferOutput<typeof toServerSchema>;
@@ -146,7 +165,9 @@ export const signalingErrors = {
   'too-many-codes':
     'Too many wrong codes came from this network. Scan the QR code or open the link: they always work.',
   'ambiguous-code': 'More than one room has this code. Scan the QR code or open the link.',
-  'room-full': 'This room is full. Ask the facilitator to open another one.',
+  'room-full':
+    'This room is full. A room through a PeerServer holds 64 people, and a room at a Synod server holds 1,500 more. ' +
+    'Ask the facilitator to open another one.',
   'room-busy':
     'Too many newcomers are entering this room. If this goes on, ask the facilitator to approve each guest.',
   'room-locked': 'This room is locked. Ask the facilitator to let you in.',
@@ -216,6 +237,27 @@ export const toTabSchema = v.variant('type', [
     /** The newest one, if the founder has ever changed it. A former deputy may be the first member that a tab meets. */
     delegation: v.exactOptional(delegationSchema),
   }),
+  /**
+   * The receiver is a guest in the hall. It hears nothing of others. This comes again when the delegation changes. An
+   * order can move a person at any time: a guest then gets `joined`, and a member gets this.
+   */
+  v.strictObject({
+    type: v.literal('inHall'),
+    code: codeSchema,
+    founder: memberIdSchema,
+    /** As in `joined`. */
+    delegation: v.exactOptional(delegationSchema),
+  }),
+  /**
+   * For facilitators: guests who came into the hall or came back on a new connection, and guests who are no longer
+   * there. Nobody is in both lists. The hall is empty at each `joined`, and then all its guests come. A guest comes
+   * before its first frame.
+   */
+  v.strictObject({
+    type: v.literal('hall'),
+    came: v.pipe(v.array(memberSchema), v.maxLength(signalingLimits.newsMax)),
+    left: v.pipe(v.array(memberIdSchema), v.maxLength(signalingLimits.newsMax)),
+  }),
   /** Somebody joined, or came back on a new connection. */
   v.strictObject({ type: v.literal('arrived'), member: presentSchema }),
   v.strictObject({ type: v.literal('departed'), member: memberIdSchema }),
@@ -224,8 +266,8 @@ export const toTabSchema = v.variant('type', [
   /** For facilitators: guests who began to wait, and guests who no longer do. */
   v.strictObject({
     type: v.literal('waiting'),
-    came: v.pipe(v.array(applicantSchema), v.maxLength(signalingLimits.waitingPerRoomMax)),
-    left: v.pipe(v.array(memberIdSchema), v.maxLength(signalingLimits.waitingPerRoomMax)),
+    came: v.pipe(v.array(applicantSchema), v.maxLength(signalingLimits.newsMax)),
+    left: v.pipe(v.array(memberIdSchema), v.maxLength(signalingLimits.newsMax)),
   }),
   signalSchema,
   v.strictObject({

@@ -34,6 +34,10 @@ export const rates = {
   bytesPerRoom: { burst: 64 * 1_048_576, perSecond: 8 * 1_048_576 },
   /** The same, since a room may be behind one address: a quarter of the server. Stops a flooder with many rooms. */
   bytesPerAddress: { burst: 64 * 1_048_576, perSecond: 8 * 1_048_576 },
+  /** Frames of one guest in the hall: a greeting, votes, a hand and writes. More are dropped. */
+  framesPerGuest: { burst: 40, perSecond: 2 },
+  /** What the facilitators send to the whole hall, counted once. Stops a room that is opened to multiply bytes. */
+  bytesToEachGuest: { burst: 256 * 1_024, perSecond: 16 * 1_024 },
   /** About what one processor handles in small frames. */
   bytesOfServer: { burst: 256 * 1_048_576, perSecond: 32 * 1_048_576 },
   /** Sockets that give up their place to a newcomer (places.ts): a whole hall at once. More are a flood. */

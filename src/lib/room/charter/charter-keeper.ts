@@ -262,7 +262,7 @@ function consistent({ charter, door, deputies }: Terms, founder: MemberId): Term
       conductor: conductor !== null && isFacilitator(conductor) ? conductor : null,
     },
     door: {
-      entry: door.entry,
+      ...door,
       admitted: door.admitted.slice(-authorityLimits.admittedMax),
       removed: removed.slice(-authorityLimits.removedMax),
     },

@@ -1,13 +1,22 @@
 /** How a facilitator's presses change the door (signaling/rules/authority.ts). Pure. */
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { authorityLimits, type Door } from '#signaling/rules/authority.ts';
+import {
+  authorityLimits,
+  packIds,
+  shortIdOf,
+  unpackIds,
+  type Door,
+} from '#signaling/rules/authority.ts';
 
 const without = (ids: readonly MemberId[], others: readonly MemberId[]): MemberId[] =>
   ids.filter((id) => !others.includes(id));
 
 /** An open door that closes admits `listed`: the people on the facilitator's list, absent ones too. */
 export function withEntry(door: Door, entry: Door['entry'], listed: readonly MemberId[]): Door {
-  if (entry === 'open') return { ...door, entry, admitted: [] };
+  if (entry === 'open') {
+    const { removed, hall } = door;
+    return { entry, admitted: [], removed, ...(hall && { hall }) };
+  }
   if (door.entry !== 'open') return { ...door, entry };
   return { ...door, entry, admitted: without(listed, door.removed) };
 }
@@ -26,6 +35,12 @@ export function withAdmitted(
   return { ...door, removed, admitted: admitted.slice(-authorityLimits.admittedMax) };
 }
 
+/** A door that is not open admits these guests of the hall too. If the list gets too long, it loses its oldest. */
+export function withGuestsAdmitted(door: Door, ids: readonly MemberId[]): Door {
+  if (door.entry === 'open' || ids.length === 0) return door;
+  return { ...door, admittedGuests: packIds([...unpackIds(door.admittedGuests), ...ids]) };
+}
+
 /**
  * Removes `ids`. If the list of removed keys gets too long, it loses its oldest. An open door then changes to
  * approval, so that these keys do not come back unseen.
@@ -38,7 +53,11 @@ export function withRemoved(
   const removed = [...without(door.removed, ids), ...ids];
   const mustClose = door.entry === 'open' && removed.length > authorityLimits.removedMax;
   const { entry, admitted } = mustClose ? withEntry(door, 'approval', listed) : door;
+  const gone = new Set(ids.map(shortIdOf));
+  const guests = unpackIds(door.admittedGuests).filter((id) => !gone.has(id));
   return {
+    ...door,
+    ...(door.admittedGuests !== undefined && { admittedGuests: packIds(guests) }),
     entry,
     admitted: without(admitted, ids),
     removed: removed.slice(-authorityLimits.removedMax),

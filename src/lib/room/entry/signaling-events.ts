@@ -25,7 +25,7 @@ export type SignalingState =
 
 /** What the signaling server reports. */
 export type SignalingEvent =
-  | Extract<ToTab, { type: 'joined' | 'arrived' | 'departed' | 'waiting' }>
+  | Extract<ToTab, { type: 'joined' | 'inHall' | 'arrived' | 'departed' | 'waiting' | 'hall' }>
   | { readonly type: 'state'; readonly state: SignalingState }
   /** The server keeps this member out, and shows this order for it. Nobody has checked it yet. */
   | { readonly type: 'keptOut'; readonly order: SignedOrder }

@@ -32,7 +32,7 @@
 </script>
 
 <Sheet title="Results" {onClose}>
-  <section class="stack tight">
+  <section class="stack">
     <h3>By question</h3>
     <p class="soft">
       {questions.length > 0
@@ -47,7 +47,7 @@
       Save by question (CSV)
     </button>
   </section>
-  <section class="stack tight">
+  <section class="stack">
     <h3>By person</h3>
     <p class="soft">
       {announced > 0
@@ -71,7 +71,7 @@
       Save by person (CSV)
     </button>
   </section>
-  <section class="stack tight">
+  <section class="stack">
     <h3>The workshop’s file</h3>
     <p class="soft" role="status">
       {saving.text ||

@@ -27,5 +27,6 @@ export const farewells = [
   'it could not prove its key',
   'malformed hello',
   'malformed proof',
+  'it went to the hall',
 ] as const;
 export type Farewell = (typeof farewells)[number];

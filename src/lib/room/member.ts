@@ -91,9 +91,11 @@ export function openMember(given: MemberOptions): Member {
 }
 
 /** Why the door keeps `member` out, in words; `null` if it lets it in. A bot enters with the person of its tab. */
-function refusalOf({ order, charter }: RoomSession, member: MemberId): Farewell | null {
+function refusalOf(session: RoomSession, member: MemberId): Farewell | null {
+  const { order, charter } = session;
   const own = admissionOf(order, member);
   const tab = charter?.bots.find(({ id }) => id === member)?.tab;
   const admission = own === 'removed' || !tab ? own : admissionOf(order, tab);
-  return admission === 'admitted' ? null : refusals[admission];
+  if (admission !== 'admitted') return refusals[admission];
+  return session.isInHall(member) ? 'it went to the hall' : null;
 }

@@ -6,7 +6,7 @@ import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { ValuePart } from '#lib/tab/worker-messages.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { timingOf } from '#protocols/contract/timing.ts';
-import { type Door, openDoor, type SignedOrder } from '#signaling/rules/authority.ts';
+import { type Door, isInHall, openDoor, type SignedOrder } from '#signaling/rules/authority.ts';
 import type { LinkFault } from '#lib/controls/link-fault.ts';
 import { decodeJson } from '#lib/host/wire.ts';
 import type { TraceBatch } from '#lib/host/trace-wire.ts';
@@ -246,6 +246,11 @@ export class RoomSession {
     return conductor && this.facilitators.includes(conductor) ? conductor : null;
   }
 
+  /** Whether the order puts `member` into the hall. A bot is where the person of its tab is. */
+  isInHall(member: MemberId): boolean {
+    return isInHall(this.order, this.charter?.bots.find(({ id }) => id === member)?.tab ?? member);
+  }
+
   get isSecret(): boolean {
     return this.#isSecret;
   }
@@ -371,7 +376,8 @@ export class RoomSession {
       this.#reports.forget();
     }
     // With relays, links are dropped on purpose. Then only the signaling server says who is gone.
-    if (state === 'down' && !this.charter?.relayed) members.note(peer, { present: false });
+    const mustBeLinked = !this.charter?.relayed || this.isInHall(peer);
+    if (state === 'down' && mustBeLinked) members.note(peer, { present: false });
     this.relays.heard(status);
     if (state !== 'connecting') this.gossip.linksChanged();
     if (this.relays.needs(status)) this.#tell({ type: 'link', status });

@@ -16,6 +16,11 @@ export function keepOfflineCopy(): void {
   timer = setTimeout(() => void register().catch(() => undefined), pause);
 }
 
+/** Makes no copy in this page, if none was begun: hundreds of copies would take the Wi-Fi from a hall. */
+export function skipOfflineCopy(): void {
+  clearTimeout(timer);
+}
+
 async function register(): Promise<void> {
   // An old tab cannot get its files any more, and must not disturb the copy of a newer one.
   if (!navigator.serviceWorker || (await siteVersion()) !== 'same') return;
@@ -27,7 +32,7 @@ async function register(): Promise<void> {
 
 /** Deletes the copy, unless the site does not answer: then this page could not be opened again. Never rejects. */
 export async function forgetOfflineCopy(): Promise<void> {
-  clearTimeout(timer);
+  skipOfflineCopy();
   try {
     // Other sites of this origin have other scopes.
     const scope = new URL('.', location.href).href;

@@ -9,7 +9,7 @@ import type { Members } from '../members.ts';
 import type { RoomMessage } from '../messages.ts';
 import type { Seat } from '../seats/seats.ts';
 import { OpenQuestions } from '../questions.ts';
-import { shareKeyProblem, type ShareKey } from './share-keys.ts';
+import { createShareKey, shareKeyProblem, type ShareKey } from './share-keys.ts';
 
 /** Stop waiting when no key has come for this long, in ms: a slow phone takes one second. */
 const quietMs = 5_000;
@@ -31,6 +31,7 @@ export class ShareKeyRound {
   readonly #questions: OpenQuestions<MemberId, ShareKey>;
   /** Members whose keys are being checked. Further keys from them are ignored. */
   readonly #checking = new Set<MemberId>();
+  #own: Promise<ShareKey> | null = null;
 
   constructor(
     options: ShareKeyOptions,
@@ -48,7 +49,7 @@ export class ShareKeyRound {
     const { seat, clock } = this.#options;
     const until = clock.now() + gatherMsMax;
     const missing = wanted.filter((id) => !this.#members.get(id)?.shareKey);
-    if (missing.includes(seat.id)) this.#members.note(seat.id, { shareKey: await seat.shareKey() });
+    if (missing.includes(seat.id)) this.#members.note(seat.id, { shareKey: await this.#ownKey() });
     const ask = (id: MemberId): Promise<ShareKey | null> =>
       this.#questions.ask(id, {
         send: () => this.#say(id, { type: 'shareKeyWanted' }),
@@ -59,7 +60,13 @@ export class ShareKeyRound {
   }
 
   async answer(from: MemberId): Promise<void> {
-    this.#say(from, { type: 'shareKey', shareKey: await this.#options.seat.shareKey() });
+    this.#say(from, { type: 'shareKey', shareKey: await this.#ownKey() });
+  }
+
+  /** Made at the first call. */
+  #ownKey(): Promise<ShareKey> {
+    const { identity, signer } = this.#options.seat;
+    return (this.#own ??= createShareKey(identity.secretKey, signer));
   }
 
   /** Resolves to what is wrong with it, `null` if nothing is. */

@@ -11,6 +11,9 @@ import {
 const without = (ids: readonly MemberId[], others: readonly MemberId[]): MemberId[] =>
   ids.filter((id) => !others.includes(id));
 
+/** Members beside an open hall. The other places are kept for the facilitators. */
+export const broughtMax = authorityLimits.hallMembersMax - authorityLimits.deputiesMax - 1;
+
 /** An open door that closes admits `listed`: the people on the facilitator's list, absent ones too. */
 export function withEntry(door: Door, entry: Door['entry'], listed: readonly MemberId[]): Door {
   if (entry === 'open') {
@@ -41,6 +44,13 @@ export function withGuestsAdmitted(door: Door, ids: readonly MemberId[]): Door {
   return { ...door, admittedGuests: packIds([...unpackIds(door.admittedGuests), ...ids]) };
 }
 
+/** Opens the hall, in which everybody is but the facilitators and `members`. `null` closes it. */
+export function withHall(door: Door, members: readonly MemberId[] | null): Door {
+  const { hall: _before, ...closed } = door;
+  if (members === null) return closed;
+  return { ...closed, hall: { members: [...new Set(members)].slice(0, broughtMax) } };
+}
+
 /**
  * Removes `ids`. If the list of removed keys gets too long, it loses its oldest. An open door then changes to
  * approval, so that these keys do not come back unseen.
@@ -56,7 +66,7 @@ export function withRemoved(
   const gone = new Set(ids.map(shortIdOf));
   const guests = unpackIds(door.admittedGuests).filter((id) => !gone.has(id));
   return {
-    ...door,
+    ...withHall(door, door.hall ? without(door.hall.members, ids) : null),
     ...(door.admittedGuests !== undefined && { admittedGuests: packIds(guests) }),
     entry,
     admitted: without(admitted, ids),

@@ -6,7 +6,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { authorityLimits, type Door, type SignedOrder } from '#signaling/rules/authority.ts';
 import { signalingLimits, type Applicant } from '#signaling/rules/messages.ts';
 import { createBucket, rates, spendTokens, type Bucket } from '#signaling/rules/rate.ts';
-import { withAdmitted, withEntry, withRemoved } from '../charter/door.ts';
+import { withAdmitted, withEntry, withHall, withRemoved } from '../charter/door.ts';
 import type { Facilitator } from '../charter/facilitator.ts';
 import type { RoomSession } from '../session.ts';
 import { GuestList, type ListedGuest } from './guest-list.ts';
@@ -101,6 +101,33 @@ export class DoorKeeper {
       const closed = door.entry === 'open' ? withEntry(door, 'approval', listed) : door;
       return withRemoved(closed, ids, listed);
     });
+  }
+
+  /** Opens the hall. Whoever has a place in the running cluster stays a member, and all other guests go there. */
+  openHall(): Promise<void> {
+    const { run, charter } = this.#session;
+    const bots = new Set(charter?.bots.map(({ id }) => id));
+    const seated = (run?.membership.members ?? []).filter((id) => !bots.has(id));
+    return this.#change((door) => (door.hall ? door : withHall(door, seated)));
+  }
+
+  /** The guests of the hall become members, as far as there are places. */
+  closeHall(): Promise<void> {
+    return this.#change((door) => withHall(door, null));
+  }
+
+  /** Makes guests of the hall members, up to `broughtMax` in all. Does nothing while the hall is closed. */
+  bringIn(ids: readonly MemberId[]): Promise<void> {
+    return this.#changeMembers((members) => [...members, ...ids]);
+  }
+
+  /** Does nothing while the hall is closed. */
+  sendToHall(ids: readonly MemberId[]): Promise<void> {
+    return this.#changeMembers((members) => members.filter((id) => !ids.includes(id)));
+  }
+
+  #changeMembers(change: (members: readonly MemberId[]) => readonly MemberId[]): Promise<void> {
+    return this.#change((door) => (door.hall ? withHall(door, change(door.hall.members)) : door));
   }
 
   #change(change: (door: Door, listed: readonly MemberId[]) => Door): Promise<void> {

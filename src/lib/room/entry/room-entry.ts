@@ -1,7 +1,7 @@
 /** Takes a seat into a room: connects to signaling, makes the links and starts the session. */
 import { isMemberId, type MemberId } from '#protocols/contract/ids.ts';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { admissionOf, type SignedOrder } from '#signaling/rules/authority.ts';
+import { admissionOf, isInHall, type SignedOrder } from '#signaling/rules/authority.ts';
 import {
   signalingErrors,
   signalingLimits,
@@ -16,6 +16,7 @@ import { PaceMeter } from '#lib/tab/pace.ts';
 import { Bots } from '../seats/bots.ts';
 import { deviceFacts } from './device.ts';
 import { DoorKeeper } from './door-keeper.ts';
+import type { HallVisit } from './hall-entry.ts';
 import { roomRecordOf, keepRoomRecord, type RoomRecord } from './room-record.ts';
 import type { Adopted } from '../charter/charter-keeper.ts';
 import { Facilitator } from '../charter/facilitator.ts';
@@ -33,6 +34,9 @@ import type { Farewell } from '#lib/mesh/farewells.ts';
 const restartEveryMs = 5_000;
 /** Why a link is not kept up. */
 const elsewhere = 'it went to the room of its group';
+
+const isMemberBy = (order: SignedOrder | null, id: MemberId): boolean =>
+  admissionOf(order, id) === 'admitted' && !isInHall(order, id);
 
 export interface EnterOptions {
   readonly seat: Seat;
@@ -52,6 +56,10 @@ export interface EnterOptions {
 export type EnterNews =
   /** The session runs. Sent once; the state of signaling may still change later. */
   | { readonly type: 'inside'; readonly visit: Visit }
+  /** This tab is a guest in the hall. Sent once for each stay there. */
+  | { readonly type: 'inHall'; readonly visit: HallVisit }
+  /** The room of `founder` has this tab on its other side. Nothing more comes from this one. */
+  | { readonly type: 'moved'; readonly to: 'hall' | 'members'; readonly founder: MemberId }
   | { readonly type: 'signaling'; readonly state: SignalingState }
   /** A signed order keeps this member out. */
   | { readonly type: 'removed' | 'locked' }
@@ -91,6 +99,8 @@ export class RoomEntry {
   readonly #present = new Set<MemberId>();
   /** The members who keep links with everybody; `null`: everybody does. */
   #only: readonly MemberId[] | null = null;
+  /** The founder of the room, while the server has this tab in the hall. */
+  #hallOf: MemberId | null = null;
   #slept = { sleeps: 0, sleptMs: 0 };
   #restart: { at: number; state: 'due' | 'waits for signaling' | 'done' } = {
     at: -Infinity,
@@ -120,12 +130,17 @@ export class RoomEntry {
       this.#connector.heed(event);
       switch (event.type) {
         case 'state':
+          this.#hallOf = null;
           return this.#tell({ type: 'signaling', state: event.state });
+        case 'inHall':
+          this.#hallOf = event.founder as MemberId;
+          return this.#followIntoHall();
         case 'keptOut':
           return void this.#keptOut(event.order);
         case 'failed':
           return this.#tell(event);
         case 'waiting':
+        case 'hall':
           return;
         default:
           void this.#onSignaling(event);
@@ -212,7 +227,8 @@ export class RoomEntry {
     this.#bots.leave(reason, bots);
     this.#visit?.session.leave(reason);
     this.#mesh?.leave(reason);
-    this.#signaling.leave();
+    if (reason === 'it went to the hall') this.#signaling.close();
+    else this.#signaling.leave();
     this.#connector.close();
     this.#meter.close();
     this.#clock.close();
@@ -273,10 +289,20 @@ export class RoomEntry {
     if (type === 'removed' || type === 'locked') this.#tell({ type });
   }
 
+  /** The server's word alone ends no link: a member who has one waits for the signed order. */
+  #followIntoHall(): void {
+    const founder = this.#hallOf;
+    if (!founder || this.#options.rendezvous.via !== 'server') return;
+    const session = this.#visit?.session;
+    const isLinked = this.#mesh?.links().some(({ state }) => state === 'up');
+    const stays = session && !session.isInHall(session.id) && (isLinked || founder === session.id);
+    if (!stays) this.#tell({ type: 'moved', to: 'hall', founder });
+  }
+
   #onOrder({ order, orderBefore }: Adopted): void {
     // The server may announce a newcomer before the order that admits it has come here.
     for (const id of this.#present) {
-      if (admissionOf(orderBefore, id) !== 'admitted') this.#meet(id);
+      if (!isMemberBy(orderBefore, id)) this.#meet(id);
     }
     // A removal that the seat had stored may have been undone since. Only the server's answer tells.
     const { id } = this.#options.seat;
@@ -294,7 +320,7 @@ export class RoomEntry {
 
   #meet(id: MemberId): void {
     // A call shows this device's addresses, so the server's word is not enough for one.
-    const isAdmitted = admissionOf(this.#visit?.session.order ?? null, id) === 'admitted';
+    const isAdmitted = isMemberBy(this.#visit?.session.order ?? null, id);
     if (this.#present.has(id) && isAdmitted && this.#isWanted(id)) this.#mesh?.announce(id);
   }
 
@@ -336,6 +362,8 @@ export class RoomEntry {
     this.#visit = visit;
     session.listen((news) => {
       if (news.type === 'charter') this.#onOrder(news);
+      // Later, because the session is in the middle of a step.
+      if (this.#hallOf) this.#clock.setTimeout(() => this.#followIntoHall(), 0);
     });
     await door.begin();
     await session.begin();

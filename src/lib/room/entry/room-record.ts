@@ -10,6 +10,8 @@ const recordKey = (code: string): string => `door/${code}`;
 const roomRecordSchema = v.strictObject({
   facilitator: replicaIdSchema,
   wantsSeat: v.boolean(),
+  /** Whether the seat was in the hall last. */
+  isInHall: v.exactOptional(v.boolean()),
   /** Absent: the page's own server. */
   peers: v.exactOptional(peerPlaceSchema),
 });

@@ -65,6 +65,7 @@ const passingForMembers: readonly SignalingError[] = [
 /** The server's own reason may be false, so a member does not read it. */
 const notLetIn = 'The server does not let this tab in.';
 
+type Entered = Extract<ToTab, { type: 'joined' | 'inHall' }>;
 type Request = Exclude<ToServer, { type: EntryKind['type'] }>;
 
 export class SignalingClient implements Signaling, Relay {
@@ -72,6 +73,8 @@ export class SignalingClient implements Signaling, Relay {
   #state: SignalingState = { state: 'closed' };
   #line: SignalingLine | null = null;
   #inside = false;
+  /** Whether the last entry led into the hall. */
+  #isInHall = false;
   #failures = 0;
   #timer: TimerHandle | null = null;
   #iceServers: readonly RTCIceServer[] = [];
@@ -101,7 +104,7 @@ export class SignalingClient implements Signaling, Relay {
     return [...this.#iceServers, ...this.#turnServers];
   }
 
-  /** Opens, joins or resumes a room. The answer is a `joined` event, or a state that says why not. */
+  /** Opens, joins or resumes a room. The answer is a `joined` or `inHall` event, or a state that says why not. */
   enter(entry: EntryKind): void {
     this.#hangUp();
     this.#entry = entry;
@@ -127,6 +130,11 @@ export class SignalingClient implements Signaling, Relay {
 
   leave(): void {
     this.#request({ type: 'leave' });
+    this.close();
+  }
+
+  /** Hangs up for good, as a page that closes. */
+  close(): void {
     this.#hangUp();
     this.#entry = null;
     this.#become({ state: 'closed' });
@@ -190,7 +198,7 @@ export class SignalingClient implements Signaling, Relay {
       this.#iceServers = message.iceServers.map(plainServer);
       void this.#prove(line, message.nonce);
     } else if (message.type === 'turn') this.#turnServers = message.iceServers.map(plainServer);
-    else if (message.type === 'joined') this.#onJoined(message);
+    else if (message.type === 'joined' || message.type === 'inHall') this.#onEntered(message);
     else if (message.type === 'error') this.#onError(message);
     else if (message.type === 'wait') this.#onWait();
     // The signaling server sends news of a room only to its members.
@@ -216,18 +224,19 @@ export class SignalingClient implements Signaling, Relay {
     this.#expectAnswer();
   }
 
-  #onJoined(message: Extract<ToTab, { type: 'joined' }>): void {
+  #onEntered(message: Entered): void {
     if (!this.#isAskedFor(message)) return this.#onRefusal('wrong-founder');
     this.#cancelTimer();
     this.#failures = 0;
     this.#inside = true;
+    this.#isInHall = message.type === 'inHall';
     // From now on it reconnects with `resume`: the server may have forgotten the room.
     this.#entry = { type: 'resume', code: message.code, founder: message.founder as MemberId };
     this.#become({ state: 'connected' });
     this.#emit(message);
   }
 
-  #isAskedFor({ code, founder }: Extract<ToTab, { type: 'joined' }>): boolean {
+  #isAskedFor({ code, founder }: Entered): boolean {
     const entry = this.#entry;
     if (entry === null) return false;
     if (entry.type === 'create') return founder === this.options.member.id;
@@ -243,7 +252,7 @@ export class SignalingClient implements Signaling, Relay {
   }
 
   #onNews(
-    message: Exclude<ToTab, { type: 'welcome' | 'turn' | 'joined' | 'wait' | 'error' }>,
+    message: Exclude<ToTab, Entered | { type: 'welcome' | 'turn' | 'wait' | 'error' }>,
   ): void {
     if (message.type === 'signal') return this.#onSignal(message.from as MemberId, message.data);
     this.#emit(message);
@@ -283,7 +292,8 @@ export class SignalingClient implements Signaling, Relay {
     if (this.#entry?.type !== 'resume') return this.#refuse('other-version');
     this.#hangUp();
     this.#become({ state: 'other version' });
-    this.#connectAfter(otherVersionPauseMs);
+    // A whole hall that asked so often would use up the entries of its address.
+    this.#connectAfter(this.#isInHall ? longestPauseMs : otherVersionPauseMs);
   }
 
   #onRefusal(error: SignalingError): void {

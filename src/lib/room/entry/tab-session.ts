@@ -80,12 +80,11 @@ export class TabSession {
     for (const entrance of this.#entrances()) entrance.vanish();
   }
 
-  /** Leaves every room, or gives up entering one, and gives the seat back. */
+  /** Leaves every room, or gives up entering one. */
   leave(reason: Farewell): void {
     if (this.#left) return;
     this.#left = true;
     for (const entrance of this.#entrances()) entrance.leave(reason);
-    this.#options.seat.close();
   }
 
   #entrances(): readonly RoomEntry[] {
@@ -139,7 +138,7 @@ export class TabSession {
     const entrance = new RoomEntry({ ...this.#options, code, group: place }, (news) => {
       if (this.#group?.entrance !== entrance) return;
       if (news.type === 'inside') this.#onGroup(news.visit, place);
-      else if (news.type === 'removed' || news.type === 'locked') this.#leaveGroup(code);
+      else if (['removed', 'locked', 'moved'].includes(news.type)) this.#leaveGroup(code);
       else if (news.type !== 'slept') this.#tell(news);
     });
     this.#group = { code, entrance };

@@ -13,7 +13,6 @@ import type {
 import { dropSeatOfTab, setSeatOfTab } from '#lib/tab/storage/seat-index.ts';
 import type { TabClaim } from '../entry/claim.ts';
 import { createSigner, type Identity } from './identity.ts';
-import { createShareKey, type ShareKey } from '../accountability/share-keys.ts';
 
 export type IncarnationOutcome =
   | { readonly ok: true; readonly incarnation: number }
@@ -25,7 +24,6 @@ export class Seat {
   readonly #claim: TabClaim;
   readonly #records: SeatRecords;
   #facts: SeatFacts;
-  #shareKey: Promise<ShareKey> | null = null;
   /** Why it is lost; `null` while it is held. */
   #lost: string | null = null;
   #listeners: ((why: string) => void)[] = [];
@@ -54,11 +52,6 @@ export class Seat {
     const secretKey = hexToBytes(facts.secretKey);
     const signer = await createSigner({ id, publicKey: hexToBytes(facts.publicKey), secretKey });
     return new Seat({ claim, records, facts, signer });
-  }
-
-  /** Its BLS key for shares of aggregates, with proofs. Made at the first call. */
-  shareKey(): Promise<ShareKey> {
-    return (this.#shareKey ??= createShareKey(this.identity.secretKey, this.signer));
   }
 
   get id(): MemberId {

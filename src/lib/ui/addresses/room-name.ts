@@ -7,6 +7,14 @@ export const roomName = (code: string, facilitator: string): string =>
 export const invitationBy = (url: string, by: string): string =>
   by === '' ? url : `${url}${url.includes('?') ? '&' : '?'}${new URLSearchParams({ by })}`;
 
+/** Says in an invitation that the room has a hall, so that a phone does not load the code of members in vain. */
+export const invitationToHall = (url: string): string =>
+  `${url}${url.includes('?') ? '&' : '?'}hall`;
+
+/** Only a hint: the server says where a guest belongs. */
+export const leadsToHall = (invitation: string): boolean =>
+  new URLSearchParams(invitation.split('?')[1]).has('hall');
+
 /** Empty if the invitation names nobody. Anybody can write a link, so this is only a heading. */
 export const facilitatorIn = (invitation: string): string =>
   parseName(new URLSearchParams(invitation.split('?')[1]).get('by') ?? '') ?? '';

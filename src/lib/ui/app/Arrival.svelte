@@ -13,8 +13,9 @@
     type RoomLink,
   } from '#lib/ui/addresses/addresses.ts';
   import { getApp } from './context.ts';
-  import RoomPage from './RoomPage.svelte';
-  import TabMembers from './TabMembers.svelte';
+  // Loaded together with this page, not after it.
+  import './app.svelte.ts';
+  import Inside from './Inside.svelte';
 
   /** Enters the room of the address, and shows it or says what is in the way. */
   const app = getApp();
@@ -51,15 +52,8 @@
   }
 </script>
 
-{#if app.place.at === 'room' && app.screen}
-  <RoomPage
-    screen={app.screen}
-    onLeave={() => void goto('#/rooms')}
-    onWipe={app.screens.chosen === 0 ? () => void app.wipe() : null}
-  >
-    <TabMembers screens={app.screens} />
-  </RoomPage>
-{:else if app.place.at === 'trouble'}
+<Inside />
+{#if app.place.at === 'trouble'}
   <NoticePage
     kind={app.place.trouble}
     detail={app.place.detail}

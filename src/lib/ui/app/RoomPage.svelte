@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
+  import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { defaultProtocol } from '#protocols/registry.ts';
   import type { RoomActions } from '#lib/ui/room/view.ts';
@@ -26,8 +26,7 @@
   import Room from '#lib/ui/room/Room.svelte';
   import { roomHash } from '#lib/ui/addresses/addresses.ts';
   import { getApp } from './context.ts';
-  // Loaded together with this page, not after it.
-  import './app.svelte.ts';
+  import TabMembers from './TabMembers.svelte';
   import { saveRun, saveTranscript } from '#lib/ui/saved-run/export.ts';
   import { stepByHand } from '#lib/ui/controls/hand.ts';
   import { recordedSteps } from '#lib/ui/diagram/recorded-steps.ts';
@@ -41,9 +40,8 @@
     readonly onWipe: (() => void) | null;
     /** Opened by a link to watch: starts as a wall. */
     readonly watching?: boolean;
-    readonly children?: Snippet;
   }
-  const { screen, onLeave, onWipe, watching = false, children }: Props = $props();
+  const { screen, onLeave, onWipe, watching = false }: Props = $props();
 
   const app = getApp();
   const view = $derived(screen.view);
@@ -181,7 +179,7 @@
           {:else if isScreen && !isFacilitator}
             {@render toWall()}
           {/if}
-          {@render children?.()}
+          {#if !watching}<TabMembers screens={app.screens} />{/if}
         </nav>
       {/if}
     </Room>

@@ -39,6 +39,7 @@
     refresh: () => void opening.opened.then((app) => app.goHome()),
   };
   onMount(actions.refresh);
+  onMount(() => void opening.opened.then((app) => app.loadMembers()));
 </script>
 
 {#if app?.place.at === 'trouble'}

@@ -6,7 +6,7 @@
   import Title from '#lib/ui/site/Title.svelte';
   import { founderIn, placeIn } from '#lib/ui/addresses/addresses.ts';
   import { getApp } from './context.ts';
-  import RoomPage from './RoomPage.svelte';
+  import Inside from './Inside.svelte';
 
   /** What a link to watch shows: the room of the address, without a seat. */
   const app = getApp();
@@ -17,15 +17,14 @@
   onMount(watch);
 </script>
 
-{#if app.place.at === 'room' && app.screen}
-  <RoomPage screen={app.screen} watching onLeave={() => void goto('#/rooms')} onWipe={null} />
-{:else if app.place.at === 'trouble'}
+<Inside watching />
+{#if app.place.at === 'trouble'}
   <NoticePage
     kind={app.place.trouble}
     detail={app.place.detail}
     onChoose={(choice) => (choice === 'home' ? void goto('#/') : watch())}
   />
-{:else}
+{:else if app.place.at === 'home' || app.place.at === 'entering'}
   <Title title="Entering the room" />
   <p class="entering" role="status">{app.problem || 'Entering the room…'}</p>
 {/if}

@@ -17,9 +17,9 @@ import {
 } from '#lib/room/seats/seats.ts';
 import { askHolder, onAskedFor } from '#lib/room/seats/handover.ts';
 import type { SignalingState } from '#lib/room/entry/signaling-client.ts';
-import { TabSession, chooseGroup } from '#lib/room/entry/tab-session.ts';
+import { Stay } from '#lib/room/entry/stay.ts';
 import type { TabState } from '#lib/tab/lifecycle.ts';
-import { fetchPrograms } from '#lib/tab/programs.ts';
+import { skipOfflineCopy } from '#lib/version/offline-copy.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '#lib/tab/storage/seat-index.ts';
 import {
   inviteUrl,
@@ -28,6 +28,7 @@ import {
   roomHash,
   type RoomLink,
 } from '#lib/ui/addresses/addresses.ts';
+import { leadsToHall } from '#lib/ui/addresses/room-name.ts';
 import { seatNamed, seatOffers, seatToWatch } from './browser-seats.ts';
 import { setLastName } from '#lib/ui/entry/last-name.ts';
 import { needsNetwork, RendezvousChoice } from './rendezvous-choice.svelte.ts';
@@ -49,25 +50,30 @@ import type { Farewell } from '#lib/mesh/farewells.ts';
 /** A tab that has opened a new room stays in the old one for this long, in ms, so that its invitation gets out. */
 const invitingMs = 2_000;
 
+const notLoaded = 'The room did not load. Check your network, and reload this page.';
+
 /** `invitation` is the part of the room's link from `#` on. */
 type OnOpen = (screen: RoomScreen, invitation: string) => void;
 
 export class App {
   place = $state.raw<TabPlace>({ at: 'home' });
-  readonly screens = new TabScreens((link) => inviteUrl(link, this.rendezvous.place));
+  readonly screens = new TabScreens();
+  /** `null` until {@link loadMembers} has loaded it. */
+  memberCode = $state.raw<typeof import('./member-code.ts') | null>(null);
+  signaling = $state.raw<SignalingState>({ state: 'closed' });
   seatOffers = $state.raw<readonly SeatOfferView[]>([]);
   problem = $state('');
   busy = $state(false);
   readonly rendezvous = new RendezvousChoice();
   /** Called after entering a room, with its code and its address within the page. */
   onEntered: (code: string, hash: string) => void = () => undefined;
-  #session: TabSession | null = null;
+  #session: Stay | null = null;
   #seat: Seat | null = null;
   /** The seat of the tab that this one was duplicated from. */
   #copied: MemberId | null = null;
   #visit: Visit | null = null;
   /** The room that this tab is leaving for a new one of its own. */
-  #former: { readonly session: TabSession; readonly visit: Visit } | null = null;
+  #former: { readonly session: Stay; readonly visit: Visit } | null = null;
   /** The last link that this tab followed. It still counts after the page has asked for a name. */
   #link: RoomLink | null = null;
   #onOpen: OnOpen | null = null;
@@ -77,14 +83,18 @@ export class App {
 
   /** The lifecycle of this tab. */
   readonly life = new TabLife({
-    session: () => this.#session,
-    vanish: () => this.#session?.vanish(),
+    session: () => this.#session?.side ?? null,
     enterAgain: () => void this.#enterAgain(),
   });
 
   /** The visible screen. */
   get screen(): RoomScreen | null {
     return this.screens.shown;
+  }
+
+  /** Loads the code of members, ahead of its use if possible. Resolves to `null` if that fails. */
+  async loadMembers(): Promise<App['memberCode']> {
+    return (this.memberCode ??= await import('./member-code.ts').catch(() => null));
   }
 
   /** Leaves the room this tab is in, if any, and looks for the seats of this browser. */
@@ -138,6 +148,8 @@ export class App {
     if (resumed.ok) return this.#sit(resumed);
     if (resumed.why === 'held') this.#copied = id;
     if (resumed.why !== 'none') return this.#trouble(...(await troubleOfSeat(resumed)));
+    // It loads while the person types a name.
+    if (!leadsToHall(location.hash)) void this.loadMembers();
     this.seatOffers = await seatOffers(code);
     if (this.seatOffers.length > 0) return this.#trouble('seatOffers');
     this.place = { at: 'name', code };
@@ -218,12 +230,18 @@ export class App {
     this.#leave('its disk was wiped');
     this.place = { at: 'entering' };
     const wiped = await wipe(seat);
-    if (wiped.ok && wiped.seat.room !== code) await chooseGroup(wiped.seat, code);
+    if (wiped.ok && wiped.seat.room !== code) await this.memberCode?.chooseGroup(wiped.seat, code);
     await this.#sit(wiped, 'came back wiped');
   }
 
+  /** The room that this tab is in, as a member or in the hall. */
+  get #here(): RoomLink | null {
+    if (this.place.at === 'hall') return this.place.visit;
+    return this.#visit && linkTo(this.#visit);
+  }
+
   #isIn({ code, founder }: RoomLink): boolean {
-    const here = this.#visit && linkTo(this.#visit);
+    const here = this.#here;
     return here?.code === code && (founder ?? here.founder) === here.founder;
   }
 
@@ -275,7 +293,13 @@ export class App {
     const cameBackWiped = how === 'came back wiped';
     const founder = this.#link?.code === seat.room ? this.#link.founder : null;
     const options = { seat, founder, rendezvous, wantsSeat, cameBackWiped, tab };
-    const session: TabSession = new TabSession(options, (news) => {
+    const expectsHall = leadsToHall(location.hash);
+    const loadMembers = async () => {
+      const code = await this.loadMembers();
+      if (!code && session === this.#session) this.#trouble('problem', notLoaded);
+      return code?.TabSession ?? null;
+    };
+    const session: Stay = new Stay({ ...options, expectsHall, loadMembers }, (news) => {
       if (session === this.#session) this.#onEntryNews(news);
     });
     this.#session = session;
@@ -290,11 +314,18 @@ export class App {
         if (this.screen)
           this.#onOpen?.(this.screen, roomHash(linkTo(news.visit), this.rendezvous.place));
         this.#onOpen = null;
-        // The seat has stored the founder, so the address stays short enough to read out.
-        return this.onEntered(
-          news.visit.code,
-          roomHash({ code: news.visit.code, founder: null }, this.rendezvous.place),
-        );
+        return this.#onInside(news.visit.code);
+      case 'inHall':
+        this.place = { at: 'hall', visit: news.visit };
+        skipOfflineCopy();
+        return this.#onInside(news.visit.code);
+      case 'moved':
+        // A newcomer who has asked on the wrong side first has seen neither.
+        if (this.#here) this.place = { at: 'moving', to: news.to };
+        else this.place = { at: 'entering' };
+        this.screens.close();
+        this.#visit = null;
+        return;
       case 'signaling':
         return this.#onSignaling(news.state);
       case 'removed':
@@ -312,6 +343,13 @@ export class App {
     }
   }
 
+  #onInside(code: string): void {
+    this.busy = false;
+    this.problem = '';
+    // The seat has stored the founder, so the address stays short enough to read out.
+    this.onEntered(code, roomHash({ code, founder: null }, this.rendezvous.place));
+  }
+
   #inviteFormerRoom({ code, session: { founder } }: Visit): void {
     const former = this.#former;
     if (!former) return;
@@ -321,12 +359,13 @@ export class App {
   }
 
   #onSignaling(state: SignalingState): void {
+    this.signaling = state;
     this.screens.setSignaling(signalingView(state));
     const seat = this.#seat;
     // Its removal was undone.
     if (state.state === 'connected' && seat?.role === 'removed') void seat.setRole('member');
     if (state.state === 'connected' || state.state === 'other version') this.#noteStanding(state);
-    if (this.screen) return;
+    if (this.#here) return;
     if (state.state === 'waiting' && seat) {
       this.#trouble('waiting', `You are ${seat.name}, number ${waitingNumber(seat.id)}.`);
     }
@@ -347,28 +386,33 @@ export class App {
 
   /** `signaling`: its newest answer, if there is one. */
   #noteStanding(signaling?: SignalingState): void {
-    if (!this.#visit) return;
+    if (!this.#here) return;
     // The first member of a group leads its room, but cannot bring the big room to a new version.
-    const { isFacilitator } = (this.#visit.home ?? this.#visit).session;
+    const isFacilitator = (this.#visit?.home ?? this.#visit)?.session.isFacilitator ?? false;
     const isKeptOut = signaling?.state === 'other version';
     upgrade.stand({ isFacilitator, isKeptOut, isUpgraded: this.#isUpgraded });
   }
 
   #show(visit: Visit): void {
-    this.busy = false;
-    this.problem = '';
+    const code = this.memberCode;
+    if (!code) return;
+    const open = (one: Visit): RoomScreen =>
+      new code.RoomScreen(one, inviteUrl(linkTo(one), this.rendezvous.place));
     this.#visit = visit;
-    this.screens.hold([visit]);
-    visit.bots.onChange(() => this.screens.hold([visit, ...visit.bots.visits]));
+    this.screens.hold([visit], open);
+    visit.bots.onChange(() => {
+      if (visit === this.#visit) this.screens.hold([visit, ...visit.bots.visits], open);
+    });
     this.place = { at: 'room', code: visit.code };
     this.#noteStanding();
-    fetchPrograms();
+    code.fetchPrograms();
     void requestPersistence().then((storage) => this.screens.setStorage(storage));
   }
 
   #leave(reason: Farewell): void {
     this.#stopListening();
-    this.screens.hold([]);
+    this.screens.close();
+    if (this.place.at === 'hall') this.place = { at: 'entering' };
     this.#session?.leave(reason);
     this.#former?.session.leave(reason);
     this.#former = null;
@@ -385,10 +429,10 @@ export class App {
    */
   async #enterAgain(): Promise<void> {
     if (!this.#session) return;
-    const visit = this.#visit;
-    if (!visit) return location.reload();
+    const here = this.#here;
+    if (!here) return location.reload();
     this.#leave('it comes back');
-    await this.arrive(linkTo(visit), this.rendezvous.place);
+    await this.arrive(here, this.rendezvous.place);
   }
 
   #trouble(trouble: PageProblem, detail = ''): void {

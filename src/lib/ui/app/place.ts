@@ -1,5 +1,6 @@
 /** The places of a tab: outside any room (`home`), in a room, or a page about a problem. */
 import type { SignalingError } from '#signaling/rules/messages.ts';
+import type { HallVisit } from '#lib/room/entry/hall-entry.ts';
 import type { SeatOutcome } from '#lib/room/seats/seats.ts';
 import { refusesDisk } from '#lib/tab/storage/disk-trial.ts';
 import { siteVersion } from '#lib/version/version.ts';
@@ -31,6 +32,9 @@ export type TabPlace =
   | { readonly at: 'name'; readonly code: string }
   | { readonly at: 'entering' }
   | { readonly at: 'room'; readonly code: string }
+  | { readonly at: 'hall'; readonly visit: HallVisit }
+  /** Between the hall and the members of a room. */
+  | { readonly at: 'moving'; readonly to: 'hall' | 'members' }
   | { readonly at: 'trouble'; readonly trouble: PageProblem; readonly detail: string };
 
 /** Refusals of the signaling server that have a page of their own. The others are shown in the server's words. */

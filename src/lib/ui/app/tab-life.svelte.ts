@@ -1,5 +1,5 @@
 /** Carries out the orders of the tab's lifecycle (tab/lifecycle.ts), and keeps the screen on. */
-import type { TabSession } from '#lib/room/entry/tab-session.ts';
+import type { Stay } from '#lib/room/entry/stay.ts';
 import type { TabOrder, TabState } from '#lib/tab/lifecycle.ts';
 import { ScreenHold } from '#lib/tab/screen-hold.ts';
 import { browserNotes } from '#lib/tab/storage/site-data.ts';
@@ -9,8 +9,7 @@ const saidRecord = 'synod-screen-note';
 
 export interface LivingTab {
   /** `null` outside a room. */
-  session(): TabSession | null;
-  vanish(): void;
+  session(): Stay['side'];
   enterAgain(): void;
 }
 
@@ -53,7 +52,7 @@ export class TabLife {
       case 'tell':
         return session?.report();
       case 'goodbye':
-        return this.#living.vanish();
+        return session?.vanish();
       case 'enter again':
         return this.#living.enterAgain();
       case 'probe links':

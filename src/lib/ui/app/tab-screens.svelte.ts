@@ -1,21 +1,14 @@
 /** The screens of all members in this tab: its owner and its bots. */
 import type { Visit } from '#lib/room/entry/room-entry.ts';
-import { RoomScreen } from '#lib/ui/room/room-screen.svelte.ts';
+import type { RoomScreen } from '#lib/ui/room/room-screen.svelte.ts';
 import type { SignalingView } from '#lib/ui/status/signaling.ts';
-import { linkTo, type RoomLink } from '#lib/ui/addresses/addresses.ts';
 
 export class TabScreens {
   all = $state.raw<readonly RoomScreen[]>([]);
   /** The index of the visible screen. */
   chosen = $state(0);
-  readonly #inviteUrl: (link: RoomLink) => string;
   #signaling: SignalingView = { state: 'none', text: '' };
   #storage = '';
-
-  /** @param inviteUrl what a phone scans to get into a room. */
-  constructor(inviteUrl: (link: RoomLink) => string) {
-    this.#inviteUrl = inviteUrl;
-  }
 
   /** The visible screen. */
   get shown(): RoomScreen | null {
@@ -23,12 +16,12 @@ export class TabScreens {
   }
 
   /** Makes the screens match `visits`. Existing screens stay, and so does the choice of the visible one. */
-  hold(visits: readonly Visit[]): void {
+  hold(visits: readonly Visit[], open: (visit: Visit) => RoomScreen): void {
     const before = this.all;
     const shown = this.shown?.session;
     this.all = visits.map((visit) => {
       const known = before.find(({ session }) => session === visit.session);
-      return known ?? this.#open(visit);
+      return known ?? this.#informed(open(visit));
     });
     for (const screen of before) if (!this.all.includes(screen)) screen.close();
     this.choose(
@@ -37,6 +30,12 @@ export class TabScreens {
         visits.findIndex(({ session }) => session === shown),
       ),
     );
+  }
+
+  close(): void {
+    for (const screen of this.all) screen.close();
+    this.all = [];
+    this.chosen = 0;
   }
 
   choose(index: number): void {
@@ -54,8 +53,7 @@ export class TabScreens {
     for (const screen of this.all) screen.setStorage(storage);
   }
 
-  #open(visit: Visit): RoomScreen {
-    const screen = new RoomScreen(visit, this.#inviteUrl(linkTo(visit)));
+  #informed(screen: RoomScreen): RoomScreen {
     screen.setSignaling(this.#signaling);
     screen.setStorage(this.#storage);
     return screen;

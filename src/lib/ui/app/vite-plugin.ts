@@ -29,9 +29,10 @@ const parts = {
     'compare/[...choice]',
   ].map(page),
   app: ['src/lib/ui/app/app.svelte.ts'],
-  room: ['src/lib/ui/app/Arrival.svelte'],
+  hall: ['src/lib/ui/app/Arrival.svelte'],
+  room: ['src/lib/ui/app/member-code.ts'],
 };
-const wayRoots = [...parts.first, ...parts.app, ...parts.room];
+const wayRoots = [...parts.first, ...parts.app, ...parts.hall, ...parts.room];
 
 /** `embed.html` must load neither the router nor the code of rooms, so its share of each part is a file of its own. */
 const embedRoots = ['src/lib/ui/embed/main.ts'];

@@ -32,7 +32,7 @@ import { vitalsOf } from '#lib/ui/measure/vitals.ts';
 import { headerOf } from '#lib/ui/status/header.ts';
 import { lobbyMembersOf } from '#lib/ui/model/members.ts';
 import { partitionHolds } from '#lib/ui/controls/forecast.ts';
-import { invitationBy } from '#lib/ui/addresses/room-name.ts';
+import { invitationBy, invitationToHall } from '#lib/ui/addresses/room-name.ts';
 import { Redraw } from '#lib/ui/kit/redraw.ts';
 import { SeatFolds } from '#lib/ui/model/seat-fold.ts';
 import { splitOf } from '#lib/ui/lobby/split.ts';
@@ -277,7 +277,8 @@ export class RoomScreen {
     const facilitation = facilitationOf(this.#visit);
     const context = { signaling, problem, mayOrder, group, facilitation };
     const known = headerOf(session, seats, context);
-    const inviteUrl = invitationBy(this.#inviteUrl, this.#filter()(known.facilitatorName));
+    const url = session.door.hall ? invitationToHall(this.#inviteUrl) : this.#inviteUrl;
+    const inviteUrl = invitationBy(url, this.#filter()(known.facilitatorName));
     const header = { ...known, inviteUrl, tabUrl: this.#inviteUrl.replace(/^[^#]*/, '') };
     const forensics = forensicsIn(session, this.#cluster?.proposals);
     const liar = forensics?.liar ?? null;

@@ -1,0 +1,128 @@
+/** Keeps a tab in the hall of a room: with one line to the server, and without links or workers. */
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { MemberId } from '#protocols/contract/ids.ts';
+import { admissionOf } from '#signaling/rules/authority.ts';
+import { PlainClock } from '#lib/tab/clock.ts';
+import { linksOutliveMs } from '#lib/tab/lifecycle.ts';
+import type { EnterNews, EnterOptions } from './room-entry.ts';
+import { keepRoomRecord, roomRecordOf } from './room-record.ts';
+import { SignalingClient, type SignalingEvent } from './signaling-client.ts';
+import { overWebSocket } from './signaling-line.ts';
+
+/** How often a visible tab looks whether it has slept, in ms. */
+const lookMs = 2_000;
+
+/** A guest's stay in the hall of a room. */
+export interface HallVisit {
+  readonly code: string;
+  readonly founder: MemberId;
+}
+
+export interface HallEntryOptions extends Omit<EnterOptions, 'code' | 'rendezvous' | 'group'> {
+  /** Of the signaling server. */
+  readonly url: string;
+}
+
+export class HallEntry {
+  readonly #options: HallEntryOptions;
+  readonly #tell: (news: EnterNews) => void;
+  readonly #signaling: SignalingClient;
+  readonly #looking = setInterval(() => this.report(), lookMs);
+  /** By the wall clock, which goes on while the device sleeps. */
+  #seenAt = Date.now();
+  #isShown = false;
+  #isClosed = false;
+
+  constructor(options: HallEntryOptions, tell: (news: EnterNews) => void) {
+    this.#options = options;
+    this.#tell = tell;
+    const { id, name, signer } = options.seat;
+    this.#signaling = new SignalingClient({
+      open: overWebSocket((query) => new WebSocket(options.url + query)),
+      member: { id, name, publicKey: bytesToHex(signer.publicKey) },
+      signer,
+      clock: new PlainClock(),
+      order: () => null,
+    });
+    this.#signaling.on((event) => this.#onSignaling(event));
+  }
+
+  /** Enters the hall. A guest who was there before comes back, even if the server does not know the room yet. */
+  async go(): Promise<void> {
+    const { seat, founder, cameBackWiped } = this.#options;
+    const code = seat.room;
+    const known = await roomRecordOf(seat, code);
+    if (this.#isClosed) return;
+    if (known) {
+      this.#show(known.facilitator);
+      return this.#signaling.enter({ type: 'resume', code, founder: known.facilitator });
+    }
+    this.#signaling.enter({
+      type: 'join',
+      code,
+      ...(founder && { founder }),
+      ...(cameBackWiped && { wiped: true }),
+    });
+  }
+
+  /** After a sleep, the line may be dead without any sign of it. So a tab that is visible again replaces it. */
+  report(): void {
+    if (this.#options.tab().presence !== 'visible') return;
+    const now = Date.now();
+    if (now - this.#seenAt > linksOutliveMs) this.restart();
+    this.#seenAt = now;
+  }
+
+  /** Connects at once if there is no line. */
+  probe(): void {
+    if (!this.#signaling.connected) this.restart();
+  }
+
+  /** Replaces the line. */
+  restart(): void {
+    this.#signaling.reopen();
+  }
+
+  /** Hangs up, and keeps the place in the room. */
+  vanish(): void {
+    this.#isClosed = true;
+    clearInterval(this.#looking);
+    this.#signaling.close();
+  }
+
+  leave(): void {
+    this.#signaling.leave();
+    this.vanish();
+  }
+
+  #onSignaling(event: SignalingEvent): void {
+    switch (event.type) {
+      case 'state':
+        return this.#tell({ type: 'signaling', state: event.state });
+      case 'inHall':
+        void this.#keepRecord(event.founder as MemberId);
+        return this.#show(event.founder as MemberId);
+      case 'joined':
+        return this.#tell({ type: 'moved', to: 'members', founder: event.founder as MemberId });
+      case 'keptOut': {
+        // A check of the signatures would not help: a server that lies can keep a guest out of the hall anyway.
+        const type = admissionOf(event.order, this.#options.seat.id);
+        if (type === 'removed' || type === 'locked') this.#tell({ type });
+        return;
+      }
+      default:
+        return;
+    }
+  }
+
+  #keepRecord(founder: MemberId): Promise<void> {
+    const { seat, wantsSeat } = this.#options;
+    return keepRoomRecord(seat, seat.room, { facilitator: founder, wantsSeat, isInHall: true });
+  }
+
+  #show(founder: MemberId): void {
+    if (this.#isShown) return;
+    this.#isShown = true;
+    this.#tell({ type: 'inHall', visit: { code: this.#options.seat.room, founder } });
+  }
+}

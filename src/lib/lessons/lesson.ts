@@ -18,6 +18,10 @@ export interface Lesson {
   readonly chapter: number;
   /** In a room, with time to talk. */
   readonly minutes: number;
+  /** What people do in it, in one sentence. A handout has it, so it must not give the answer away. */
+  readonly goal: string;
+  /** The ids of the lessons that should come before it. */
+  readonly assumes: readonly string[];
   /** For the facilitator: the wrong belief that it corrects, and a question for the talk afterwards. */
   readonly notes: { readonly belief: string; readonly talk: string };
   readonly steps: readonly [LessonStep & { readonly cluster: LessonCluster }, ...LessonStep[]];

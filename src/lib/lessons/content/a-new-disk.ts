@@ -5,6 +5,8 @@ export const aNewDisk: Lesson = {
   title: 'A new disk',
   chapter: 5,
   minutes: 6,
+  goal: 'Find out what a Raft replica may do after it has lost its disk.',
+  assumes: ['who-takes-over'],
   notes: {
     belief: 'A machine that lost its disk is only behind.',
     talk: 'Raft trusts its disks, and has no way to recover a lost one. Viewstamped Replication has one: see “Back without its memory”. What would the replica have to ask the others?',

@@ -21,6 +21,8 @@ export const bothSides: Lesson = {
   title: 'Both sides stay open',
   chapter: 2,
   minutes: 9,
+  goal: 'See what each side of a partition can do, and relate it to the CAP theorem.',
+  assumes: ['two-are-left'],
   notes: {
     belief: 'The write of the smaller side is lost. CAP means “choose two”.',
     talk: 'What would happen if the smaller side could commit too? When is an old answer good enough?',

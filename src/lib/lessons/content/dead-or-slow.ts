@@ -5,6 +5,8 @@ export const deadOrSlow: Lesson = {
   title: 'Dead, asleep, or cut off?',
   chapter: 3,
   minutes: 6,
+  goal: 'Try to tell a crash from a pause and from a cut link.',
+  assumes: [],
   notes: {
     belief: 'One can tell that a machine is dead.',
     talk: 'How long should a replica wait before it replaces a silent leader?',

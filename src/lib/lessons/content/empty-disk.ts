@@ -21,6 +21,8 @@ export const emptyDisk: Lesson = {
   title: 'Back without its memory',
   chapter: 6,
   minutes: 7,
+  goal: 'See how a replica of Viewstamped Replication comes back without its memory.',
+  assumes: ['who-takes-over'],
   notes: {
     belief: 'A replica that has lost its memory is only behind.',
     talk: 'Why must the primary be among those who answer? What happens if two of the three lose their memory at once?',

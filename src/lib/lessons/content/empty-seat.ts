@@ -14,6 +14,8 @@ export const emptySeat: Lesson = {
   title: 'The empty seat',
   chapter: 9,
   minutes: 6,
+  goal: 'Measure what a crashed replica costs when leaders take turns.',
+  assumes: ['is-it-final'],
   notes: {
     belief: 'If one of four is away, the cluster is a quarter slower.',
     talk: 'Why does HotStuff change its leader in every view at all?',

@@ -5,6 +5,8 @@ export const findItInThePaper: Lesson = {
   title: 'Find it in the paper',
   chapter: 15,
   minutes: 4,
+  goal: 'Match a rule of the Raft paper with an event in a running cluster.',
+  assumes: ['who-takes-over'],
   notes: {
     belief: 'The leader protects the committed entries.',
     talk: 'Read §5.4.1 of the Raft paper. Which two things does a voter compare, and in which order?',

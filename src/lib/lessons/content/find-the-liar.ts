@@ -6,6 +6,8 @@ export const findTheLiar: Lesson = {
   title: 'Find the liar',
   chapter: 7,
   minutes: 10,
+  goal: 'Try to find a secret liar among the replicas of PBFT.',
+  assumes: ['one-liar'],
   notes: {
     belief: 'The majority sees through lies.',
     talk: 'Without signatures, how could you tell the liar from somebody who falsely accuses it?',

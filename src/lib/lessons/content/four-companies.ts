@@ -11,6 +11,8 @@ export const fourCompanies: Lesson = {
   title: 'Four companies, no boss',
   chapter: 12,
   minutes: 8,
+  goal: 'See how companies that do not trust each other keep one ledger.',
+  assumes: ['one-liar'],
   notes: {
     belief: 'This needs a blockchain with mining.',
     talk: 'Save what was signed, and check it with “npm run verify”. What would a chain of hashes add for an auditor?',

@@ -32,6 +32,8 @@ export const freshReads: Lesson = {
   title: 'How fresh is your read?',
   chapter: 11,
   minutes: 9,
+  goal: 'Compare three ways to read, and what each of them promises.',
+  assumes: ['both-sides'],
   notes: {
     belief: 'The leader always knows the newest value.',
     talk: 'By default, a read of etcd asks a majority. Even that answer can be old by the time it is used. So why is “read who holds the lock, then write the file” never safe? What must the file’s server check?',

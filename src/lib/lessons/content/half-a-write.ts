@@ -20,6 +20,8 @@ export const halfAWrite: Lesson = {
   title: 'Half a write in ZooKeeper',
   chapter: 11,
   minutes: 8,
+  goal: 'See what a new leader of Zab does with an unfinished write.',
+  assumes: ['who-takes-over'],
   notes: {
     belief: 'A write that reached no majority is thrown away. Zab is Raft with other words.',
     talk: 'Suppose that the other two had elected a leader first. What would have happened to the entry with pizza? And why does Raft need a new entry to commit an old one?',

@@ -11,6 +11,8 @@ export const iAmHealthy: Lesson = {
   title: '“I am healthy”',
   chapter: 13,
   minutes: 6,
+  goal: 'Find out what a leader that works only in part does to its cluster.',
+  assumes: ['who-takes-over'],
   notes: {
     belief: 'As long as heartbeats arrive, all is well.',
     talk: 'What should a health check test, if not that a process is alive?',

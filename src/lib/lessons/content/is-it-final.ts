@@ -5,6 +5,8 @@ export const isItFinal: Lesson = {
   title: 'Is it final yet?',
   chapter: 9,
   minutes: 6,
+  goal: 'Follow one block of HotStuff until it is final.',
+  assumes: ['one-liar'],
   notes: {
     belief: 'A certificate is a decision.',
     talk: 'Who knows of a certificate at the moment when it is formed? What if that replica crashes?',

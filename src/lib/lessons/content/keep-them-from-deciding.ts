@@ -18,6 +18,8 @@ export const keepThemFromDeciding: Lesson = {
   title: 'Keep them from deciding',
   chapter: 2,
   minutes: 9,
+  goal: 'Find out what late messages do to a cluster.',
+  assumes: ['who-takes-over'],
   notes: {
     belief: 'The FLP theorem says that consensus does not work in practice.',
     talk: 'This run shows a timeout that is too short, not the FLP theorem. FLP says: for every deterministic protocol that tolerates a crash, a network that times each message can prevent a decision for ever. Why do real clusters still work? Chapter 10 escapes FLP with coins, and needs no timeout.',

@@ -17,6 +17,8 @@ export const lockedIn: Lesson = {
   title: 'Locked on pizza',
   chapter: 12,
   minutes: 12,
+  goal: 'Follow the lock of a Tendermint replica through several rounds.',
+  assumes: ['one-liar'],
   notes: {
     belief:
       'A lock is a promise for ever. Or the opposite: a replica may drop it when its round has failed.',

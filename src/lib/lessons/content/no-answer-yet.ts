@@ -16,6 +16,8 @@ export const noAnswerYet: Lesson = {
   title: 'No answer yet',
   chapter: 1,
   minutes: 6,
+  goal: 'Find out what a client knows when no answer comes, and what it can do.',
+  assumes: ['one-list'],
   notes: {
     belief: 'If no answer comes, it did not happen.',
     talk: 'What happens if a bank transfer is sent again without a number?',

@@ -25,6 +25,8 @@ export const nobodyToSlowDown: Lesson = {
   title: 'Slow down the leader',
   chapter: 10,
   minutes: 6,
+  goal: 'Compare a protocol with a leader and one without, while one replica is slow.',
+  assumes: ['one-liar'],
   notes: {
     belief: 'To go on without a slow replica, the others need a timeout.',
     talk: 'HoneyBadger sends eleven times the messages of PBFT with four replicas. On which networks is that worth it?',

@@ -10,6 +10,8 @@ export const oneCoinForAll: Lesson = {
   title: 'One coin for all',
   chapter: 10,
   minutes: 8,
+  goal: 'See how replicas share one coin, and what a liar can do to it.',
+  assumes: ['toss-for-it', 'one-liar'],
   notes: {
     belief: 'If all must see the same coin, somebody must flip it, and could cheat.',
     talk: 'Rabin proposed the common coin in 1983, with a dealer who hands out shares of a list of coins. Here, the tab that starts the epoch deals one key, so it could know all coins. Whom would you trust as the dealer?',

@@ -17,6 +17,8 @@ export const oneLiar: Lesson = {
   title: 'One liar in five',
   chapter: 7,
   minutes: 7,
+  goal: 'Compare what one lying replica can do in Raft and in PBFT.',
+  assumes: ['one-list'],
   notes: {
     belief: 'Five replicas tolerate two bad ones.',
     talk: 'Who runs the replicas of your systems? Could one of them lie?',

@@ -23,6 +23,8 @@ export const oneList: Lesson = {
   title: 'One list, many copies',
   chapter: 1,
   minutes: 5,
+  goal: 'See what several computers do with writes that arrive at the same time.',
+  assumes: [],
   notes: {
     belief: 'Replicas copy the result.',
     talk: 'Why must a command never depend on the time or on chance?',

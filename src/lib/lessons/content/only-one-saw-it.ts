@@ -15,6 +15,8 @@ export const onlyOneSawIt: Lesson = {
   title: 'Only one saw it happen',
   chapter: 8,
   minutes: 10,
+  goal: 'Follow a view change of PBFT after only one replica has executed a command.',
+  assumes: ['one-liar'],
   notes: {
     belief: 'Once a command is prepared, a replica could execute it.',
     talk: 'Suppose that only one replica had prepared pizza, and executed it at once. What could the next primary know?',

@@ -14,6 +14,8 @@ export const patchNight: Lesson = {
   title: 'Patch night',
   chapter: 11,
   minutes: 8,
+  goal: 'Choose the size of a cluster that must go on during maintenance.',
+  assumes: ['two-are-left'],
   notes: {
     belief: 'Three replicas tolerate one failure, so we can patch at any time.',
     talk: 'How many replicas do your clusters have? How often is one of them in maintenance?',

@@ -43,6 +43,8 @@ export const powerCut: Lesson = {
   title: 'Power cut',
   chapter: 3,
   minutes: 6,
+  goal: 'Find out what a write needs to survive a power cut of all replicas.',
+  assumes: ['one-list'],
   notes: {
     belief: 'A majority said yes, so the data is safe.',
     talk: 'Which parts between a program and its disk can say “stored” too early?',

@@ -19,6 +19,8 @@ export const threeCustomers: Lesson = {
   title: 'Three customers',
   chapter: 14,
   minutes: 12,
+  goal: 'Choose what three different customers need.',
+  assumes: ['both-sides', 'one-liar'],
   notes: {
     belief: 'The strongest protocol is always the safe choice.',
     talk: 'Think of one of your own systems. Which of the three customers is it?',

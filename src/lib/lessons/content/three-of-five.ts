@@ -7,6 +7,8 @@ export const threeOfFive: Lesson = {
   title: 'On three of five: safe?',
   chapter: 5,
   minutes: 10,
+  goal: 'Find out when an entry of Raft is safe (Figure 8 of the paper).',
+  assumes: ['who-takes-over', 'two-are-left'],
   notes: {
     belief: 'An entry on a majority is committed.',
     talk: 'This is Figure 8 of the Raft paper. Why does a new leader write a no-op at once?',

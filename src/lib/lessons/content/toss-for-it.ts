@@ -32,6 +32,8 @@ export const tossForIt: Lesson = {
   title: 'Toss for it',
   chapter: 10,
   minutes: 8,
+  goal: 'Find out what coins do in a protocol without timeouts.',
+  assumes: ['keep-them-from-deciding'],
   notes: {
     belief: 'A protocol that uses chance may decide wrongly.',
     talk: 'The more replicas there are, the more rarely their coins agree. What would one coin for all change? To see why coins are needed, play “You are the network”, under Learn.',

@@ -16,6 +16,8 @@ export const twoAreLeft: Lesson = {
   title: 'Two are left',
   chapter: 5,
   minutes: 5,
+  goal: 'Find out how many computers must run for a write to become final.',
+  assumes: ['one-list'],
   notes: {
     belief: 'A majority of those who are left is enough.',
     talk: 'How many of three may crash? Of four? Of five? Why do clusters have an odd size?',

@@ -6,6 +6,8 @@ export const twoLedgers: Lesson = {
   title: 'Two liars of four',
   chapter: 8,
   minutes: 12,
+  goal: 'Find out what happens when PBFT has more liars than it tolerates.',
+  assumes: ['one-liar'],
   notes: {
     belief: 'A Byzantine protocol is safe against anything.',
     talk: 'What is a proof of guilt worth among four banks? And among four anonymous computers? Here every vote is signed. The PBFT paper uses cheaper codes (MACs) for its votes, and those prove nothing to a third party.',

@@ -17,6 +17,8 @@ export const twoStubbornProposers: Lesson = {
   title: 'Two stubborn proposers',
   chapter: 4,
   minutes: 5,
+  goal: 'See two proposers of Paxos compete, and find out what ends it.',
+  assumes: ['whose-value-wins'],
   notes: {
     belief: 'A proposer that tries harder is done sooner.',
     talk: 'Waiting lets one proposer work alone for a moment. How does a leader keep that state?',

@@ -24,6 +24,8 @@ export const whatALeaderSaves: Lesson = {
   title: 'What a leader saves',
   chapter: 4,
   minutes: 6,
+  goal: 'Compare the work of Paxos and Multi-Paxos for several decisions.',
+  assumes: ['whose-value-wins'],
   notes: {
     belief: 'Each decision needs both phases of Paxos.',
     talk: 'A new leader hears of values that the old one left unfinished. What must it propose for their slots? And for an empty slot between them?',

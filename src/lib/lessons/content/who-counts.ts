@@ -15,6 +15,8 @@ export const whoCounts: Lesson = {
   title: 'Who counts?',
   chapter: 0,
   minutes: 6,
+  goal: 'Find out whose votes count when a new computer arrives.',
+  assumes: ['two-are-left'],
   notes: {
     belief: 'Whoever is here has a vote.',
     talk: 'What would go wrong if any computer could join and vote?',

@@ -5,6 +5,8 @@ export const whoTakesOver: Lesson = {
   title: 'Who takes over?',
   chapter: 5,
   minutes: 5,
+  goal: 'See what a cluster does when its leader crashes, and when it comes back.',
+  assumes: [],
   notes: {
     belief: 'There is a second in command, and the old leader gets its place back.',
     talk: 'Why does each timer have a random length? Why can a term never have two leaders?',

@@ -11,6 +11,8 @@ export const whoTalks: Lesson = {
   title: 'Who talks to whom?',
   chapter: 9,
   minutes: 5,
+  goal: 'Count the messages of PBFT and HotStuff as the cluster grows.',
+  assumes: ['one-liar'],
   notes: {
     belief: 'More replicas need only a few more messages.',
     talk: 'How many messages would 100 replicas need in each protocol? What does HotStuff pay instead?',

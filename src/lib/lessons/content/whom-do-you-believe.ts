@@ -13,6 +13,8 @@ export const whomDoYouBelieve: Lesson = {
   title: 'Whom do you believe?',
   chapter: 7,
   minutes: 8,
+  goal: 'Play the Byzantine generals, with and without signatures.',
+  assumes: [],
   notes: {
     belief: 'Two honest generals outvote one liar.',
     talk: 'The generals take silence for “retreat”. What happens if an honest message is only late?',

@@ -19,6 +19,8 @@ export const whoseLog: Lesson = {
   title: 'Whose log is it now?',
   chapter: 6,
   minutes: 8,
+  goal: 'Follow a view change, and see how the new primary picks a log.',
+  assumes: ['who-takes-over'],
   notes: {
     belief: 'The next primary brings its own log, or takes the longest one.',
     talk: 'Why is at least one of any three logs labelled with the view that committed soup? What if a replica took a new label before it had the log?',

@@ -18,6 +18,8 @@ export const whoseValueWins: Lesson = {
   title: 'Whose value wins?',
   chapter: 4,
   minutes: 8,
+  goal: 'Follow two ballots of Paxos, and see how a proposer picks its value.',
+  assumes: ['two-are-left'],
   notes: {
     belief: 'My ballot is higher, so my value wins.',
     talk: 'Suppose that only one replica had accepted tea. Could the next proposer tell the difference?',

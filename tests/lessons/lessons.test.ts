@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { agendas, chapters, lessons } from '#lib/lessons/content/index.ts';
+import { totalMinutes } from '#lib/ui/lessons/agenda-items.ts';
 import { castOf } from '#lib/lessons/cast.ts';
 import type { LessonAction, Lesson } from '#lib/lessons/lesson.ts';
 import { actionsOf } from '#lib/lessons/run.ts';
@@ -79,6 +80,6 @@ test('every chapter has a lesson', () => {
 test.each([...agendas])(
   'the agenda of %i minutes leaves time to join and to talk',
   (total, planned) => {
-    expect(planned.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(total - 12);
+    expect(totalMinutes(planned)).toBeLessThanOrEqual(total - 12);
   },
 );

@@ -8,7 +8,7 @@ import { isSame } from '#protocols/kit/same.ts';
 import type { Ballots } from './ballots.ts';
 import { isUp, unexpected, type Lesson, type LessonOutcome, type Seen } from './lesson.ts';
 import type { LessonProgress, LessonReport, LessonRun, Vote } from './messages.ts';
-import { entered } from './moves.ts';
+import { entered, phaseAfterQuestion } from './moves.ts';
 import { Words } from './report.ts';
 import {
   actOf,
@@ -176,7 +176,7 @@ export class Conductor {
       case 'ask':
         return this.#go({ ...changedVoting(run, { phase: 'voted' }), phase: 'voted' });
       case 'voted': {
-        const phase = stepOf(lesson, run).cluster ? 'setup' : 'act';
+        const phase = phaseAfterQuestion(lesson, run.step);
         return this.#go({ ...changedVoting(run, { phase: 'over' }), phase });
       }
       case 'setup':

@@ -7,6 +7,7 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { logTailMax, textSchema, type Frozen } from '#protocols/contract/summary.ts';
+import { agendaSchema, placeSchema, playedItemSchema } from './agenda.ts';
 
 /** The seats in the order of the ring, and the newcomer. */
 export const roles = ['L', 'A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'Z'] as const;
@@ -36,6 +37,8 @@ export const lessonLimits = {
   sealedVoteBytes: 96,
   /** All ballots, packed. */
   sealedBallotsBytes: 400_000,
+  /** An agenda, packed. */
+  sealedAgendaBytes: 400_000,
 } as const;
 
 const { answersMax, stepsMax, itemsMax } = lessonLimits;
@@ -82,6 +85,10 @@ export type Voting = Of<typeof votingSchema>;
 
 const runSchema = v.strictObject({
   lesson: textSchema(64),
+  /** Only for an item of an agenda that has no cluster. `lesson` is then an id that no other run has. */
+  item: v.exactOptional(playedItemSchema),
+  /** Only within an agenda. */
+  place: v.exactOptional(placeSchema),
   /** Changes whenever a step begins, also across lessons. */
   turn: integerSchema,
   step: integerSchema,
@@ -124,6 +131,8 @@ export type Poll = Of<typeof pollSchema>;
 export const recordSchema = v.strictObject({
   lesson: textSchema(64),
   title: text,
+  /** Set if a lecturer has written its texts. */
+  isOwnText: v.exactOptional(v.literal(true)),
   verdict: text,
   results: list(resultSchema, stepsMax),
   polls: list(pollSchema, lessonLimits.questionsMax),
@@ -147,8 +156,8 @@ export const workshopSchema = v.strictObject({
   run: v.nullable(runSchema),
   /** While roles are secret: the role of each player, which only that player can open. */
   cards: list(v.strictObject({ holder: replicaIdSchema, role: sealed(1) }), roles.length),
-  /** The minutes of the agenda; `null` for a single lesson. */
-  agenda: v.nullable(integerSchema),
+  /** The agenda that was started last. Only facilitators have it: for everybody else it is `null`. */
+  agenda: v.nullable(agendaSchema),
   isScored: v.boolean(),
   /** Empty unless `isScored`. */
   best: bestSchema,
@@ -293,12 +302,16 @@ export const lessonMessageSchemas = [
     /** A player seals it while roles are secret: in a large room, other tabs forward it. */
     report: v.union([reportSchema, sealed(lessonLimits.sealedReportBytes)]),
   }),
-  // These are sealed for their receiver: a `Vote`, `OwnVotes`, and all ballots for another facilitator.
+  // These are sealed for their receiver: a `Vote`, `OwnVotes`, and for another facilitator all ballots or the agenda.
   v.strictObject({ type: v.literal('lessonVote'), sealed: sealed(lessonLimits.sealedVoteBytes) }),
   v.strictObject({ type: v.literal('lessonOwn'), sealed: sealed(lessonLimits.sealedVoteBytes) }),
   v.strictObject({
     type: v.literal('lessonBallots'),
     sealed: sealed(lessonLimits.sealedBallotsBytes),
+  }),
+  v.strictObject({
+    type: v.literal('lessonAgenda'),
+    sealed: sealed(lessonLimits.sealedAgendaBytes),
   }),
 ] as const;
 export type LessonMessage = Of<(typeof lessonMessageSchemas)[number]>;

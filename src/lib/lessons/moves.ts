@@ -1,7 +1,7 @@
 /** How a run gets to the start of a step. */
 import type { Lesson } from './lesson.ts';
 import type { LessonRun } from './messages.ts';
-import { clusterStep, hasCards, stepOf } from './run.ts';
+import { clusterStep, hasCards, hasCluster, stepOf } from './run.ts';
 
 /** The start of a lesson. `turn` must differ from all before it in this room. */
 export function firstRun(lesson: Lesson, cast: LessonRun['cast'], turn: number): LessonRun {
@@ -17,6 +17,7 @@ export function runFrom(lesson: Lesson, cast: LessonRun['cast'], step: number): 
 
 /** The run one step earlier; once people have acted, before the same step; after the verdict, at the start. */
 export function runBefore(lesson: Lesson, run: LessonRun, cast: LessonRun['cast']): LessonRun {
+  if (!hasCluster(lesson)) return entered(lesson, { ...run, votes: [] }, Math.max(0, run.step - 1));
   const hasActed = run.phase === 'watch' || run.phase === 'result';
   const reached = Math.max(run.step, run.replayTo);
   const before = hasActed ? reached : Math.max(0, reached - 1);
@@ -30,6 +31,7 @@ export function runBefore(lesson: Lesson, run: LessonRun, cast: LessonRun['cast'
  * bots play the earlier steps. A lesson with secret cards begins anew.
  */
 export function runAgain(lesson: Lesson, run: LessonRun, cast: LessonRun['cast']): LessonRun {
+  if (!hasCluster(lesson)) return entered(lesson, run, run.step);
   const replayTo = hasCards(lesson) ? 0 : Math.max(run.step, run.replayTo);
   const first = clusterStep(lesson, replayTo);
   const votes = run.votes.filter(({ step }) => step <= replayTo);
@@ -37,12 +39,17 @@ export function runAgain(lesson: Lesson, run: LessonRun, cast: LessonRun['cast']
   return entered(lesson, { ...run, cast, replayTo, votes, results }, first);
 }
 
+/** What follows the question of `step`. Without a cluster, nothing has to happen, and the last step is the verdict. */
+export function phaseAfterQuestion(lesson: Lesson, step: number): LessonRun['phase'] {
+  if (!hasCluster(lesson)) return step + 1 < lesson.steps.length ? 'result' : 'verdict';
+  return stepOf(lesson, { step }).cluster ? 'setup' : 'act';
+}
+
 export function entered(lesson: Lesson, run: LessonRun, step: number): LessonRun {
   if (step >= lesson.steps.length) return { ...run, phase: 'verdict' };
   const { ask, cluster } = stepOf(lesson, { step });
   const isLate = step < run.replayTo;
   const voting = run.votes.find((vote) => vote.step === step)?.phase ?? 'ask';
-  const afterQuestion = cluster ? 'setup' : 'act';
-  const phase = ask && !isLate && voting !== 'over' ? voting : afterQuestion;
+  const phase = ask && !isLate && voting !== 'over' ? voting : phaseAfterQuestion(lesson, step);
   return { ...run, turn: run.turn + 1, step, phase, isLate, epoch: cluster ? 0 : run.epoch };
 }

@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/contract/client.ts';
 import { textSchema, type Frozen } from '#protocols/contract/summary.ts';
+import { placeSchema, routeSchema } from './agenda.ts';
 import {
   bestSchema,
   lessonLimits,
@@ -39,6 +40,17 @@ export const publicViewSchema = v.strictObject({
   id: textSchema(64),
   title: text,
   chapter: integerSchema,
+  /** Only within an agenda. */
+  place: v.optional(placeSchema),
+  /** Only for an item of an agenda that has no cluster. `route`: where one person can play it. */
+  item: v.optional(
+    v.strictObject({
+      type: v.picklist(['question', 'sentence', 'scenario', 'alone']),
+      route: v.nullable(routeSchema),
+    }),
+  ),
+  /** Whether a lecturer has written its texts: they are in any language, and have no words of the glossary. */
+  isOwnText: v.optional(v.boolean()),
   turn: integerSchema,
   step: integerSchema,
   phase: v.picklist(phases),

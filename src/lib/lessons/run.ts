@@ -33,6 +33,9 @@ export const isSecret = (step: LessonStep | undefined): boolean =>
 export const hasCards = ({ steps }: Lesson): boolean => steps.some(isSecret);
 /** A lesson that plays a scenario chooses the fate of single messages, which only the simulator can. */
 export const isForRooms = ({ steps }: Lesson): boolean => !steps[0].cluster.scenario;
+/** An own question, an own sentence and a scenario have none. */
+export const hasCluster = ({ steps }: Lesson): boolean => steps[0].cluster.seats > 0;
+export const isOwnText = ({ item }: LessonRun): boolean => item !== undefined && 'text' in item;
 export const isAsking = ({ phase }: LessonRun): boolean => phase === 'ask' || phase === 'voted';
 /** Whether the step waits for the cluster or for acts. */
 export const isRunning = ({ phase }: LessonRun): boolean =>
@@ -75,6 +78,9 @@ export const actOf = (
 /** Stands in a text for the name of `id`. */
 export const mention = (id: MemberId): string => `{${id}}`;
 
+/** `text` such that nothing in it counts as a role or a mention. {@link withNames} turns it back. */
+export const verbatim = (text: string): string => text.replaceAll('{', '{}');
+
 /** `text` with players instead of roles. */
 export const filled = ({ cast }: LessonRun, text: string): string =>
   text.replace(/\{([A-Z])\}/g, (all, role) => {
@@ -82,11 +88,11 @@ export const filled = ({ cast }: LessonRun, text: string): string =>
     return player ? mention(player.id) : all;
   });
 
-/** Plain data with names instead of the mentions in all its texts. */
+/** Plain data with names instead of the mentions in all its texts. Call it once for each text. */
 export const withNames = <T>(data: T, nameOf: (id: MemberId) => string): T =>
   JSON.parse(JSON.stringify(data), (_key, value: unknown) =>
     typeof value === 'string'
-      ? value.replace(/\{([\da-f]{32})\}/g, (_all, id: MemberId) => nameOf(id))
+      ? value.replace(/\{([\da-f]{32})?\}/g, (_all, id?: MemberId) => (id ? nameOf(id) : '{'))
       : value,
   ) as T;
 
@@ -121,11 +127,12 @@ export const mayAskAgain = (run: LessonRun): boolean =>
 
 /** The results from the question of `step` up to the one that answers it; `null` before that one. */
 export function settlingResults(
-  { steps }: Lesson,
+  lesson: Lesson,
   run: LessonRun,
   step: number,
 ): LessonRun['results'] | null {
-  const settling = steps.findIndex(({ settles }, i) => settles && i >= step);
+  if (!hasCluster(lesson)) return run.phase === 'verdict' ? [] : null;
+  const settling = lesson.steps.findIndex(({ settles }, i) => settles && i >= step);
   const results = run.results.filter((one) => one.step >= step && one.step <= settling);
   return results.at(-1)?.step === settling ? results : null;
 }
@@ -156,5 +163,12 @@ export function lessonRecordOf(lesson: Lesson, run: LessonRun): LessonRecord {
   const verdict = other
     ? `This run did not go as the lesson expects. ${other.text}`
     : filled(run, lesson.verdict);
-  return { lesson: lesson.id, title: lesson.title, verdict, results, polls: pollsOf(lesson, run) };
+  const record = {
+    lesson: lesson.id,
+    title: lesson.title,
+    verdict,
+    results,
+    polls: pollsOf(lesson, run),
+  };
+  return isOwnText(run) ? { ...record, isOwnText: true } : record;
 }

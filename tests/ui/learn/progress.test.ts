@@ -1,6 +1,7 @@
 /** Node has no `localStorage`, so these tests also show that progress works where a browser refuses storage. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { agendas, lessons } from '#lib/lessons/content/index.ts';
+import { lessonIn } from '#lib/ui/lessons/agenda-items.ts';
 import { twoAreLeft } from '#lib/lessons/content/two-are-left.ts';
 import { whoTakesOver } from '#lib/lessons/content/who-takes-over.ts';
 import { hasCards, lessonRecordOf } from '#lib/lessons/run.ts';
@@ -23,7 +24,7 @@ const note = 'synod-progress';
 afterEach(() => browserNotes.drop(note));
 
 test('the short path has the lessons of the short workshop', () => {
-  expect(new Set(shortPath)).toEqual(new Set(agendas.get(45)));
+  expect(new Set(shortPath)).toEqual(new Set(agendas.get(45)?.items.map(lessonIn)));
 });
 
 test('“continue” leads through the short path, then through every other lesson once', () => {

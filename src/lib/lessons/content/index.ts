@@ -1,5 +1,8 @@
 /** All lessons, in the order of their chapters, and the agendas of workshops. */
+import { itemLesson } from '../agenda-lesson.ts';
+import { agendaVersion, type Agenda } from '../agenda.ts';
 import type { Lesson } from '../lesson.ts';
+import type { LessonRun } from '../messages.ts';
 import { aNewDisk } from './a-new-disk.ts';
 import { bothSides } from './both-sides.ts';
 import { deadOrSlow } from './dead-or-slow.ts';
@@ -77,6 +80,10 @@ export const lessons: readonly Lesson[] = [
 export const lessonNamed = (id: string | undefined): Lesson | undefined =>
   lessons.find((one) => one.id === id);
 
+/** The lesson that `run` plays; `undefined` if this version does not have it. */
+export const lessonOf = (run: LessonRun | null | undefined): Lesson | undefined =>
+  run?.item ? itemLesson(run.lesson, run.item) : lessonNamed(run?.lesson);
+
 /** By number. */
 export const chapters = [
   'Introduction',
@@ -97,12 +104,18 @@ export const chapters = [
   'Further reading',
 ] as const;
 
+const agendaOf = (title: string, planned: readonly Lesson[]): Agenda => ({
+  version: agendaVersion,
+  title,
+  items: planned.map(({ id }) => ({ type: 'lesson', id })),
+});
+
 /** By their minutes, which include joining, a last round of talk, and in the long one a break. */
-export const agendas: ReadonlyMap<number, readonly Lesson[]> = new Map([
-  [45, [oneList, whoTakesOver, twoAreLeft, bothSides, oneLiar]],
+export const agendas: ReadonlyMap<number, Agenda> = new Map([
+  [45, agendaOf('Workshop of 45 minutes', [oneList, whoTakesOver, twoAreLeft, bothSides, oneLiar])],
   [
     90,
-    [
+    agendaOf('Workshop of 90 minutes', [
       oneList,
       whoTakesOver,
       twoAreLeft,
@@ -113,6 +126,6 @@ export const agendas: ReadonlyMap<number, readonly Lesson[]> = new Map([
       findTheLiar,
       onlyOneSawIt,
       fourCompanies,
-    ],
+    ]),
   ],
 ]);

@@ -87,6 +87,7 @@ export const roomRows: Readonly<Record<RoomMessage['type'], MessageRule>> = {
   lessonVote: { from: all, kB: 0.4, rate: [15, 6], travels: 'to one' },
   lessonOwn: { from: facilitators, kB: 0.4, rate: [15, 6], travels: 'to one' },
   lessonBallots: { from: facilitators, kB: 801, rate: [4, 2_000], travels: 'to one' },
+  lessonAgenda: { from: facilitators, kB: 801, rate: [4, 2_000], travels: 'to one' },
 
   // From one epoch to the next. A tab asks for the state once a second.
   ended: { from: all, kB: 0.3, rate: [16, 5], travels: 'newest' },

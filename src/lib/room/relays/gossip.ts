@@ -270,6 +270,7 @@ export class Gossip {
       case 'lessonVote':
       case 'lessonOwn':
       case 'lessonBallots':
+      case 'lessonAgenda':
         this.#options.forScreens({ ...message, from });
         return null;
       case 'stepped':

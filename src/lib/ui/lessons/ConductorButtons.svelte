@@ -1,6 +1,7 @@
 <script lang="ts">
-  import { agendas, lessonNamed } from '#lib/lessons/content/index.ts';
+  import { lessonNamed } from '#lib/lessons/content/index.ts';
   import type { Workshop } from '#lib/lessons/messages.ts';
+  import { minutesOf, publicTitleOf } from './agenda-items.ts';
   import { upcoming, type Conducting } from './conducting.ts';
   import type { LessonView } from './view.ts';
   import Sheet from '#lib/ui/kit/Sheet.svelte';
@@ -13,11 +14,8 @@
     conducting,
   }: { view: LessonView; workshop: Workshop; conducting: Conducting } = $props();
   const lesson = $derived(lessonNamed(view.id));
-  const agenda = $derived(agendas.get(workshop.agenda ?? 0));
-  const spare = $derived(
-    (agenda ?? []).reduce((left, { minutes }) => left - minutes, workshop.agenda ?? 0),
-  );
-  const next = $derived(upcoming(workshop));
+  const agenda = $derived(view.place ? conducting.workshop.agenda : null);
+  const next = $derived(upcoming({ agenda, run: workshop.run }));
   let isOpen = $state(false);
 </script>
 
@@ -31,7 +29,7 @@
 {/if}
 <StepButtons
   {view}
-  after={next ? `Next: ${next.title}` : 'Finish'}
+  after={next ? `Next: ${publicTitleOf(next)}` : 'Finish'}
   onBack={() => conducting.back()}
   onNext={() => conducting.next()}
 />
@@ -49,19 +47,15 @@
       <p><strong>Ask afterwards:</strong> {lesson.notes.talk}</p>
     </details>
     {#if agenda}
-      <h3>Your {workshop.agenda} minutes</h3>
+      <h3>Your agenda</h3>
       <ol>
-        {#each agenda as one (one.id)}
+        {#each agenda.items as item, i (i)}
           <li>
-            {one.title} <span class="soft">{one.minutes} min</span>
-            {#if one === lesson}<strong>now</strong>{/if}
+            {publicTitleOf(item)} <span class="soft">{minutesOf(item)} min</span>
+            {#if i === view.place?.index}<strong>now</strong>{/if}
           </li>
         {/each}
       </ol>
-      <p>
-        The other {spare} minutes are for joining{spare > 15 ? ', a break' : ''} and the end: everybody
-        says what surprised them, and saves the workshop.
-      </p>
       <p>If you are late, choose a later lesson of this list under <em>Lessons</em>.</p>
     {/if}
   </Sheet>

@@ -3,6 +3,7 @@
   import type { MemberId } from '#protocols/contract/ids.ts';
   import type { Lesson } from '#lib/lessons/lesson.ts';
   import { hasCards } from '#lib/lessons/run.ts';
+  import type { LessonChoice } from './agenda-items.ts';
   import type { RoomLessons } from './room-lessons.svelte.ts';
   import type { LobbyMember } from '#lib/ui/model/members.ts';
   import Icon from '#lib/ui/kit/Icon.svelte';
@@ -29,15 +30,9 @@
     dealing = null;
   }
 
-  /** A lesson of the running agenda continues that agenda. */
-  async function start(
-    lesson: Lesson,
-    holder: MemberId | null,
-    minutes = lessons.workshop?.agenda ?? 0,
-  ) {
-    const agenda = agendas.get(minutes)?.includes(lesson) ? minutes : null;
+  async function start(choice: LessonChoice, holder: MemberId | null) {
     isStarting = true;
-    await lessons.conducting?.start(lesson, { agenda, isScored, isByName, holder });
+    await lessons.conducting?.start(choice, { isScored, isByName, holder });
     close();
   }
 </script>
@@ -58,13 +53,13 @@
     {:else if dealing}
       {@const lesson = dealing}
       <h3>Who gets the secret card?</h3>
-      <button class="primary" type="button" onclick={() => start(lesson, null)}>
+      <button class="primary" type="button" onclick={() => start({ lesson: lesson.id }, null)}>
         Draw at random
       </button>
       <p class="soft">Choose a person only if nobody else can see this screen.</p>
       <div class="row wrap">
         {#each members.filter(({ wantsSeat, bot }) => wantsSeat && bot === '') as { id, name } (id)}
-          <button type="button" onclick={() => start(lesson, id)}>{name}</button>
+          <button type="button" onclick={() => start({ lesson: lesson.id }, id)}>{name}</button>
         {/each}
       </div>
     {:else}
@@ -73,13 +68,9 @@
         questions.
       </p>
       <div class="row wrap">
-        {#each agendas as [minutes, planned] (minutes)}
-          <button
-            class="primary"
-            type="button"
-            onclick={() => start(planned[0] as Lesson, null, minutes)}
-          >
-            Workshop of {minutes} minutes ({planned.length} lessons)
+        {#each agendas as [minutes, agenda] (minutes)}
+          <button class="primary" type="button" onclick={() => start({ agenda, index: 0 }, null)}>
+            {agenda.title}
           </button>
         {/each}
         {#if lessons.view && lessons.isConductor}
@@ -95,7 +86,8 @@
         </label>
       </div>
       <LessonList
-        onChoose={(lesson) => (hasCards(lesson) ? (dealing = lesson) : start(lesson, null))}
+        onChoose={(lesson) =>
+          hasCards(lesson) ? (dealing = lesson) : start({ lesson: lesson.id }, null)}
       />
     {/if}
   </Sheet>

@@ -53,10 +53,7 @@
 {#snippet simulated()}<span class="soft">Simulated in this page</span>{/snippet}
 
 <Slide {isWall} {notes} {foot}>
-  {#snippet head()}<LessonSteps
-      {view}
-      agenda={room?.workshop.agenda ?? 0}
-    />{@render corner?.()}{/snippet}
+  {#snippet head()}<LessonSteps {view} />{@render corner?.()}{/snippet}
   {#if picture && !view.isHidden && !record}
     <TimeFrame header={room?.header ?? null} status={room ? undefined : simulated}>
       <Board {picture} look={view.look} large={isWall} />

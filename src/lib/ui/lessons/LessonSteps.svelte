@@ -1,17 +1,16 @@
 <script lang="ts">
-  import { agendas, chapters } from '#lib/lessons/content/index.ts';
+  import { chapters } from '#lib/lessons/content/index.ts';
   import type { LessonView } from './view.ts';
 
   /** The title of a lesson, its chapter, and how far it is. */
-  const { view, agenda }: { view: LessonView; agenda: number } = $props();
-  const planned = $derived(agendas.get(agenda)?.map(({ id }) => id));
-  const { title, chapter, steps, step, record } = $derived(view);
+  const { view }: { view: LessonView } = $props();
+  const { title, chapter, steps, step, record, place, item } = $derived(view);
 </script>
 
 <div>
-  <h1>{title}</h1>
+  <h1 dir="auto">{title}</h1>
   <p class="soft">
-    {#if planned}Lesson {planned.indexOf(view.id) + 1} of {planned.length}{:else}{chapter > 0
+    {#if place}{item ? 'Item' : 'Lesson'} {place.index + 1} of {place.count}{:else}{chapter > 0
         ? `Chapter ${chapter}: `
         : ''}{chapters[chapter]}{/if} ·
     {record ? 'done' : `step ${step + 1} of ${steps.length}`}

@@ -2,7 +2,9 @@
  * A facilitator's side of lessons in a room: it gives out the roles, starts the epochs, and runs the conductor. Only
  * one facilitator does so at a time. Another takes over by an order, and the charter decides between two such orders.
  */
-import { agendas, lessonNamed } from '#lib/lessons/content/index.ts';
+import { itemLesson, withAnswer, withoutAnswer } from '#lib/lessons/agenda-lesson.ts';
+import type { Agenda, AgendaItem } from '#lib/lessons/agenda.ts';
+import { lessonOf } from '#lib/lessons/content/index.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { isSame } from '#protocols/kit/same.ts';
 import { defaultProtocol } from '#protocols/registry.ts';
@@ -37,6 +39,7 @@ import { areRolesSecret, publicRun, secretSeatsOf } from '#lib/lessons/secret-ro
 import { countsOf, unfinishedRecord } from '#lib/lessons/voting.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
 import type { Orders } from '#lib/ui/facilitator/orders.ts';
+import { chosen, type LessonChoice } from './agenda-items.ts';
 import type { LessonSeals } from './envelopes.ts';
 import type { VoteCounter } from './vote-counter.ts';
 
@@ -45,16 +48,17 @@ const silentMs = 10_000;
 /** A step waits this long for somebody who is gone, and then begins again without them. */
 const goneMsMax = 20_000;
 
-export interface LessonPlan extends Pick<Workshop, 'agenda' | 'isScored' | 'isByName'> {
+export interface LessonPlan extends Pick<Workshop, 'isScored' | 'isByName'> {
   /** Who gets the first secret card; `null`: it is drawn. */
   readonly holder: MemberId | null;
 }
 
-/** The lesson after the running one in its agenda. */
-export function upcoming({ agenda, run }: Workshop): Lesson | undefined {
-  const planned = agendas.get(agenda ?? 0) ?? [];
-  return planned[planned.findIndex(({ id }) => id === run?.lesson) + 1];
-}
+/** The item after the running one. Only a facilitator's workshop has an agenda. */
+export const upcoming = ({
+  agenda,
+  run,
+}: Pick<Workshop, 'agenda' | 'run'>): AgendaItem | undefined =>
+  run?.place && agenda?.items[run.place.index + 1];
 
 /** What lessons need of the facilitator's screen. */
 export interface FacilitatorScreen {
@@ -109,7 +113,7 @@ export class Conducting {
   /** The votes on the question of this step so far, by round and answer; empty without one. Never for a wall. */
   get tally(): Voting['counts'] {
     const { run } = this.workshop;
-    const lesson = lessonNamed(run?.lesson);
+    const lesson = lessonOf(run);
     const voting = run && votingOf(run);
     return lesson && voting ? countsOf(lesson, run, voting, this.ballots) : [];
   }
@@ -117,7 +121,7 @@ export class Conducting {
   /** The finished lessons, and what the running one has so far. */
   get records(): readonly LessonRecord[] {
     const { run, past } = this.workshop;
-    const lesson = lessonNamed(run?.lesson);
+    const lesson = lessonOf(run);
     if (!run || !lesson || run.phase === 'verdict') return past;
     const record = unfinishedRecord(lesson, publicRun(lesson, run), this.ballots);
     return record ? [...past, record].slice(-lessonLimits.pastMax) : past;
@@ -126,60 +130,80 @@ export class Conducting {
   /** The workshop as every member may know it. */
   publicWorkshop(): Workshop {
     const { run } = this.workshop;
-    const lesson = lessonNamed(run?.lesson);
-    if (!run || !lesson || !areRolesSecret(lesson, run)) return { ...this.workshop, cards: [] };
+    const lesson = lessonOf(run);
+    if (!run || !lesson || !areRolesSecret(lesson, run))
+      return { ...this.workshop, run: run && withoutAnswer(run), cards: [], agenda: null };
     const holders = run.epoch > 0 ? sorted(run.cast) : [];
     const cards = holders.flatMap(({ id, role }) => {
       const sealed = this.#envelopes.sealCard(id, role);
       return sealed ? { holder: id, role: sealed } : [];
     });
-    return { ...this.workshop, run: publicRun(lesson, run), cards };
+    return { ...this.workshop, run: publicRun(lesson, run), cards, agenda: null };
   }
 
   /** Another facilitator conducts, and has sent this. */
   follow(workshop: Workshop): void {
     if (this.#working > 0) return;
-    this.workshop = workshop;
+    this.workshop = { ...workshop, agenda: this.workshop.agenda };
     this.#conductor = null;
     this.#silent.clear();
+  }
+
+  /** The same for its agenda; `null` forgets it. */
+  followAgenda(agenda: Agenda | null): void {
+    if (this.#working > 0 || isSame(agenda, this.workshop.agenda)) return;
+    this.workshop = { ...this.workshop, agenda };
   }
 
   /** Conducts in the place of another facilitator. The step begins again, with new cards if there are any. */
   takeOver(): Promise<void> {
     return this.#inTurn(async () => {
-      const { run } = this.workshop;
+      const { run, agenda } = this.workshop;
       this.#returningMs = silentMs;
-      this.#conduct(run && { ...run, turn: Date.now() });
+      this.#conduct(run && { ...withAnswer(run, agenda), turn: Date.now() });
       if (run?.phase !== 'verdict') await this.#restart(runAgain);
       await this.#visit.facilitator.conductLessons(this.#visit.session.id);
     });
   }
 
-  start(lesson: Lesson, { holder, ...plan }: LessonPlan): Promise<void> {
+  /** A single lesson keeps the agenda, so that the lecturer can go back to it. */
+  start(choice: LessonChoice, { holder, ...plan }: LessonPlan): Promise<void> {
     return this.#inTurn(async () => {
       const { session, facilitator } = this.#visit;
-      const guestsFirst = this.#people.toSorted(
-        (a, b) => Number(a.id === session.id) - Number(b.id === session.id),
-      );
-      const cast = await this.#cast(
-        lesson,
-        castInTurn(guestsFirst, this.workshop.past.length),
-        holder,
-      );
-      this.workshop = { ...this.workshop, ...plan, past: this.records };
-      this.#conduct(firstRun(lesson, cast, Date.now()));
+      const run = await this.#firstRun(choice, holder);
+      const { agenda } = 'agenda' in choice ? choice : this.workshop;
+      this.workshop = { ...this.workshop, ...plan, agenda, past: this.records };
+      this.#conduct(run);
       if (session.conductor !== session.id) await facilitator.conductLessons(session.id);
     });
   }
 
-  /** Ends the phase. After a verdict, the next lesson of the agenda begins, or the summary. */
+  async #firstRun(choice: LessonChoice, holder: MemberId | null): Promise<LessonRun> {
+    const { session, group } = this.#visit;
+    const { played, within } = await chosen(choice);
+    if (!('steps' in played)) {
+      if (group) throw new Error('A group can only play the lessons of Synod.');
+      const lesson = itemLesson(`${played.type}/${Date.now()}`, played);
+      return { ...firstRun(lesson, [], Date.now()), item: played, ...within };
+    }
+    const guestsFirst = this.#people.toSorted(
+      (a, b) => Number(a.id === session.id) - Number(b.id === session.id),
+    );
+    const cast = await this.#cast(
+      played,
+      castInTurn(guestsFirst, this.workshop.past.length),
+      holder,
+    );
+    return { ...firstRun(played, cast, Date.now()), ...within };
+  }
+
+  /** Ends the phase. After a verdict, the next item of the agenda begins, or the summary. */
   next(): void {
     const { run, agenda, isScored, isByName } = this.workshop;
-    const lesson = upcoming(this.workshop);
     if (run?.phase !== 'verdict') this.#conductor?.next();
-    else if (!lesson) this.finish();
+    else if (!agenda || !run.place || !upcoming(this.workshop)) this.finish();
     else if (this.#working === 0)
-      void this.start(lesson, { agenda, isScored, isByName, holder: null });
+      void this.start({ agenda, index: run.place.index + 1 }, { isScored, isByName, holder: null });
   }
 
   startCountdown(): void {
@@ -256,14 +280,8 @@ export class Conducting {
     this.#returningMs -= ms;
     conductor.tick(session.freeze.frozen ? 0 : ms);
     const { run, lesson } = conductor;
-    if (run !== this.workshop.run) {
-      const past = [
-        ...this.workshop.past,
-        ...(run.phase === 'verdict' ? [lessonRecordOf(lesson, run)] : []),
-      ];
-      this.workshop = { ...this.workshop, run, past: past.slice(-lessonLimits.pastMax) };
-    }
-    if (this.#working > 0) return;
+    if (run !== this.workshop.run) this.#keep(lesson, run);
+    if (this.#working > 0 || run.item) return;
     const isBlocked = isRunning(run) && !session.freeze.frozen && this.progress.gone.length > 0;
     this.#goneMs = isBlocked ? this.#goneMs + ms : 0;
     if (this.#goneMs >= goneMsMax) void this.#inTurn(() => this.#restart(runAgain));
@@ -278,6 +296,15 @@ export class Conducting {
     }
   }
 
+  /** An item without a cluster is among the finished ones only while it stands at its end, so it counts once. */
+  #keep(lesson: Lesson, run: LessonRun): void {
+    const past = [
+      ...this.workshop.past.filter((record) => !run.item || record.lesson !== run.lesson),
+      ...(run.phase === 'verdict' ? [lessonRecordOf(lesson, run)] : []),
+    ];
+    this.workshop = { ...this.workshop, run, past: past.slice(-lessonLimits.pastMax) };
+  }
+
   #count(ms: number): void {
     this.#counter.tick(ms, this.workshop);
     const { best } = this.#counter;
@@ -285,7 +312,7 @@ export class Conducting {
   }
 
   #conduct(run: LessonRun | null): void {
-    const lesson = lessonNamed(run?.lesson);
+    const lesson = lessonOf(run);
     const counter = this.#counter;
     const box = {
       get ballots() {
@@ -296,6 +323,7 @@ export class Conducting {
     this.#conductor =
       lesson && run ? new Conductor(lesson, run, () => this.#surroundings(), box) : null;
     this.workshop = { ...this.workshop, run: this.#conductor?.run ?? null };
+    if (this.#conductor?.run.item) this.#keep(this.#conductor.lesson, this.#conductor.run);
   }
 
   #inTurn(work: () => Promise<void>): Promise<void> {

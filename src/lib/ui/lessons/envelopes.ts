@@ -11,6 +11,7 @@ import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { deflateSync, inflateSync } from 'fflate';
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { agendaSchema, type Agenda } from '#lib/lessons/agenda.ts';
 import { ballotsSchema, type StoredBallots } from '#lib/lessons/ballots.ts';
 import {
   lessonLimits,
@@ -24,8 +25,8 @@ import {
 import type { Identity } from '#lib/room/seats/identity.ts';
 
 const cipher = managedNonce(xchacha20poly1305);
-/** More than the most voters with the longest names in the most rounds. */
-const ballotsBytesMax = 2_000_000;
+/** More than the most voters with the longest names in the most rounds, and than the longest agenda. */
+const unpackedBytesMax = 2_000_000;
 
 const textOf = (bytes: Uint8Array | null): string | null =>
   bytes && new TextDecoder().decode(bytes);
@@ -86,14 +87,30 @@ export class LessonSeals {
   }
 
   sealBallots(to: MemberId, ballots: StoredBallots): string | null {
-    return this.#seal(to, deflateSync(utf8ToBytes(JSON.stringify(ballots)), { level: 1 }));
+    return this.#sealPacked(to, ballots);
   }
 
   openBallots(from: MemberId, sealed: string): StoredBallots | null {
+    return this.#openPacked(from, sealed, ballotsSchema);
+  }
+
+  sealAgenda(to: MemberId, agenda: Agenda): string | null {
+    return this.#sealPacked(to, agenda);
+  }
+
+  openAgenda(from: MemberId, sealed: string): Agenda | null {
+    return this.#openPacked(from, sealed, agendaSchema);
+  }
+
+  #sealPacked(to: MemberId, data: object): string | null {
+    return this.#seal(to, deflateSync(utf8ToBytes(JSON.stringify(data)), { level: 1 }));
+  }
+
+  #openPacked<T>(from: MemberId, sealed: string, schema: v.GenericSchema<unknown, T>): T | null {
     const packed = this.#open(from, sealed);
     try {
-      const bytes = packed && inflateSync(packed, { out: new Uint8Array(ballotsBytesMax) });
-      return parsed(ballotsSchema, bytes);
+      const bytes = packed && inflateSync(packed, { out: new Uint8Array(unpackedBytesMax) });
+      return parsed(schema, bytes);
     } catch {
       return null;
     }

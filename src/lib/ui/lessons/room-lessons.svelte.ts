@@ -4,7 +4,8 @@
  * another conductor need nothing else.
  */
 import * as v from 'valibot';
-import { lessonNamed } from '#lib/lessons/content/index.ts';
+import type { Agenda } from '#lib/lessons/agenda.ts';
+import { lessonNamed, lessonOf } from '#lib/lessons/content/index.ts';
 import { replicaIdSchema } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Json } from '#protocols/contract/replica.ts';
@@ -32,6 +33,7 @@ import { MemberMap } from '#protocols/kit/collections/member-map.ts';
 import { Conducting, type FacilitatorScreen } from './conducting.ts';
 import { LessonSeals } from './envelopes.ts';
 import { RoomVotes } from './room-votes.ts';
+import { SharedAgenda } from './shared-agenda.ts';
 import { tabReplica } from './tab-replica.ts';
 import {
   lessonView,
@@ -72,6 +74,8 @@ export class RoomLessons implements LessonActions {
   isOn = $state(false);
   /** As every member knows it; `null` until it has arrived. */
   workshop = $state.raw<Workshop | null>(null);
+  /** The agenda that was started last; `null` for a guest. */
+  agenda = $state.raw<Agenda | null>(null);
   view = $state.raw<LessonView | null>(null);
   /** The finished lessons, with names; up to date only while no lesson runs. */
   past = $state.raw<readonly LessonRecord[]>([]);
@@ -86,6 +90,7 @@ export class RoomLessons implements LessonActions {
   readonly #replica: LessonReplica;
   readonly #envelopes: LessonSeals;
   readonly #votes: RoomVotes;
+  readonly #shared: SharedAgenda;
   readonly #stop: () => void;
   #participant: Participant | null = null;
   #progress = noProgress;
@@ -108,6 +113,7 @@ export class RoomLessons implements LessonActions {
     this.#votes = new RoomVotes(visit, this.#envelopes, (from, vote) =>
       this.conducting?.onVote(from, vote),
     );
+    this.#shared = new SharedAgenda(session, this.#envelopes);
     this.#replica = tabReplica(session, {
       noted: (event) => this.#participant?.note(event),
       wipe: () => void this.#wipe(),
@@ -123,6 +129,11 @@ export class RoomLessons implements LessonActions {
       stop();
       void loaded.then(() => (this.#kept = null));
     };
+  }
+
+  /** A guest runs a group, so a group shows no own questions or sentences. */
+  get isGroup(): boolean {
+    return Boolean(this.#visit.group);
   }
 
   answer(answer: number): void {
@@ -157,12 +168,16 @@ export class RoomLessons implements LessonActions {
     }
     if (news.type === 'lesson' && news.from === this.#visit.session.conductor) {
       this.#progress = news.progress;
-      if (news.workshop) {
+      if (news.workshop && !(this.isGroup && news.workshop.run?.item)) {
         this.#kept = { by: news.from, workshop: news.workshop };
         this.conducting?.follow(news.workshop);
         this.#adopt(news.workshop, news.version);
       }
       this.#tick();
+    }
+    if (news.type === 'lessonAgenda' && news.from === this.#visit.session.conductor) {
+      const agenda = this.conducting && this.#envelopes.openAgenda(news.from, news.sealed);
+      if (agenda) this.conducting?.followAgenda(agenda);
     }
     if ('sealed' in news) this.#votes.receive(news.from, news);
     if (news.type === 'charter') this.#tick();
@@ -181,6 +196,7 @@ export class RoomLessons implements LessonActions {
     this.#answeredAt.set(to, now);
     gossip.say(to, this.#message(this.workshop));
     this.#votes.remind(to);
+    this.#shared.remind(to);
   }
 
   #adopt(workshop: Workshop, version: number): void {
@@ -205,6 +221,7 @@ export class RoomLessons implements LessonActions {
       // A withdrawn deputy may have written anything. None of it stays on a screen, or is conducted further.
       this.#kept = { by: session.founder, workshop: noWorkshop };
       this.conducting?.follow(noWorkshop);
+      this.conducting?.followAgenda(null);
       this.#votes.counter.follow();
       this.#forget();
     }
@@ -215,6 +232,7 @@ export class RoomLessons implements LessonActions {
           counter: this.#votes.counter,
         }))
       : null;
+    this.agenda = this.conducting?.workshop.agenda ?? null;
     if (conductor === null) return this.#forget();
     this.#timer = clock.setTimeout(() => this.#tick(), tickMs);
     // The time for which a tab has slept does not count.
@@ -239,6 +257,7 @@ export class RoomLessons implements LessonActions {
     const isNew =
       workshop !== this.#kept?.workshop || !this.workshop || this.#hasMoreCards(conducting);
     this.#progress = progress;
+    if (workshop.agenda) this.#shared.share(workshop.agenda);
     if (isNew) {
       // It has the true roles, so that the lesson can go on after a reload.
       this.#kept = { by: id, workshop };
@@ -259,7 +278,7 @@ export class RoomLessons implements LessonActions {
 
   #takePart(conductor: MemberId, ms: number): void {
     const { session } = this.#visit;
-    const lesson = lessonNamed(this.workshop?.run?.lesson);
+    const lesson = lessonOf(this.workshop?.run);
     const run = this.workshop?.run;
     const isSecret = lesson && run ? areRolesSecret(lesson, run) : false;
     session.setSecret(isSecret);

@@ -15,6 +15,7 @@ import {
   choicesOf,
   filled,
   isAsking,
+  isOwnText,
   isSecret,
   mayAskAgain,
   mention,
@@ -86,7 +87,7 @@ export function lessonView(
   best: Best | null,
 ): PublicView {
   const { id, title, chapter } = lesson;
-  const { turn, step, phase, epoch } = run;
+  const { turn, step, phase, epoch, place, item } = run;
   const { ask, say, look } = stepOf(lesson, run);
   const record = phase === 'verdict' ? lessonRecordOf(lesson, run) : null;
   const result = phase === 'result' ? run.results.at(-1) : undefined;
@@ -110,6 +111,9 @@ export function lessonView(
     id,
     title,
     chapter,
+    place,
+    item: item && { type: item.type, route: 'route' in item ? item.route : null },
+    isOwnText: isOwnText(run),
     turn,
     step,
     phase,
@@ -139,7 +143,7 @@ export function ownPart(lesson: Lesson, run: LessonRun, participant: Participant
     ? [actOf(lesson, run, id, secret)?.card, firstEntry && secret.clue?.(firstEntry)]
     : [];
   return {
-    isAudience: !run.cast.some((one) => one.id === id),
+    isAudience: !run.item && !run.cast.some((one) => one.id === id),
     button: act && run.phase === 'act' && !actedBy ? filled(run, act.label) : '',
     secrets: secrets.flatMap((text) => text || []),
     testimonies: [],
@@ -191,7 +195,7 @@ function testimonies(
 }
 
 function pollOf(lesson: Lesson, run: LessonRun): Poll | null {
-  const isSettled = run.phase === 'result' && stepOf(lesson, run).settles;
+  const isSettled = run.phase === (run.item ? 'verdict' : 'result') && stepOf(lesson, run).settles;
   const asked = isSettled ? lesson.steps.findLastIndex(({ ask }, i) => ask && i <= run.step) : -1;
   const step = run.phase === 'voted' ? run.step : asked;
   return pollsOf(lesson, run).find((poll) => poll.step === step) ?? null;

@@ -5,7 +5,7 @@
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { isSame } from '#protocols/kit/same.ts';
 import { Ballots, type StoredBallots } from '#lib/lessons/ballots.ts';
-import { lessonNamed } from '#lib/lessons/content/index.ts';
+import { lessonOf } from '#lib/lessons/content/index.ts';
 import {
   lessonLimits,
   type Best,
@@ -91,7 +91,7 @@ export class VoteCounter {
 
   #count({ run, past, isScored }: Workshop): Confirmed {
     const { ballots } = this;
-    const lesson = lessonNamed(run?.lesson);
+    const lesson = lessonOf(run);
     const finished = past.flatMap(({ polls }) => polls);
     // After *Back*, a question is asked anew.
     ballots.keep([...finished, ...(run?.votes ?? [])].flatMap(({ turns }) => turns));

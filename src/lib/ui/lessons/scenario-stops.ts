@@ -1,0 +1,54 @@
+/** A scenario as one row of stops, through which a lecturer goes with *Next*. */
+import type { Scenario, Stop, Version } from '#protocols/checking/scenario.ts';
+import { pauses } from '#lib/budget/time.ts';
+import { agendaLimits, type PlayedItem } from '#lib/lessons/agenda.ts';
+import { lessonLimits } from '#lib/lessons/messages.ts';
+import { scenarioNamed } from '#lib/ui/alone/scenarios.ts';
+import { Timeline } from '#lib/ui/alone/timeline.ts';
+import { protocolOf } from '#lib/ui/alone/words.ts';
+
+export interface ScenarioStop extends Stop {
+  readonly version: Version;
+}
+
+/** A script without captions, such as that of a classic mistake, stops at what the checkers find. */
+async function endOf({ script }: Scenario, { bug }: Version): Promise<Stop> {
+  const timeline = new Timeline({ ...script, bug }, await protocolOf(script).harness());
+  const pause = pauses(new AbortController().signal);
+  for (const work = timeline.play(); !work.next().done;) await pause();
+  const { violation } = timeline.story;
+  const title = bug === null ? 'Without it' : 'With it';
+  return violation
+    ? { title, at: violation.at, text: `A checker found a violation: ${violation.text}` }
+    : { title, at: script.until, text: 'No checker has found a violation.' };
+}
+
+/** The start, and then the stops of each version. */
+export async function stopsOf(scenario: Scenario): Promise<readonly ScenarioStop[]> {
+  const { versions, intro = `${scenario.title}. Nothing has happened yet.` } = scenario;
+  const all: ScenarioStop[] = [
+    { title: 'Start', at: 0, text: intro, version: versions[0] as Version },
+  ];
+  for (const version of versions) {
+    const stops = version.stops.length > 0 ? version.stops : [await endOf(scenario, version)];
+    const rules = versions.length > 1 ? `${version.title}. ` : '';
+    all.push(...stops.map((stop) => ({ ...stop, text: rules + stop.text, version })));
+  }
+  return all.slice(0, lessonLimits.stepsMax);
+}
+
+/** @throws UnknownScenario */
+export async function playedScenario(protocol: string, name: string): Promise<PlayedItem> {
+  const { scenario } = await scenarioNamed(protocol, name);
+  const { titleMax, textMax } = agendaLimits;
+  const named = {
+    title: scenario.title.slice(0, titleMax),
+    route: `scenarios/${protocol}/${name}`,
+  };
+  if (scenario.tasks) return { type: 'alone', ...named };
+  const stops = (await stopsOf(scenario)).map(({ title, text }) => ({
+    title,
+    text: text.slice(0, textMax),
+  }));
+  return { type: 'scenario', ...named, stops };
+}

@@ -1,0 +1,45 @@
+/**
+ * An agenda has notes and right answers, so the workshop that guests get is without it. The conductor sends it to the
+ * other facilitators alone, sealed: they show its notes, and can take over.
+ */
+import type { MemberId } from '#protocols/contract/ids.ts';
+import type { Agenda } from '#lib/lessons/agenda.ts';
+import type { RoomSession } from '#lib/room/session.ts';
+import type { LessonSeals } from './envelopes.ts';
+
+/** In ms: nobody confirms it, so it is sent again. A new one waits at least the short pause. */
+const againMs = 10_000;
+const pauseMs = 1_000;
+
+export class SharedAgenda {
+  readonly #session: RoomSession;
+  readonly #envelopes: LessonSeals;
+  /** By facilitator: what it last got, and when. */
+  readonly #sent = new Map<MemberId, { readonly agenda: Agenda | null; readonly at: number }>();
+
+  constructor(session: RoomSession, envelopes: LessonSeals) {
+    this.#session = session;
+    this.#envelopes = envelopes;
+  }
+
+  /** `member` has missed something, or has reloaded. */
+  remind(member: MemberId): void {
+    const sent = this.#sent.get(member);
+    if (sent) this.#sent.set(member, { ...sent, agenda: null });
+  }
+
+  /** While this tab conducts: sends what is due. */
+  share(agenda: Agenda): void {
+    const { id, facilitators, gossip, options } = this.#session;
+    const now = options.clock.now();
+    for (const { id: member } of gossip.members.present()) {
+      if (member === id || !facilitators.includes(member)) continue;
+      const sent = this.#sent.get(member);
+      if (sent && now - sent.at < (sent.agenda === agenda ? againMs : pauseMs)) continue;
+      const sealed = this.#envelopes.sealAgenda(member, agenda);
+      if (!sealed) continue;
+      gossip.say(member, { type: 'lessonAgenda', sealed });
+      this.#sent.set(member, { agenda, at: now });
+    }
+  }
+}

@@ -2,7 +2,7 @@
  * What the processes of one signaling server send each other. They trust each other, but still check what they read.
  */
 import * as v from 'valibot';
-import { orderSchema, type RoomName } from '../rules/authority.ts';
+import { orderSchema, shortIdsSchema, type RoomName } from '../rules/authority.ts';
 import type { DirectoryEvent } from '../rules/directory.ts';
 import {
   codeLength,
@@ -11,11 +11,12 @@ import {
   memberIdSchema,
   memberSchema,
   relayHeaderBytes,
+  signalingLimits,
   signalSchema,
   versionSchema,
 } from '../rules/messages.ts';
 import { nameSchema } from '../rules/names.ts';
-import { knownMax } from '../rules/room.ts';
+import { knownMaxWith } from '../rules/room-state.ts';
 
 const connectionSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{8}\.\d{1,15}$/));
 const processSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{8}$/));
@@ -38,7 +39,12 @@ const directoryEventSchema: v.GenericSchema<unknown, DirectoryEvent> = v.variant
     order: v.nullable(orderSchema),
   }),
   v.strictObject({ ...happened, type: v.literal('order'), order: orderSchema }),
-  v.strictObject({ ...happened, type: v.literal('linked'), members: linkedSchema }),
+  v.strictObject({
+    ...happened,
+    type: v.literal('linked'),
+    members: linkedSchema,
+    guests: v.exactOptional(shortIdsSchema),
+  }),
   v.strictObject({ ...happened, type: v.picklist(['leave', 'disconnect']) }),
 ]);
 
@@ -52,9 +58,14 @@ const roomStateSchema = v.strictObject({
   order: v.nullable(orderSchema),
   runs: v.nullable(v.strictObject(versionAt)),
   present: v.array(v.strictObject(present)),
+  hall: v.array(v.strictObject(present)),
   waiting: v.array(v.strictObject({ ...present, wiped: v.boolean() })),
-  known: v.pipe(v.array(v.tuple([memberIdSchema, knownSchema])), v.maxLength(knownMax)),
+  known: v.pipe(
+    v.array(v.tuple([memberIdSchema, knownSchema])),
+    v.maxLength(knownMaxWith(signalingLimits.hallGuestsMax)),
+  ),
   linked: linkedSchema,
+  heard: shortIdsSchema,
   newcomers: v.strictObject({ tokens: v.number(), at: timeSchema }),
 });
 /** A whole room as one process sees it. */
@@ -97,7 +108,7 @@ function parse<T>(schema: v.GenericSchema<unknown, T>, text: string): T | null {
 export type BusPayload =
   | { readonly signal: v.InferOutput<typeof signalSchema> }
   | { readonly frame: Buffer };
-/** For one member, sent to the process that has its connection. */
+/** For one person or for `wholeHall`, sent to the process that has the connection. */
 export type Parcel = RoomName & { readonly to: string } & BusPayload;
 
 const parcelHeaderBytes = codeLength + 2 * relayHeaderBytes + 1;

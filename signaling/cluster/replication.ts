@@ -14,7 +14,7 @@ import {
   type DirectoryEvent,
   type RoomDirectory,
 } from '../rules/directory.ts';
-import { connectionsOf, processOf, type Room, type RoomOutput } from '../rules/room.ts';
+import { connectionsOf, processOf, type Room, type RoomOutput } from '../rules/room-state.ts';
 import {
   busTopicOf,
   decodeParcel,
@@ -34,7 +34,7 @@ export interface ReplicationOptions {
   readonly now: () => number;
   /** Gets each event of this process's rooms, in the order that all processes have. */
   readonly onEvent: (event: DirectoryEvent) => void;
-  /** Gets a signal or a frame for a member whose connection is at this process. */
+  /** Gets a signal or a frame for people whose connections are at this process. */
   readonly onParcel: (parcel: Parcel) => void;
   /** Gets the messages for tabs that follow from a lost process or from a merge. */
   readonly onOutput: (output: readonly RoomOutput[]) => void;
@@ -198,7 +198,7 @@ export class RoomReplication {
     const { directory, now, onOutput, onMerged } = this.#options;
     const room =
       roomAt(directory, { code, founder: state.founder }) ??
-      addRoom(directory, roomOf(code, { ...state, present: [], waiting: [] }, now()));
+      addRoom(directory, roomOf(code, { ...state, present: [], hall: [], waiting: [] }, now()));
     onOutput(merge(room, state, { from, now: now() }));
     onMerged(room);
     if (answer) this.#sendCopy(room, { answer: false });

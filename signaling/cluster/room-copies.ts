@@ -1,23 +1,20 @@
 /** Turns a room into what is sent to another process, and back, and merges two copies of a room. Pure. */
 import type { RoomState } from './bus-messages.ts';
-import { admissionOf, authorityLimits } from '../rules/authority.ts';
+import { admissionOf, authorityLimits, isInHall, packIds, unpackIds } from '../rules/authority.ts';
 import { signalingLimits } from '../rules/messages.ts';
+import { obey, queue, seat, seatInHall, setVersion, tellOthers } from '../rules/room.ts';
 import {
   admissionAt,
   createRoom,
   hasRoomsVersion,
-  knownMax,
-  obey,
+  knownMaxWith,
+  placeOf,
   processOf,
-  queue,
-  seat,
-  setVersion,
-  tellOthers,
   type RoomOutput,
   type Present,
   type Room,
   type RoomVersion,
-} from '../rules/room.ts';
+} from '../rules/room-state.ts';
 
 export function stateOf(room: Room): RoomState {
   return {
@@ -26,21 +23,30 @@ export function stateOf(room: Room): RoomState {
     order: room.order,
     runs: room.runs,
     present: [...room.present.values()],
+    hall: [...room.hall.values()],
     waiting: [...room.waiting.values()],
     known: [...room.known],
     linked: [...room.linked],
+    heard: packIds([...room.heard]),
     newcomers: { ...room.newcomers },
   };
 }
 
 export function roomOf(code: string, state: RoomState, now: number): Room {
-  const room = createRoom({ code, founder: state.founder, rebuilt: state.rebuilt, now });
+  const { founder, rebuilt } = state;
+  const room = createRoom({ code, founder, rebuilt, hasHall: true, now });
   room.order = state.order;
   room.runs = state.runs;
   room.linked = new Set(state.linked);
+  room.heard = new Set(unpackIds(state.heard));
   room.newcomers = { ...state.newcomers };
-  for (const [id, known] of state.known) room.known.set(id, known);
   for (const present of state.present) seat(room, present);
+  for (const guest of state.hall) seatInHall(room, guest);
+  // In the sender's order, so that all processes forget the same name next.
+  for (const [id, known] of state.known) {
+    room.known.delete(id);
+    room.known.set(id, known);
+  }
   for (const arrival of state.waiting) room.waiting.set(arrival.member.id, arrival);
   return room;
 }
@@ -58,19 +64,25 @@ export function merge(room: Room, state: RoomState, { from, now }: { from: strin
   const isTheirs = ({ connection }: Present): boolean => processOf(connection) === from;
   room.rebuilt &&= state.rebuilt;
   room.linked = new Set([...room.linked, ...state.linked].slice(-authorityLimits.admittedMax));
+  room.heard = new Set(unpackIds(packIds([...room.heard, ...unpackIds(state.heard)])));
   room.newcomers = {
     tokens: Math.min(room.newcomers.tokens, state.newcomers.tokens),
     at: Math.max(room.newcomers.at, state.newcomers.at),
   };
+  const knownMax = knownMaxWith(Math.max(room.hall.size, state.hall.length));
   for (const [id, known] of state.known) {
     if (room.known.size < knownMax && !room.known.has(id) && isAdmitted(id)) {
       room.known.set(id, known);
     }
   }
-  for (const present of state.present.filter(isTheirs)) {
-    const fits = isAdmitted(present.member.id) && hasRoomsVersion(room, present);
-    if (fits) outgoing.push(...mergeMember(room, present));
+  const fits = (person: Present): boolean =>
+    isTheirs(person) && isAdmitted(person.member.id) && hasRoomsVersion(room, person);
+  for (const person of state.present.filter(fits)) {
+    // If the newer order moves a member, its own process does that, and says so in its next copy.
+    if (!isInHall(room.order, person.member.id))
+      outgoing.push(...mergePerson(room, person, 'present'));
   }
+  for (const person of state.hall.filter(fits)) outgoing.push(...mergePerson(room, person, 'hall'));
   for (const arrival of state.waiting.filter(isTheirs)) {
     const ours = room.waiting.get(arrival.member.id);
     if (admissionAt(room, arrival) !== 'waiting' || (ours && !isLater(arrival, ours))) continue;
@@ -85,12 +97,19 @@ const isNewer = (a: RoomVersion, b: RoomVersion | null): boolean =>
 const isLater = (a: Present, b: Present): boolean =>
   a.at === b.at ? a.connection > b.connection : a.at > b.at;
 
-function mergeMember(room: Room, theirs: Present): RoomOutput[] {
+const placesMax = {
+  present: signalingLimits.membersPerRoomMax,
+  hall: signalingLimits.hallGuestsMax,
+} as const;
+
+function mergePerson(room: Room, theirs: Present, where: 'present' | 'hall'): RoomOutput[] {
   const { member, connection } = theirs;
-  const ours = room.present.get(member.id);
-  if (ours?.connection === connection) return [];
+  const places = room[where];
+  if (places.get(member.id)?.connection === connection) return [];
+  const ours = placeOf(room, member.id);
   if (ours && isLater(ours, theirs)) return [{ to: connection, close: 'replaced' }];
-  // Each side may have filled up on its own. A member that no longer fits has to reconnect.
-  if (!ours && room.present.size >= signalingLimits.membersPerRoomMax) return [];
+  // Each side may have filled up on its own. A person who no longer fits has to reconnect.
+  if (!places.has(member.id) && places.size >= placesMax[where]) return [];
+  if (where === 'hall') return seatInHall(room, theirs);
   return [...seat(room, theirs), ...tellOthers(room, member.id, { type: 'arrived', member })];
 }

@@ -6,8 +6,11 @@ import { addressKey, createAddressBuckets, forgetQuiet, rates, takeFor } from '.
 import { addressOf, type IsProxy } from './address.ts';
 
 export const connectionLimits = {
-  /** 64 browsers in one hall open six connections each for files, beside all WebSockets of their address. */
-  perAddressMax: 1_536,
+  /** 1,000 browsers of one hall open six connections each for files at once, beside all WebSockets of their address. */
+  perAddressMax: 8_192,
+  /** While more than `crowded` are open in all, an address gets only this many: three addresses must not fill the server. */
+  crowdedPerAddressMax: 2_560,
+  crowded: 12_000,
   /** Of all addresses together. Nearly every system lets a process open more files than that. */
   allMax: 25_000,
   /** A TLS handshake or a request that takes longer than this loses its connection. */
@@ -51,18 +54,23 @@ export function boundConnections(
   server.maxConnections = connectionLimits.allMax;
   server.timeout = connectionLimits.idleMs;
   const open = new Map<string, Map<string, Connection>>();
+  let all = 0;
   server.on('connection', (socket: Socket) => {
     if (isProxy(socket.remoteAddress)) return;
     const address = addressKey(socket.remoteAddress);
     const name = nameOf(socket);
     const own = open.get(address) ?? new Map<string, Connection>();
     open.set(address, own.set(name, { socket, upgraded: null }));
+    all++;
     socket.once('close', () => {
+      all--;
       if (own.get(name)?.socket === socket) own.delete(name);
       if (own.size === 0 && open.get(address) === own) open.delete(address);
     });
+    const { crowded, crowdedPerAddressMax } = connectionLimits;
+    const allowed = all > crowded ? Math.min(perAddressMax, crowdedPerAddressMax) : perAddressMax;
     for (const [oldest, connection] of own) {
-      if (own.size <= perAddressMax) break;
+      if (own.size <= allowed) break;
       if (connection.upgraded?.writable) continue;
       own.delete(oldest);
       connection.socket.destroy();

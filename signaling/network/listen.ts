@@ -5,6 +5,8 @@ import { networkInterfaces } from 'node:os';
 export const defaultPort = 3000;
 /** How many ports are tried after the first one. */
 const portsTried = 50;
+/** Connections that the system holds until we accept them. With Node's 511, a part of a hall would wait for seconds. */
+const backlog = 4_096;
 
 export interface ListenOptions {
   /** The port a person asked for; `undefined` lets us choose, from {@link defaultPort} upwards. 0: any free one. */
@@ -34,7 +36,7 @@ export const isBusy = (error: unknown): boolean =>
 function bind(server: Server, port: number, host: string | undefined): Promise<number> {
   return new Promise((resolve, reject) => {
     server.once('error', reject);
-    server.listen({ port, ...(host === undefined ? {} : { host }) }, () => {
+    server.listen({ port, backlog, ...(host === undefined ? {} : { host }) }, () => {
       server.off('error', reject);
       const address = server.address();
       resolve(typeof address === 'object' && address ? address.port : port);

@@ -10,6 +10,13 @@ export const outboxLimits = {
   senderBytesMax: 256 * 1_024,
   /** Of all senders. All introductions of a full room fit in three times. Stops a flooder with many keys. */
   passedBytesMax: 4 * 1_048_576,
+  /**
+   * What waits from the hall counts apart from all that. A guest's frame passes if no other of that guest waits. So
+   * flooders cannot keep a vote from a slow facilitator. This much is enough for one frame of each guest.
+   */
+  hallBytesMax: 4 * 1_048_576,
+  /** Further frames of a guest pass only while less than this waits from the whole hall. */
+  hallSpareBytes: 256 * 1_024,
   /** With the server's own messages. Beyond this the tab has stopped reading, and must not fill the memory. */
   bytesMax: 6 * 1_048_576,
 } as const;
@@ -18,7 +25,8 @@ export const outboxLimits = {
 const overheadBytes = 256;
 
 /** A frame is a part of a whole TCP read, and would keep all 64 KiB of that in memory while it waits. */
-function copyOf(frame: Buffer): Buffer {
+export function detached(frame: Buffer): Buffer {
+  if (frame.length === frame.buffer.byteLength) return frame;
   const copy = Buffer.allocUnsafeSlow(frame.length);
   frame.copy(copy);
   return copy;
@@ -26,6 +34,8 @@ function copyOf(frame: Buffer): Buffer {
 
 export class SocketOutbox {
   #waitingBytes = 0;
+  /** The part of them that guests in the hall have sent. */
+  #hallBytes = 0;
   readonly #bySender = new Map<string, number>();
 
   /** @param stream the connection under `socket` */
@@ -40,7 +50,7 @@ export class SocketOutbox {
 
   /** Sends a message of the server itself. `false`: the tab has stopped reading. Never throws. */
   send(data: string | Buffer): boolean {
-    if (this.#waitingBytes > outboxLimits.bytesMax) return false;
+    if (this.#waitingBytes - this.#hallBytes > outboxLimits.bytesMax) return false;
     this.#write(data, () => undefined);
     return true;
   }
@@ -49,14 +59,28 @@ export class SocketOutbox {
   pass(sender: string, data: string | Buffer): boolean {
     const isOver =
       (this.#bySender.get(sender) ?? 0) > outboxLimits.senderBytesMax ||
-      this.#waitingBytes > outboxLimits.passedBytesMax;
+      this.#waitingBytes - this.#hallBytes > outboxLimits.passedBytesMax;
     if (isOver) return false;
-    this.#write(data, (change) => {
-      const bytes = (this.#bySender.get(sender) ?? 0) + change;
-      if (bytes > 0) this.#bySender.set(sender, bytes);
-      else this.#bySender.delete(sender);
+    this.#write(data, (change) => this.#count(sender, change));
+    return true;
+  }
+
+  /** The same for a frame of a guest in the hall. */
+  passFromHall(sender: string, frame: Buffer): boolean {
+    const { hallBytesMax, hallSpareBytes } = outboxLimits;
+    if (this.#hallBytes > (this.#bySender.has(sender) ? hallSpareBytes : hallBytesMax))
+      return false;
+    this.#write(frame, (change) => {
+      this.#hallBytes += change;
+      this.#count(sender, change);
     });
     return true;
+  }
+
+  #count(sender: string, change: number): void {
+    const bytes = (this.#bySender.get(sender) ?? 0) + change;
+    if (bytes > 0) this.#bySender.set(sender, bytes);
+    else this.#bySender.delete(sender);
   }
 
   #write(data: string | Buffer, changed: (bytes: number) => void): void {
@@ -70,7 +94,7 @@ export class SocketOutbox {
       process.nextTick(() => this.stream.uncork());
     }
     // If the socket fails during the write, its close event follows.
-    this.socket.send(typeof data === 'string' ? data : copyOf(data), () => {
+    this.socket.send(typeof data === 'string' ? data : detached(data), () => {
       this.#waitingBytes -= bytes;
       changed(-bytes);
     });

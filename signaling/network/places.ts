@@ -6,10 +6,14 @@ import { randomInt } from 'node:crypto';
 import { createBucket, rates, spendTokens, type Bucket } from '../rules/rate.ts';
 
 export const placeLimits = {
-  /** Eight full rooms. One address cannot take more than a fortieth of the server. */
-  perAddressMax: 512,
+  /** A full room with a full hall, and some smaller rooms. */
+  perAddressMax: 2_048,
+  /** The oldest so many of an address are safe, so a flood cannot push out a hall that was there before it. */
+  safeMax: 1_600,
+  /** A full server takes the sockets beyond these for other addresses. So it takes forty addresses to fill it. */
+  share: 512,
   /** Sockets of one address that are in no room: a tab enters at once. Stops sockets that are only held open. */
-  outsidePerAddressMax: 256,
+  outsidePerAddressMax: 1_024,
   /** Of all addresses. More are refused, before memory runs out. */
   allMax: 20_000,
 } as const;
@@ -39,7 +43,7 @@ export class Places<T extends { readonly address: string }> {
   makeSpace(address: string): boolean {
     const own = this.#addresses.get(address);
     const victim = own && this.#victimAmong([...own.holders]);
-    if (!own || !victim) return this.#taken < placeLimits.allMax;
+    if (!own || !victim) return this.#taken < placeLimits.allMax || this.#takeFromLargest(own);
     // In a flood, every second newcomer is refused: the others then have twice the time to enter a room.
     const isFlood = !spendTokens(own.evictions, rates.evictionsPerAddress, this.options.now());
     own.refusedLast = isFlood && !own.refusedLast;
@@ -72,7 +76,20 @@ export class Places<T extends { readonly address: string }> {
     const outside = holders.filter((holder) => !this.options.isInRoom(holder));
     if (outside.length >= placeLimits.outsidePerAddressMax) return outside[0];
     if (holders.length < placeLimits.perAddressMax) return undefined;
-    // The older half is safe, so a flood cannot push out a hall that was there before it.
-    return holders[randomInt(placeLimits.perAddressMax / 2, holders.length)];
+    return holders[randomInt(placeLimits.safeMax, holders.length)];
+  }
+
+  /** Closes the newest socket of the address that is furthest beyond its share, for one that is within its own. */
+  #takeFromLargest(own: Address<T> | undefined): boolean {
+    if (own && own.holders.size >= placeLimits.share) return false;
+    let largest = new Set<T>();
+    for (const { holders } of this.#addresses.values()) {
+      if (holders.size > largest.size) largest = holders;
+    }
+    const victim = [...largest].slice(placeLimits.share).at(-1);
+    if (!victim) return false;
+    this.remove(victim);
+    this.options.evict(victim);
+    return true;
   }
 }

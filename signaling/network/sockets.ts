@@ -2,6 +2,7 @@
  * WebSockets that take turns. One TCP read may hold ten thousand frames, and `ws` would handle them all at once. So it
  * gets the bytes in slices, and only while the socket's budgets allow (budgets.ts). In each turn of the event loop,
  * one socket of each address is read: an address with 500 sockets delays the others no more than an address with one.
+ * The guests in its halls have a queue of their own, so that no member waits behind a thousand votes.
  */
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -28,7 +29,7 @@ export interface Upgrade {
 
 export class Sockets {
   readonly #server: WebSocketServer;
-  /** By address: the sockets that have bytes and may read them, longest waiting first. */
+  /** By the meter's queue: the sockets that have bytes and may read them, longest waiting first. */
   readonly #lines = new Map<string, (() => void)[]>();
   #isScheduled = false;
 
@@ -80,7 +81,7 @@ export class Sockets {
   /** A stream with a listener for `readable` passes its bytes to `ws` only when `read` is called. */
   #read(stream: Duplex, meter: SocketMeter): void {
     let isDue = false;
-    const queue = (): void => this.#queue(meter.address, turn);
+    const queue = (): void => this.#queue(meter.queue, turn);
     const rest = (waitMs: number): void => void setTimeout(queue, waitMs).unref();
     const turn = (): void => {
       for (const end = meter.charged + turnCost; meter.charged < end;) {
@@ -100,10 +101,10 @@ export class Sockets {
     });
   }
 
-  #queue(address: string, turn: () => void): void {
-    const line = this.#lines.get(address) ?? [];
+  #queue(name: string, turn: () => void): void {
+    const line = this.#lines.get(name) ?? [];
     line.push(turn);
-    this.#lines.set(address, line);
+    this.#lines.set(name, line);
     this.#schedule();
   }
 
@@ -121,9 +122,9 @@ export class Sockets {
   }
 
   #giveTurns(): void {
-    for (const [address, line] of [...this.#lines]) {
+    for (const [name, line] of [...this.#lines]) {
       const turn = line.shift();
-      if (line.length === 0) this.#lines.delete(address);
+      if (line.length === 0) this.#lines.delete(name);
       turn?.();
     }
   }

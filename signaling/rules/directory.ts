@@ -6,21 +6,17 @@
  * A room is named by its code and its founder. So a stranger who resumes a code under another founder only gets a room
  * of their own, and learns nothing of other rooms with that code.
  */
-import type { SignedOrder, RoomName } from './authority.ts';
+import { unpackIds, type SignedOrder, type RoomName } from './authority.ts';
 import { signalingLimits } from './messages.ts';
+import { disconnect, enter, leave, obey, refuse } from './room.ts';
 import {
   createRoom,
-  disconnect,
-  enter,
   isFacilitator,
-  leave,
-  obey,
-  refuse,
   type Entrant,
   type ConnectionId,
   type RoomOutput,
   type Room,
-} from './room.ts';
+} from './room-state.ts';
 
 /** An empty room is kept this long, so that phones that all went to sleep find it when they wake. */
 export const emptyRoomMs = 30 * 60_000;
@@ -37,6 +33,8 @@ export interface RoomDirectory {
   /** The same rooms by their code alone. No list is empty. */
   readonly byCode: Map<string, readonly Room[]>;
   readonly roomsMax: number;
+  /** Whether its rooms have halls. Only a server can pass on a hall's frames. */
+  readonly hasHalls: boolean;
 }
 
 interface Happened extends RoomName {
@@ -54,12 +52,19 @@ export interface Entering extends Happened, Entrant {
 export type DirectoryEvent =
   | Entering
   | (Happened & { readonly type: 'order'; readonly order: SignedOrder })
-  | (Happened & { readonly type: 'linked'; readonly members: readonly string[] })
+  | (Happened & {
+      readonly type: 'linked';
+      readonly members: readonly string[];
+      readonly guests?: string;
+    })
   /** `disconnect`: the socket is gone, for whatever reason. */
   | (Happened & { readonly type: 'leave' | 'disconnect' });
 
-export function createDirectory(roomsMax: number = signalingLimits.roomsMax): RoomDirectory {
-  return { rooms: new Map(), byCode: new Map(), roomsMax };
+export function createDirectory(
+  roomsMax: number = signalingLimits.roomsMax,
+  { hasHalls } = { hasHalls: false },
+): RoomDirectory {
+  return { rooms: new Map(), byCode: new Map(), roomsMax, hasHalls };
 }
 
 export const directoryKey = ({ code, founder }: RoomName): string => `${code} ${founder}`;
@@ -117,6 +122,7 @@ export function step(directory: RoomDirectory, event: DirectoryEvent, now: numbe
         return refuse(connection, 'not-allowed');
       }
       room.linked = new Set(event.members);
+      room.heard = new Set(unpackIds(event.guests));
       return [];
     case 'leave':
       return leave(room, connection, now);
@@ -140,10 +146,12 @@ function makeRoom(directory: RoomDirectory, event: Entering, now: number): Room 
   const { code, founder, type } = event;
   const unused = roomsWith(directory, code).filter((room) => room.rebuilt && isUnused(room));
   if (unused.length >= roomsPerCodeMax) for (const room of unused) dropRoom(directory, room);
-  return addRoom(directory, createRoom({ code, founder, rebuilt: type === 'resume', now }));
+  const [rebuilt, hasHall] = [type === 'resume', directory.hasHalls];
+  return addRoom(directory, createRoom({ code, founder, rebuilt, hasHall, now }));
 }
 
-const isUnused = ({ present, waiting }: Room): boolean => present.size + waiting.size === 0;
+const isUnused = ({ present, hall, waiting }: Room): boolean =>
+  present.size + hall.size + waiting.size === 0;
 
 /** Forgets rooms that have been empty too long. Returns their codes. */
 export function expire(directory: RoomDirectory, now: number): string[] {

@@ -27,7 +27,8 @@ export const signalingLimits = {
   waitingPerRoomMax: 128,
   /** People who came, and people who left, in one message to a facilitator. */
   newsMax: 128,
-  roomsMax: 10_000,
+  /** One for each socket of a server, so that rooms in use never fill it. */
+  roomsMax: 20_000,
   /** One link frame with its seal and its two headers. */
   relayBytesMax: 16_512,
   /** A frame of a guest in the hall, with its header. A facilitator's frame to the hall may be as long as any message. */

@@ -1,5 +1,5 @@
 /**
- * Token buckets. 64 people in one hall enter from one address within seconds and must pass; somebody who floods the
+ * Token buckets. 1,500 people in one hall enter from one address within seconds and must pass; somebody who floods the
  * signaling server must not. Each limit names the honest burst that it allows.
  */
 
@@ -18,10 +18,10 @@ export interface Bucket {
 
 export const rates = {
   /**
-   * Typed codes without a room: 64 people mistype twice. Stops guessing: with 1,000 rooms
+   * Typed codes without a room: every sixth of a full hall mistypes. Stops guessing: with 1,000 rooms
    * open, it takes 84 days to find one of 30^6 codes.
    */
-  guessesPerAddress: { burst: 128, perSecond: 0.1 },
+  guessesPerAddress: { burst: 256, perSecond: 0.1 },
   /** Entries and orders: a facilitator approves guests one by one. Stops signatures sent to burn the CPU. */
   entriesPerSocket: { burst: 12, perSecond: 0.5 },
   /** A full room enters four times over. Stops a script with new keys: every tab makes a connection for each. */
@@ -32,18 +32,23 @@ export const rates = {
   bytesPerMember: { burst: 10 * 1_048_576, perSecond: 1_048_576 },
   /** Eight members at their limit, or 64 that relay 12,000 small frames a second. Stops a room of flooders. */
   bytesPerRoom: { burst: 64 * 1_048_576, perSecond: 8 * 1_048_576 },
-  /** The same, since a room may be behind one address: a quarter of the server. Stops a flooder with many rooms. */
-  bytesPerAddress: { burst: 64 * 1_048_576, perSecond: 8 * 1_048_576 },
+  /**
+   * The same rate, since a room may be behind one address: a quarter of the server. A full hall enters at once. Stops a
+   * flooder with many rooms.
+   */
+  bytesPerAddress: { burst: 144 * 1_048_576, perSecond: 8 * 1_048_576 },
+  /** What the guests in the halls of one address send. A full hall votes twice a second. Stops a hall of flooders. */
+  bytesOfGuestsPerAddress: { burst: 16 * 1_048_576, perSecond: 2 * 1_048_576 },
   /** Frames of one guest in the hall: a greeting, votes, a hand and writes. More are dropped. */
   framesPerGuest: { burst: 40, perSecond: 2 },
   /** What the facilitators send to the whole hall, counted once. Stops a room that is opened to multiply bytes. */
   bytesToEachGuest: { burst: 256 * 1_024, perSecond: 16 * 1_024 },
   /** About what one processor handles in small frames. */
   bytesOfServer: { burst: 256 * 1_048_576, perSecond: 32 * 1_048_576 },
-  /** Sockets that give up their place to a newcomer (places.ts): a whole hall at once. More are a flood. */
+  /** Sockets that give up their place to a newcomer (places.ts): a full room at once. More are a flood. */
   evictionsPerAddress: { burst: 64, perSecond: 16 },
-  /** 64 browsers load a hundred files each, twice. Stops requests in a loop. */
-  requestsPerAddress: { burst: 12_800, perSecond: 200 },
+  /** 1,500 browsers load a hundred files each. Stops requests in a loop. */
+  requestsPerAddress: { burst: 150_000, perSecond: 500 },
   /** STUN: a full mesh of 64 in one conference asks some 8,000 times within seconds. Stops reflected floods. */
   bindingsPerAddress: { burst: 20_000, perSecond: 200 },
   /** Ten such halls. Senders can be forged: without this, a flood could be reflected at a whole network. */

@@ -1,16 +1,9 @@
 /**
- * The rules of one room: who is admitted, who waits, who is told, who is refused. Pure: connections are ids, time is
+ * The rules of one room: who is a member, who is in the hall, who waits, who is told, who is refused. Pure: connections are ids, time is
  * passed in, and the messages to send are returned as a list. The door is what the newest signed order says
  * (authority.ts); no unsigned message changes it. Only tabs of the facilitator's version are introduced to each other.
  */
-import {
-  admissionOf,
-  facilitatorsOf,
-  outranks,
-  type Admission,
-  type SignedOrder,
-  type RoomName,
-} from './authority.ts';
+import { admissionOf, isInHall, outranks, type SignedOrder } from './authority.ts';
 import {
   signalingLimits,
   type Applicant,
@@ -18,118 +11,31 @@ import {
   type SignalingError,
   type ToTab,
 } from './messages.ts';
-import { looksOf } from './names.ts';
-import { rates, spendTokens, type Bucket } from './rate.ts';
+import { inBatches, type News } from './news.ts';
+import { rates, spendTokens } from './rate.ts';
+import {
+  admissionAt,
+  facilitatorConnections,
+  facilitatorsIn,
+  hasRoomsVersion,
+  isFacilitator,
+  isSettled,
+  knownMaxWith,
+  personAt,
+  placeOf,
+  waitingAt,
+  type ConnectionId,
+  type Entrant,
+  type Present,
+  type Room,
+  type RoomOutput,
+  type RoomVersion,
+} from './room-state.ts';
 
-/** Names one open socket: the process that has it, a dot, and a number never used twice there. */
-export type ConnectionId = string;
+const { membersPerRoomMax, hallGuestsMax, waitingPerRoomMax } = signalingLimits;
 
-export const processOf = (connection: ConnectionId): string => connection.split('.', 1)[0] ?? '';
-
-/** Why the server ends a connection. */
-export type FarewellReason = 'replaced' | 'putOut';
-
-export type RoomOutput =
-  | { readonly to: ConnectionId; readonly message: ToTab }
-  | { readonly to: ConnectionId; readonly close: FarewellReason };
-
-export interface Present {
-  readonly member: PresentMember;
-  readonly connection: ConnectionId;
-  /**
-   * When it came in, by the clock of its process, ms since 1970. Of two connections of a member, the later one counts.
-   */
-  readonly at: number;
-  /** The version of its tab, by its own word; empty if it names none. */
-  readonly version: string;
-}
-
-/** The version that a facilitator has brought, and when. */
-export type RoomVersion = Pick<Present, 'version' | 'at'>;
-
-/** Somebody at the door. */
-export interface Entrant extends Present {
-  /** By its own word: it was a member, and has wiped its disk. */
-  readonly wiped: boolean;
-}
-
-interface Known {
-  /** The first name of this key. It gets no other one in this room. */
-  readonly name: string;
-  /** `false`: the member has left or was put out, and others may take the name. */
-  readonly holdsName: boolean;
-}
-
-export interface Room extends RoomName {
-  /** Made from a `resume`, so its code is a tab's choice. `false`: a server drew the code for this room. */
-  rebuilt: boolean;
-  /** The newest order that a tab has brought. `null`: none yet, and the door is open. */
-  order: SignedOrder | null;
-  /** All of `present` have this version. `null`: no facilitator has entered since the room was rebuilt. */
-  runs: RoomVersion | null;
-  /** Members whose connection is open, by member id, earliest first. `order` admits all of them. */
-  readonly present: Map<string, Present>;
-  /** By connection: the id of its member. */
-  readonly seats: Map<ConnectionId, string>;
-  /** Guests who wait for approval, by member id, earliest first. Disjoint from `present`. */
-  readonly waiting: Map<string, Entrant>;
-  /** All who were in, by member id, oldest first. Holds every member of `present`. */
-  readonly known: Map<string, Known>;
-  /** Ids of those who have made a link, as a facilitator last said. */
-  linked: ReadonlySet<string>;
-  /** Entries of people whom no facilitator knows. It runs by the events' own times, so all processes agree. */
-  newcomers: Bucket;
-  /** Time in ms at which the last member left; `null` while somebody is in. */
-  emptySince: number | null;
-}
-
-/** New keys cost nothing: without a limit, one person could fill a room's memory with former members. */
-export const knownMax = 4 * signalingLimits.membersPerRoomMax;
-/**
- * In a full room, so many of the latest members without a link may lose their place, the earliest first. So a script
- * must come this often to displace a newcomer before it has its link, and cannot displace those who came long before.
- */
-const displaceableMax = signalingLimits.membersPerRoomMax / 2;
-
-export function createRoom(options: RoomName & { rebuilt: boolean; now: number }): Room {
-  return {
-    code: options.code,
-    founder: options.founder,
-    rebuilt: options.rebuilt,
-    order: null,
-    runs: null,
-    present: new Map(),
-    seats: new Map(),
-    waiting: new Map(),
-    known: new Map(),
-    linked: new Set(),
-    newcomers: { tokens: rates.newcomersPerRoom.burst, at: 0 },
-    emptySince: options.now,
-  };
-}
-
-const facilitatorsIn = ({ order, founder }: Room): readonly string[] =>
-  order ? facilitatorsOf(order) : [founder];
-
-export const isFacilitator = (room: Room, id: string): boolean => facilitatorsIn(room).includes(id);
-
-/** Whether a facilitator knows this member as more than a socket. */
-const isSettled = (room: Room, id: string): boolean =>
-  room.linked.has(id) ||
-  isFacilitator(room, id) ||
-  (room.order?.door.admitted.some((admitted) => admitted === id) ?? false);
-
-/** The connections of members and of waiting guests. */
-export const connectionsOf = ({ seats, waiting }: Room): readonly ConnectionId[] => [
-  ...seats.keys(),
-  ...[...waiting.values()].map(({ connection }) => connection),
-];
-
-/** What the door says to `arrival`. A member that wiped its disk has a new key, so it may ask even at a locked door. */
-export function admissionAt({ order }: Room, { member, wiped }: Entrant): Admission {
-  const admission = admissionOf(order, member.id);
-  return admission === 'locked' && wiped ? 'waiting' : admission;
-}
+/** What a newcomer to the hall costs of the room's budget. A member costs 1, since every tab makes a link with it. */
+export const hallEntryCost = 1 / 16;
 
 const errorOf = { removed: 'removed', locked: 'room-locked' } as const;
 
@@ -152,25 +58,23 @@ function setsVersion(room: Room, id: string): boolean {
   return id === room.founder || (isAlone && isFacilitator(room, id));
 }
 
-/** Puts out the members with another version. They keep their names and their links, and come back after a reload. */
+/** Puts out the people with another version. They keep their names and their links, and come back after a reload. */
 export function setVersion(room: Room, runs: RoomVersion, now: number): RoomOutput[] {
   room.runs = runs;
-  const others = [...room.present.values()].filter((present) => !hasRoomsVersion(room, present));
+  const people = [...room.hall.values(), ...room.present.values()];
+  const others = people.filter((person) => !hasRoomsVersion(room, person));
   return others.flatMap((other) => [
     ...putOut(other.connection, versionErrorFor(other)),
     ...disconnect(room, other.connection, now),
   ]);
 }
 
-export const hasRoomsVersion = ({ runs }: Room, { version }: Present): boolean =>
-  runs === null || runs.version === version;
-
 /** A tab that names no version cannot read `other-version`. Its words for `bad-message` ask for a reload. */
 const versionErrorFor = ({ version }: Present): SignalingError =>
   version === '' ? 'bad-message' : 'other-version';
 
 function answer(room: Room, arrival: Entrant, { how, now }: Entry): RoomOutput[] {
-  const { member, connection } = arrival;
+  const { member, connection, version } = arrival;
   const admission = admissionAt(room, arrival);
   if (admission === 'removed' || admission === 'locked') {
     // An order tells the founder's id and who is on the list: strangers get none.
@@ -184,76 +88,106 @@ function answer(room: Room, arrival: Entrant, { how, now }: Entry): RoomOutput[]
   // A rebuilt room has lost its names, and the first to return may have taken another's. Tabs tell such doubles apart.
   const wasIn = room.known.has(member.id) || room.rebuilt;
   const keepsName = isFacilitator(room, member.id) || (how === 'returning' && wasIn);
-  if (!keepsName && isNameTaken(room, { ...member, name })) return refuse(connection, 'name-taken');
+  if (!keepsName && room.known.isTaken(name, member.id)) return refuse(connection, 'name-taken');
   // After the name: entries that are refused for it show on no screen, and must not use up the budget of the room.
   const at = Math.max(arrival.at, room.newcomers.at);
-  if (!isSettled(room, member.id) && !spendTokens(room.newcomers, rates.newcomersPerRoom, at)) {
+  const cost = goesToHall(room, member.id) ? hallEntryCost : 1;
+  if (
+    !isSettled(room, member.id) &&
+    !spendTokens(room.newcomers, rates.newcomersPerRoom, at, cost)
+  ) {
     return refuse(connection, 'room-busy');
   }
-  return admit(room, { ...arrival, member: { ...member, name } }, now);
+  return admit(room, { member: { ...member, name }, connection, at: arrival.at, version }, now);
 }
 
 const proofOf = ({ order }: Room): { order?: SignedOrder } => (order ? { order } : {});
 
-/** Each entry is compared with all known names, and normalizing them takes most of that time. */
-const looks = new WeakMap<Known, readonly string[]>();
+const isPutInHall = (room: Room, id: string): boolean => room.hasHall && isInHall(room.order, id);
 
-/** A member that is asleep keeps its name: its seat in the running cluster has it. */
-function isNameTaken({ known }: Room, { id, name }: PresentMember): boolean {
-  const own = looksOf(name);
-  for (const [otherId, other] of known) {
-    if (otherId === id || !other.holdsName) continue;
-    const others = looks.get(other) ?? looksOf(other.name);
-    looks.set(other, others);
-    if (own.some((look) => others.includes(look))) return true;
-  }
-  return false;
+const isFullFor = ({ present }: Room, id: string): boolean =>
+  !present.has(id) && present.size >= membersPerRoomMax;
+
+/**
+ * Whether `id` belongs into the hall: by order, or because it finds no place as a member. Where there is a hall, a
+ * stranger displaces no member: each of hundreds who come at once would push out one who came a moment earlier.
+ */
+function goesToHall(room: Room, id: string): boolean {
+  if (isPutInHall(room, id)) return true;
+  if (!room.hasHall || !isFullFor(room, id)) return false;
+  return !isSettled(room, id) || !displacedBy(room, id);
 }
 
-function freeName({ known }: Room, id: string): void {
-  const name = known.get(id)?.name;
-  if (name !== undefined) known.set(id, { name, holdsName: false });
+/** Makes `person` a member or a guest in the hall, or says that the room is full. */
+function admit(room: Room, person: Present, now: number): RoomOutput[] {
+  const { member, connection } = person;
+  // One connection may change from one person to another.
+  const isSame = personAt(room, connection) === member.id;
+  const outgoing = isSame ? [] : disconnect(room, connection, now);
+  const admitThere = goesToHall(room, member.id) ? admitToHall : admitAsMember;
+  return [...outgoing, ...admitThere(room, person, now)];
 }
 
-function admit(
-  room: Room,
-  { member, connection, at, version }: Present,
-  now: number,
-): RoomOutput[] {
+function admitAsMember(room: Room, person: Present, now: number): RoomOutput[] {
+  const { member, connection } = person;
   const outgoing: RoomOutput[] = [];
-  // One connection may change from one member to another.
-  if (room.seats.get(connection) !== member.id) outgoing.push(...disconnect(room, connection, now));
-  if (!room.present.has(member.id) && room.present.size >= signalingLimits.membersPerRoomMax) {
+  if (isFullFor(room, member.id)) {
     const displaced = displacedBy(room, member.id);
     if (!displaced) return refuse(connection, 'room-full');
-    outgoing.push(...putOut(displaced.connection, 'room-full'));
-    outgoing.push(...leave(room, displaced.connection, now));
+    outgoing.push(...(room.hasHall ? admitToHall : displace)(room, displaced, now));
   }
-  outgoing.push(...seat(room, { member, connection, at, version }));
+  outgoing.push(...seat(room, person));
   const members = [...room.present.values()].map((present) => present.member);
-  const { code, founder } = room;
-  const delegation = room.order?.delegation;
-  const changed = delegation && delegation.edition > 0 ? { delegation } : {};
-  outgoing.push({
-    to: connection,
-    message: { type: 'joined', code, founder, members, ...changed },
-  });
-  if (isFacilitator(room, member.id)) outgoing.push(...showWaiting(room, connection));
+  outgoing.push({ to: connection, message: { type: 'joined', ...termsOf(room), members } });
+  if (isFacilitator(room, member.id)) outgoing.push(...showGuests(room, connection));
   outgoing.push(...tellOthers(room, member.id, { type: 'arrived', member }));
   return outgoing;
 }
 
+function admitToHall(room: Room, person: Present, now: number): RoomOutput[] {
+  const { member, connection } = person;
+  const outgoing: RoomOutput[] = [];
+  if (!room.hall.has(member.id) && room.hall.size >= hallGuestsMax) {
+    const displaced = displaceableIn(room, room.hall, member.id);
+    if (!displaced) return displace(room, person, now);
+    outgoing.push(...displace(room, displaced, now));
+  }
+  const message: ToTab = { type: 'inHall', ...termsOf(room) };
+  return [...outgoing, ...seatInHall(room, person), { to: connection, message }];
+}
+
+/** What a member or a guest learns of its room. */
+function termsOf({ code, founder, order }: Room): Omit<Extract<ToTab, { type: 'inHall' }>, 'type'> {
+  const delegation = order?.delegation;
+  return { code, founder, ...(delegation && delegation.edition > 0 && { delegation }) };
+}
+
+const displace = (room: Room, { connection }: Present, now: number): RoomOutput[] => [
+  ...putOut(connection, 'room-full'),
+  ...leave(room, connection, now),
+];
+
 /** The member who gives up its place in a full room for `id`, if any. */
 function displacedBy(room: Room, id: string): Present | undefined {
-  const present = [...room.present.values()];
-  // Without a facilitator nobody reports links, and honest newcomers look like sockets.
-  const isWatched = facilitatorsIn(room).some((facilitator) => room.present.has(facilitator));
-  if (!isWatched && !isSettled(room, id)) return undefined;
-  const [unlinked] = present
-    .filter(({ member }) => !isSettled(room, member.id))
-    .slice(-displaceableMax);
+  const unlinked = displaceableIn(room, room.present, id);
   if (unlinked || !isFacilitator(room, id)) return unlinked;
-  return present.filter(({ member }) => !isFacilitator(room, member.id)).at(-1);
+  return [...room.present.values()].filter(({ member }) => !isFacilitator(room, member.id)).at(-1);
+}
+
+/**
+ * Who of the full `places` is a mere socket, and may lose its place to `id`. It is the earliest of the latest half. So a
+ * script must come very often to displace a newcomer before a facilitator knows it, and cannot displace those who came
+ * long before.
+ */
+function displaceableIn(
+  room: Room,
+  places: ReadonlyMap<string, Present>,
+  id: string,
+): Present | undefined {
+  // Without a facilitator nobody reports links, and honest newcomers look like sockets.
+  if (facilitatorConnections(room).length === 0 && !isSettled(room, id)) return undefined;
+  const sockets = [...places.values()].filter(({ member }) => !isSettled(room, member.id));
+  return sockets.slice(-places.size / 2)[0];
 }
 
 function wait(room: Room, arrival: Entrant): RoomOutput[] {
@@ -265,64 +199,105 @@ export function queue(room: Room, arrival: Entrant): RoomOutput[] {
   const outgoing: RoomOutput[] = [];
   const stale = room.waiting.get(arrival.member.id);
   const [earliest] = room.waiting.values();
+  const waitingMax = isPutInHall(room, arrival.member.id) ? hallGuestsMax : waitingPerRoomMax;
   if (stale) outgoing.push({ to: stale.connection, close: 'replaced' });
-  else if (earliest && room.waiting.size >= signalingLimits.waitingPerRoomMax) {
+  else if (earliest && room.waiting.size >= waitingMax) {
     // If newcomers were refused instead, sockets that stay would shut everybody out.
     outgoing.push(...putOut(earliest.connection, 'too-fast'), ...stopWaiting(room, earliest));
   }
   room.waiting.set(arrival.member.id, arrival);
-  return [...outgoing, ...tellFacilitators(room, { came: [applicantOf(arrival)], left: [] })];
+  const came = [applicantOf(arrival)];
+  return [...outgoing, ...tellFacilitators(room, { type: 'waiting', came, left: [] })];
 }
 
 function stopWaiting(room: Room, { member }: Entrant): RoomOutput[] {
   room.waiting.delete(member.id);
-  return tellFacilitators(room, { came: [], left: [member.id] });
+  return tellFacilitators(room, { type: 'waiting', came: [], left: [member.id] });
 }
 
 const applicantOf = ({ member: { id, name }, wiped }: Entrant): Applicant => ({ id, name, wiped });
 
-function showWaiting({ waiting }: Room, to: ConnectionId): RoomOutput[] {
-  const came = [...waiting.values()].map(applicantOf);
-  return came.length === 0 ? [] : [{ to, message: { type: 'waiting', came, left: [] } }];
-}
+const tellFacilitators = (room: Room, message: ToTab): RoomOutput[] =>
+  facilitatorConnections(room).map((to) => ({ to, message }));
 
-function tellFacilitators(room: Room, news: { came: Applicant[]; left: string[] }): RoomOutput[] {
-  const message: ToTab = { type: 'waiting', ...news };
-  return facilitatorConnections(room).map((to) => ({ to, message }));
-}
+const hallNews = (to: ConnectionId, news: News<PresentMember>): RoomOutput[] =>
+  inBatches(news).map((batch) => ({ to, message: { type: 'hall', ...batch } }));
 
-const facilitatorConnections = (room: Room): readonly ConnectionId[] =>
-  facilitatorsIn(room).flatMap((id) => room.present.get(id)?.connection ?? []);
+/** Tells a facilitator who waits, and who is in the hall. */
+function showGuests({ waiting, hall }: Room, to: ConnectionId): RoomOutput[] {
+  const applicants = inBatches({ came: [...waiting.values()].map(applicantOf), left: [] });
+  return [
+    ...applicants.map((batch): RoomOutput => ({ to, message: { type: 'waiting', ...batch } })),
+    ...hallNews(to, { came: [...hall.values()].map(({ member }) => member), left: [] }),
+  ];
+}
 
 /**
- * Follows `order` if it is newer than the room's: puts out those whom it does not admit, and answers those who wait.
- * Its signatures have been checked.
+ * Follows `order` if it is newer than the room's: puts out those whom it does not admit, moves people between hall and
+ * members, and answers those who wait. Its signatures have been checked.
  */
 export function obey(room: Room, order: SignedOrder, now: number): RoomOutput[] {
   if (!outranks(order, room.order)) return [];
   const informed = facilitatorConnections(room);
+  const isDelegated = order.delegation.edition !== (room.order?.delegation.edition ?? 0);
   room.order = order;
+  return [
+    ...changeFacilitators(room, informed),
+    ...keepOut(room, order, now),
+    ...movePeople(room, isDelegated, now),
+    ...answerWaiting(room, now),
+  ];
+}
+
+/** New facilitators learn the guests, and former ones forget the hall. */
+function changeFacilitators(room: Room, before: readonly ConnectionId[]): RoomOutput[] {
+  const after = facilitatorConnections(room);
+  const former = before.filter((to) => !after.includes(to));
+  return [
+    ...former.flatMap((to) => hallNews(to, { came: [], left: [...room.hall.keys()] })),
+    ...after.filter((to) => !before.includes(to)).flatMap((to) => showGuests(room, to)),
+  ];
+}
+
+function keepOut(room: Room, order: SignedOrder, now: number): RoomOutput[] {
   const outgoing: RoomOutput[] = [];
-  for (const { member, connection } of [...room.present.values()]) {
+  for (const { member, connection } of [...room.present.values(), ...room.hall.values()]) {
     const admission = admissionOf(order, member.id);
     if (admission === 'admitted') continue;
-    // A member that needs approval now comes back by itself, and waits.
+    // A person who needs approval now comes back by itself, and waits.
     if (admission === 'waiting') outgoing.push({ to: connection, close: 'putOut' });
     else outgoing.push(...putOut(connection, errorOf[admission], { order }));
     outgoing.push(...disconnect(room, connection, now));
   }
   for (const id of [...room.known.keys()]) {
-    if (admissionOf(order, id) !== 'admitted') freeName(room, id);
+    if (admissionOf(order, id) !== 'admitted') room.known.free(id);
   }
+  return outgoing;
+}
+
+/** Members go first, so that their places are free for guests. @param isDelegated whether the delegation is new */
+function movePeople(room: Room, isDelegated: boolean, now: number): RoomOutput[] {
+  const guests = [...room.hall.values()];
+  const leaving = [...room.present.values()].filter(({ member }) => isPutInHall(room, member.id));
+  const outgoing = leaving.flatMap((person) => admitToHall(room, person, now));
+  const message: ToTab = { type: 'inHall', ...termsOf(room) };
+  for (const guest of guests) {
+    const { id } = guest.member;
+    if (!room.hall.has(id)) continue;
+    if (!goesToHall(room, id)) outgoing.push(...admitAsMember(room, guest, now));
+    else if (isDelegated) outgoing.push({ to: guest.connection, message });
+  }
+  return outgoing;
+}
+
+function answerWaiting(room: Room, now: number): RoomOutput[] {
+  const outgoing: RoomOutput[] = [];
   for (const arrival of [...room.waiting.values()]) {
     if (admissionAt(room, arrival) === 'waiting') continue;
     outgoing.push(...stopWaiting(room, arrival), ...enter(room, arrival, { how: 'new', now }));
-    if (!room.seats.has(arrival.connection)) {
+    if (personAt(room, arrival.connection) === undefined) {
       outgoing.push({ to: arrival.connection, close: 'putOut' });
     }
-  }
-  for (const to of facilitatorConnections(room)) {
-    if (!informed.includes(to)) outgoing.push(...showWaiting(room, to));
   }
   return outgoing;
 }
@@ -342,23 +317,56 @@ function putOut(to: ConnectionId, error: SignalingError, details: Details = {}):
 }
 
 /** Seats a member, and ends its stale connection. */
-export function seat(room: Room, present: Present): RoomOutput[] {
-  const { member, connection } = present;
-  const stale = room.present.get(member.id)?.connection;
-  if (stale !== undefined) room.seats.delete(stale);
-  room.present.set(member.id, present);
+export function seat(room: Room, person: Present): RoomOutput[] {
+  const { member, connection } = person;
+  const outgoing = [...replaceStale(room, person), ...vacateHall(room, member.id)];
+  room.present.set(member.id, person);
   room.seats.set(connection, member.id);
   remember(room, member);
-  room.emptySince = null;
-  return stale === undefined || stale === connection ? [] : [{ to: stale, close: 'replaced' }];
+  return outgoing;
+}
+
+/** Seats a guest in the hall, ends its stale connection, and tells the facilitators. */
+export function seatInHall(room: Room, person: Present): RoomOutput[] {
+  const { member, connection } = person;
+  const outgoing = [...replaceStale(room, person), ...vacateMember(room, member.id)];
+  room.hall.set(member.id, person);
+  room.hallSeats.set(connection, member.id);
+  remember(room, member);
+  return [...outgoing, ...tellFacilitators(room, { type: 'hall', came: [member], left: [] })];
+}
+
+function replaceStale(room: Room, { member, connection }: Present): RoomOutput[] {
+  const stale = placeOf(room, member.id)?.connection;
+  if (stale === undefined || stale === connection) return [];
+  room.seats.delete(stale);
+  room.hallSeats.delete(stale);
+  return [{ to: stale, close: 'replaced' }];
+}
+
+function vacateMember(room: Room, id: string): RoomOutput[] {
+  const person = room.present.get(id);
+  if (!person) return [];
+  room.present.delete(id);
+  room.seats.delete(person.connection);
+  return tellOthers(room, null, { type: 'departed', member: id });
+}
+
+function vacateHall(room: Room, id: string): RoomOutput[] {
+  const person = room.hall.get(id);
+  if (!person) return [];
+  room.hall.delete(id);
+  room.hallSeats.delete(person.connection);
+  return tellFacilitators(room, { type: 'hall', came: [], left: [id] });
 }
 
 function remember(room: Room, member: PresentMember): void {
-  room.known.delete(member.id);
+  room.emptySince = null;
+  const wasKnown = room.known.delete(member.id);
   room.known.set(member.id, { name: member.name, holdsName: true });
-  if (room.known.size <= knownMax) return;
+  if (wasKnown || room.known.size <= knownMaxWith(room.hall.size)) return;
   // Keys that never made a link go first: a script must not free the name of somebody who is asleep.
-  const absent = [...room.known.keys()].filter((id) => !room.present.has(id));
+  const absent = [...room.known.keys()].filter((id) => !placeOf(room, id));
   const forgotten = absent.find((id) => !isSettled(room, id)) ?? absent[0];
   if (forgotten !== undefined) room.known.delete(forgotten);
 }
@@ -370,22 +378,21 @@ export function tellOthers(room: Room, except: string | null, message: ToTab): R
     .map(({ connection }) => ({ to: connection, message }));
 }
 
-/** The connection of a member or of a waiting guest is gone. A member keeps its name. */
+/** The connection of a member, of a guest in the hall or of a waiting guest is gone. The first two keep their names. */
 export function disconnect(room: Room, connection: ConnectionId, now: number): RoomOutput[] {
-  const memberId = room.seats.get(connection);
-  if (memberId === undefined) {
-    const arrival = [...room.waiting.values()].find((one) => one.connection === connection);
+  const id = personAt(room, connection);
+  if (id === undefined) {
+    const arrival = waitingAt(room, connection);
     return arrival ? stopWaiting(room, arrival) : [];
   }
-  room.present.delete(memberId);
-  room.seats.delete(connection);
-  if (room.present.size === 0) room.emptySince = now;
-  return tellOthers(room, null, { type: 'departed', member: memberId });
+  const outgoing = [...vacateMember(room, id), ...vacateHall(room, id)];
+  if (room.present.size + room.hall.size === 0) room.emptySince = now;
+  return outgoing;
 }
 
-/** Like {@link disconnect}, but for good: the member's name is free. */
+/** Like {@link disconnect}, but for good: the name is free. */
 export function leave(room: Room, connection: ConnectionId, now: number): RoomOutput[] {
-  const memberId = room.seats.get(connection);
-  if (memberId !== undefined) freeName(room, memberId);
+  const id = personAt(room, connection);
+  if (id !== undefined) room.known.free(id);
   return disconnect(room, connection, now);
 }

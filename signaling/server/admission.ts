@@ -5,6 +5,7 @@
 import { createPublicKey, verify } from 'node:crypto';
 import type { SignedOrder, RoomName } from '../rules/authority.ts';
 import { costs } from './budgets.ts';
+import { roomAt } from '../rules/directory.ts';
 import { sendError, slowDown, type Guest } from './guests.ts';
 import type { ServerContext } from './dispatch.ts';
 import type { ToServer } from '../rules/messages.ts';
@@ -36,10 +37,10 @@ export function admit(context: ServerContext, guest: Guest, message: EntryMessag
   if (type === 'create') return rooms.create(guest, entry);
   if (message.founder === undefined) return admitTyped(context, guest, code, entry);
   const name = { code, founder: message.founder };
-  // A hall that returns brings the same order 64 times.
+  // A room that returns brings the same order 64 times.
   const order = type === 'resume' && message.order;
   if (!order || !rooms.isNews(name, order)) return rooms.enter(guest, name, entry);
-  if (isSignedAtCost(guest, order, name)) rooms.enter(guest, name, { ...entry, order });
+  if (isSignedAtCost(context, guest, order, name)) rooms.enter(guest, name, { ...entry, order });
   else sendError(guest, 'bad-proof');
 }
 
@@ -54,16 +55,25 @@ function admitTyped(context: ServerContext, guest: Guest, code: string, entry: E
 }
 
 /** Passes on an order that a member brings, if it is signed and newer than the room's. */
-export function carryOrder({ rooms, now }: ServerContext, guest: Guest, order: SignedOrder): void {
+export function carryOrder(context: ServerContext, guest: Guest, order: SignedOrder): void {
+  const { rooms, now } = context;
   const { room } = guest;
   if (!room || rooms.memberOf(guest) === null) return sendError(guest, 'not-allowed');
   if (!spendTokens(guest.entries, rates.entriesPerSocket, now())) return slowDown(guest, now());
   if (!rooms.isNews(room, order)) return;
-  if (isSignedAtCost(guest, order, room)) rooms.act(guest, { type: 'order', order });
+  if (isSignedAtCost(context, guest, order, room)) rooms.act(guest, { type: 'order', order });
   else sendError(guest, 'bad-proof');
 }
 
-function isSignedAtCost(guest: Guest, order: SignedOrder, room: RoomName): boolean {
+function isSignedAtCost(
+  { directory }: ServerContext,
+  guest: Guest,
+  order: SignedOrder,
+  room: RoomName,
+): boolean {
   guest.meter.charge(2 * costs.signature);
-  return isValidSignature(order, room, verifyNatively);
+  if (!isValidSignature(order, room, verifyNatively)) return false;
+  // The order is applied to each guest in the hall, who may also be told of it.
+  guest.meter.charge((roomAt(directory, room)?.hall.size ?? 0) * costs.text);
+  return true;
 }

@@ -4,6 +4,8 @@
  *
  * A hall shares one address, so a shared budget must not punish all for one. While it is empty, each of its sockets is
  * held to an equal share of its rate. A socket that sends little does not notice that.
+ *
+ * The guests in the halls of an address have a budget of their own. So they take nothing from members and facilitators.
  */
 import { increment, type LabelledCounts } from './counts.ts';
 import {
@@ -35,35 +37,54 @@ export const costs = {
  */
 const scarcityFactor = 8;
 
+/** A socket waits for its room's debt to the hall. A larger debt comes from new sockets, which have not waited. */
+const hallDebtMsMax = 5_000;
+
 interface Budget {
+  readonly shape: BucketShape;
   readonly bytes: Bucket;
   /** Open sockets that pay from it. */
   sockets: number;
 }
 
+interface RoomBudget extends Budget {
+  /** What its facilitators send to the whole hall. */
+  readonly toHall: Bucket;
+}
+
 interface MemberBudget extends Budget {
   readonly messages: Bucket;
+  /** What it sends from the hall. */
+  readonly frames: Bucket;
 }
 
 /** Charges one socket. */
 export interface SocketMeter {
   readonly address: string;
+  /** The sockets of one queue take turns (sockets.ts): an address, or the guests in its halls. */
+  readonly queue: string;
   /** Bytes charged since the socket opened. */
   readonly charged: number;
   charge(bytes: number): void;
+  /** Charges a facilitator for a frame of `bytes` that goes to each of `guests`. `false`: it must be dropped. */
+  takeToHall(bytes: number, guests: number): boolean;
   /** How long the socket has to wait for what was charged since the last call, in ms. */
   takeWaitMs(): number;
   /** Whether the member may send texts of this cost now; see `messageCost`. */
   takeMessages(cost: number): boolean;
+  /** Whether a guest in the hall may send a frame now. */
+  takeFrame(): boolean;
   /** From now on it pays as this member, whose budget outlasts the socket: reconnecting refills nothing. */
   enter(room: string, member: string): void;
+  /** The same for a guest in the hall. */
+  enterHall(room: string, guest: string): void;
   close(): void;
 }
 
 export class ServerBudgets {
   readonly server: Bucket;
-  readonly #addresses = new Map<string, Budget>();
-  readonly #rooms = new Map<string, Budget>();
+  readonly #queues = new Map<string, Budget>();
+  readonly #rooms = new Map<string, RoomBudget>();
   readonly #members = new Map<string, MemberBudget>();
 
   /**
@@ -84,12 +105,15 @@ export class ServerBudgets {
     return meter;
   }
 
-  ofAddress(address: string): Budget {
-    return kept(this.#addresses, address, () => this.#fresh(rates.bytesPerAddress));
+  ofQueue(queue: string, shape: BucketShape): Budget {
+    return kept(this.#queues, queue, () => this.#fresh(shape));
   }
 
-  ofRoom(room: string): Budget {
-    return kept(this.#rooms, room, () => this.#fresh(rates.bytesPerRoom));
+  ofRoom(room: string): RoomBudget {
+    return kept(this.#rooms, room, () => ({
+      ...this.#fresh(rates.bytesPerRoom),
+      toHall: createBucket(rates.bytesToEachGuest, this.now()),
+    }));
   }
 
   ofMember(room: string, member: string): MemberBudget {
@@ -98,28 +122,31 @@ export class ServerBudgets {
 
   ofNewcomer(): MemberBudget {
     const messages = createBucket(rates.messagesPerMember, this.now());
-    return { ...this.#fresh(rates.bytesPerMember), messages };
+    const frames = createBucket(rates.framesPerGuest, this.now());
+    return { ...this.#fresh(rates.bytesPerMember), messages, frames };
   }
 
   /** Forgets the budgets that are full and have no socket. */
   forgetUnused(): void {
     const now = this.now();
-    const isUnused = ({ sockets, bytes }: Budget, shape: BucketShape): boolean =>
+    const isUnused = ({ sockets, bytes, shape }: Budget): boolean =>
       sockets === 0 && isFull(bytes, shape, now);
-    for (const [address, budget] of this.#addresses) {
-      if (isUnused(budget, rates.bytesPerAddress)) this.#addresses.delete(address);
+    for (const [queue, budget] of this.#queues) {
+      if (isUnused(budget)) this.#queues.delete(queue);
     }
     for (const [room, budget] of this.#rooms) {
-      if (isUnused(budget, rates.bytesPerRoom)) this.#rooms.delete(room);
+      const isPaid = isFull(budget.toHall, rates.bytesToEachGuest, now);
+      if (isPaid && isUnused(budget)) this.#rooms.delete(room);
     }
     for (const [member, budget] of this.#members) {
       const hasAllMessages = isFull(budget.messages, rates.messagesPerMember, now);
-      if (hasAllMessages && isUnused(budget, rates.bytesPerMember)) this.#members.delete(member);
+      const hasAllFrames = isFull(budget.frames, rates.framesPerGuest, now);
+      if (hasAllMessages && hasAllFrames && isUnused(budget)) this.#members.delete(member);
     }
   }
 
   #fresh(shape: BucketShape): Budget {
-    return { bytes: createBucket(shape, this.now()), sockets: 0 };
+    return { shape, bytes: createBucket(shape, this.now()), sockets: 0 };
   }
 }
 
@@ -131,17 +158,20 @@ function kept<T>(all: Map<string, T>, key: string, create: () => T): T {
 
 class BucketMeter implements SocketMeter {
   charged = 0;
-  readonly #ofAddress: Budget;
+  queue: string;
+  #ofAddress: Budget;
   #ofMember: MemberBudget;
-  #ofRoom: Budget | null = null;
+  #ofRoom: RoomBudget | null = null;
   #debtMs = 0;
+  #hallDebtMs = 0;
   #shareMs = 0;
 
   constructor(
     private readonly budgets: ServerBudgets,
     readonly address: string,
   ) {
-    this.#ofAddress = budgets.ofAddress(address);
+    this.queue = address;
+    this.#ofAddress = budgets.ofQueue(address, rates.bytesPerAddress);
     this.#ofMember = budgets.ofNewcomer();
     this.#countSocket(1);
   }
@@ -153,15 +183,34 @@ class BucketMeter implements SocketMeter {
     this.#debtMs = spend(this.#ofMember.bytes, rates.bytesPerMember, now, bytes);
     if (this.#debtMs > 0) increment(waits, 'member');
     const price = drain(server, rates.bytesOfServer, now, bytes) ? bytes : bytes * scarcityFactor;
-    const addressMs = shareMs(this.#ofAddress, rates.bytesPerAddress, now, price);
+    const addressMs = shareMs(this.#ofAddress, now, price);
     if (addressMs > 0) increment(waits, 'address');
-    const roomMs = this.#ofRoom ? shareMs(this.#ofRoom, rates.bytesPerRoom, now, bytes) : 0;
+    const roomMs = this.#ofRoom ? shareMs(this.#ofRoom, now, bytes) : 0;
     if (roomMs > 0) increment(waits, 'room');
     this.#shareMs += Math.max(addressMs, roomMs);
   }
 
+  /**
+   * The room pays for one copy. So what a room can send grows only with the sockets that it holds, and no other room
+   * of its address can use up its budget. The server pays for all copies.
+   */
+  takeToHall(bytes: number, guests: number): boolean {
+    const { server, waits } = this.budgets;
+    const now = this.budgets.now();
+    const toHall = this.#ofRoom?.toHall;
+    if (!toHall || spend(toHall, rates.bytesToEachGuest, now, 0) > hallDebtMsMax) return false;
+    const cost = bytes + costs.frame;
+    const isPlenty = drain(server, rates.bytesOfServer, now, cost * guests);
+    const price = isPlenty ? cost : cost * scarcityFactor;
+    this.charged += cost * guests;
+    this.#hallDebtMs = spend(toHall, rates.bytesToEachGuest, now, price);
+    if (this.#hallDebtMs > 0) increment(waits, 'hall');
+    return true;
+  }
+
   takeWaitMs(): number {
-    const waitMs = Math.max(this.#debtMs, this.#shareMs);
+    const waitMs = Math.max(this.#debtMs, this.#hallDebtMs, this.#shareMs);
+    this.#hallDebtMs = 0;
     this.#debtMs = 0;
     this.#shareMs = 0;
     return waitMs;
@@ -171,10 +220,25 @@ class BucketMeter implements SocketMeter {
     return spendTokens(this.#ofMember.messages, rates.messagesPerMember, this.budgets.now(), cost);
   }
 
+  takeFrame(): boolean {
+    return spendTokens(this.#ofMember.frames, rates.framesPerGuest, this.budgets.now());
+  }
+
   enter(room: string, member: string): void {
     this.#countSocket(-1);
+    this.queue = this.address;
+    this.#ofAddress = this.budgets.ofQueue(this.queue, rates.bytesPerAddress);
     this.#ofRoom = this.budgets.ofRoom(room);
     this.#ofMember = this.budgets.ofMember(room, member);
+    this.#countSocket(1);
+  }
+
+  enterHall(room: string, guest: string): void {
+    this.#countSocket(-1);
+    this.queue = `${this.address} hall`;
+    this.#ofAddress = this.budgets.ofQueue(this.queue, rates.bytesOfGuestsPerAddress);
+    this.#ofRoom = null;
+    this.#ofMember = this.budgets.ofMember(room, guest);
     this.#countSocket(1);
   }
 
@@ -190,7 +254,8 @@ class BucketMeter implements SocketMeter {
 }
 
 /** Pays from a shared budget. If that is empty: how long `bytes` take at one socket's share of its rate, in ms. */
-function shareMs(budget: Budget, shape: BucketShape, now: number, bytes: number): number {
+function shareMs(budget: Budget, now: number, bytes: number): number {
+  const { shape } = budget;
   if (drain(budget.bytes, shape, now, bytes)) return 0;
   return (1_000 * bytes * budget.sockets) / shape.perSecond;
 }

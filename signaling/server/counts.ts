@@ -5,7 +5,7 @@ import type { BusStatus } from '../cluster/bus.ts';
 export type LabelledCounts = Map<string, number>;
 
 export interface ServerCounts {
-  /** Messages received, by type; also `malformed`, `dropped` (too fast) and `unread` (too many wait for the receiver). */
+  /** Messages received, by type; frames as `relayed`, `from-hall` or `to-hall`; also `malformed`, `dropped` (too fast) and `unread` (too many wait for the receiver). */
   readonly messages: LabelledCounts;
   /** Errors sent to tabs, by name. */
   readonly refusals: LabelledCounts;
@@ -39,6 +39,7 @@ export function increment(tally: LabelledCounts, label: string): void {
 export interface Levels {
   readonly rooms: number;
   readonly members: number;
+  readonly hallGuests: number;
   readonly sockets: number;
   /** Bytes that wait for tabs to read them. */
   readonly waitingBytes: number;
@@ -61,7 +62,7 @@ export const metricsType = 'text/plain; version=0.0.4; charset=utf-8';
 
 function metricsOf(
   counts: ServerCounts,
-  { rooms, members, sockets, waitingBytes, bus }: Levels,
+  { rooms, members, hallGuests, sockets, waitingBytes, bus }: Levels,
 ): Metric[] {
   const { heapUsed, rss } = process.memoryUsage();
   const gauge = (name: string, help: string, value: number): Metric => ({
@@ -79,6 +80,7 @@ function metricsOf(
   return [
     gauge('synod_rooms', 'Rooms known to this process', rooms),
     gauge('synod_members', 'Members of these rooms whose tab is connected to any process', members),
+    gauge('synod_hall_guests', 'Guests in the halls of these rooms, at any process', hallGuests),
     gauge('synod_sockets', 'WebSockets open at this process', sockets),
     gauge('synod_waiting_bytes', 'Bytes waiting for tabs to read them', waitingBytes),
     counter('synod_connections_total', 'WebSockets accepted', counts.connections),
@@ -88,7 +90,7 @@ function metricsOf(
     counter('synod_waits_total', 'Times that a budget slowed a socket', { budget: counts.waits }),
     counter(
       'synod_relayed_bytes_total',
-      'Bytes relayed for pairs without a direct link',
+      'Bytes relayed for pairs without a direct link, and for halls',
       counts.relayedBytes,
     ),
     gauge('synod_bus_connected', 'Whether other processes can be reached', Number(bus.connected)),

@@ -7,7 +7,7 @@ import { rebuke, slowDown, type Guest } from './guests.ts';
 import { parseToServer } from '../rules/inbound.ts';
 import { messageCost, type AddressBuckets } from '../rules/rate.ts';
 import { relay } from './relay.ts';
-import type { ConnectionId } from '../rules/room.ts';
+import type { ConnectionId } from '../rules/room-state.ts';
 import type { Rooms } from './rooms.ts';
 
 /** The state of a server. */

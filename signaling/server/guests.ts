@@ -10,9 +10,10 @@ import {
   type SignalingError,
   type ToTab,
 } from '../rules/messages.ts';
+import { HallNews } from './hall-news.ts';
 import type { SocketOutbox } from '../network/outbox.ts';
 import { createBucket, rates, type Bucket } from '../rules/rate.ts';
-import type { ConnectionId, RoomOutput } from '../rules/room.ts';
+import type { ConnectionId, Room, RoomOutput } from '../rules/room-state.ts';
 
 export const guestLimits = {
   /** Malformed messages before a socket is closed. An old tab sends one; a fuzzer sends more. */
@@ -25,7 +26,7 @@ export const guestLimits = {
   tooFastEveryMs: 1_000,
 } as const;
 
-export type Joined = Extract<ToTab, { type: 'joined' }>;
+export type Joined = Extract<ToTab, { type: 'joined' | 'inHall' }>;
 
 export interface Guest {
   readonly id: ConnectionId;
@@ -37,6 +38,8 @@ export interface Guest {
   readonly meter: SocketMeter;
   readonly outbox: SocketOutbox;
   readonly entries: Bucket;
+  /** Only a facilitator gets any. */
+  readonly hallNews: HallNews;
   /** Called before it is told that it is in a room. */
   readonly onJoined: (joined: Joined) => void;
   /** When it connected, ms. */
@@ -62,7 +65,7 @@ export function createGuest(
   socket: WebSocket,
   { id, meter, outbox, counts, onJoined, now }: GuestOptions,
 ): Guest {
-  return {
+  const guest: Guest = {
     id,
     socket,
     address: meter.address,
@@ -71,6 +74,7 @@ export function createGuest(
     meter,
     outbox,
     entries: createBucket(rates.entriesPerSocket, now),
+    hallNews: new HallNews((message) => sendOwn(guest, JSON.stringify(message))),
     onJoined,
     since: now,
     room: null,
@@ -81,6 +85,7 @@ export function createGuest(
     dropped: 0,
     toldTooFastAt: -Infinity,
   };
+  return guest;
 }
 
 /** Why a connection is cut without a close code: its tab could not read one anyway. */
@@ -97,20 +102,32 @@ export function hangUp(guest: Guest, why: keyof typeof closeReasons): void {
   guest.socket.close(closeReasons[why]);
 }
 
-/** Sends a frame of another member, which begins with that member's id. */
-export function sendRelayed(guest: Guest, frame: Buffer): void {
+/** Sends a frame of somebody else in `room`, which begins with that person's id. */
+export function sendRelayed(guest: Guest, frame: Buffer, room: Room): void {
+  const { outbox, hallNews } = guest;
   const sender = frame.toString('hex', 0, relayHeaderBytes);
-  if (guest.outbox.pass(sender, frame)) guest.counts.relayedBytes += frame.length;
+  if (hallNews.isAbout(sender)) hallNews.flush();
+  const isSent = room.hall.has(sender)
+    ? outbox.passFromHall(sender, frame)
+    : outbox.pass(sender, frame);
+  if (isSent) guest.counts.relayedBytes += frame.length;
   else increment(guest.counts.messages, 'unread');
 }
 
 /** Sends `message` if the socket is open; cuts a socket that has stopped reading. Never throws. */
 export function sendMessage(guest: Guest, message: ToTab, text = JSON.stringify(message)): void {
+  if (message.type === 'hall') return guest.hallNews.add(message);
+  // A guest has left the hall before it arrives as a member.
+  if (message.type === 'arrived' || message.type === 'joined') guest.hallNews.flush();
   if (message.type === 'error') increment(guest.counts.refusals, message.error);
-  if (message.type === 'joined') guest.onJoined(message);
+  if (message.type === 'joined' || message.type === 'inHall') guest.onJoined(message);
   if (message.type === 'signal') {
     if (!guest.outbox.pass(message.from, text)) increment(guest.counts.messages, 'unread');
-  } else if (!guest.outbox.send(text)) terminateGuest(guest, 'not-reading');
+  } else sendOwn(guest, text);
+}
+
+function sendOwn(guest: Guest, text: string): void {
+  if (!guest.outbox.send(text)) terminateGuest(guest, 'not-reading');
 }
 
 export const sendError = (guest: Guest, error: SignalingError): void =>

@@ -4,11 +4,10 @@
  */
 import type { RoomName } from '../rules/authority.ts';
 import { directoryKey, leastMissed, roomAt, type RoomDirectory } from '../rules/directory.ts';
-import { placeLimits } from '../network/places.ts';
-import type { Room } from '../rules/room.ts';
+import type { Room } from '../rules/room-state.ts';
 
-/** One for each of its sockets: rooms in use never keep an address from opening another. */
-export const roomsPerAddressMax = placeLimits.perAddressMax;
+/** Beyond these, an address loses an empty room for each new one. Rooms in use never keep it from opening another. */
+export const roomsPerAddressMax = 512;
 
 export class RoomShares {
   /** By address, then by the room's key. */
@@ -34,7 +33,7 @@ export class RoomShares {
   /** Whether `address` may make one more room. If it has its share, or the server is full, an empty room goes. */
   makePlace(address: string): boolean {
     const own = this.#shares.get(address) ?? new Map<string, RoomName>();
-    if (own.size >= roomsPerAddressMax) return this.#dropOneOf(own);
+    if (own.size >= roomsPerAddressMax && this.#dropOneOf(own)) return true;
     if (this.directory.rooms.size < this.directory.roomsMax) return true;
     const larger = [...this.#shares.values()].filter(({ size }) => size > own.size);
     larger.sort((a, b) => b.size - a.size);

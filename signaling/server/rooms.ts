@@ -24,16 +24,21 @@ import {
 } from '../rules/directory.ts';
 import { deliver, sendMessage, sendRelayed, type Guest } from './guests.ts';
 import { drawCode } from './draw-code.ts';
-import type { SignalingError } from '../rules/messages.ts';
+import { detached } from '../network/outbox.ts';
+import { wholeHall, type SignalingError } from '../rules/messages.ts';
 import { RoomShares } from './room-shares.ts';
+import { refuse } from '../rules/room.ts';
 import {
   connectionsOf,
+  personAt,
+  placeOf,
   processOf,
-  refuse,
+  receiverOf,
+  waitingAt,
   type ConnectionId,
   type RoomOutput,
   type Room,
-} from '../rules/room.ts';
+} from '../rules/room-state.ts';
 
 export interface RoomsOptions {
   readonly directory: RoomDirectory;
@@ -74,7 +79,7 @@ export class Rooms {
       onEvent: (event) => this.#step(event),
       onParcel: (parcel) => this.#onParcel(parcel),
       onOutput: (output) => this.#deliver(output),
-      onMerged: (room) => this.#disconnectClosed(room),
+      onMerged: (room) => this.#disconnectClosed(room, connectionsOf(room)),
       onBadMessage: () => counts.busMessagesBad++,
       isInUse: (code) => directory.byCode.has(code) || this.#entriesUnderWay.has(code),
     });
@@ -115,20 +120,36 @@ export class Rooms {
     return outranks(order, roomAt(this.#options.directory, name)?.order ?? null);
   }
 
-  /** The member behind `guest`; `null` outside a room, and while it waits for approval. */
-  memberOf({ room, id }: Guest): string | null {
-    return (room && roomAt(this.#options.directory, room)?.seats.get(id)) ?? null;
+  /** The room that last let `guest` in, or let it wait. */
+  roomOf({ room }: Guest): Room | undefined {
+    return room ? roomAt(this.#options.directory, room) : undefined;
   }
 
-  /** Passes something of `guest` to the member `to` of its room, or answers that it is not there. */
+  /** The member behind `guest`; `null` outside a room, in the hall, and while it waits for approval. */
+  memberOf(guest: Guest): string | null {
+    return this.roomOf(guest)?.seats.get(guest.id) ?? null;
+  }
+
+  /** Passes something of `guest` to the person `to` of its room, or answers that it is not there. */
   pass(guest: Guest, to: string, load: BusPayload): void {
-    const { directory } = this.#options;
     const notThere = (): void => this.#deliver(refuse(guest.id, 'not-there', { about: to }));
-    const room = guest.room && roomAt(directory, guest.room);
-    const target = room?.seats.has(guest.id) ? room.present.get(to) : undefined;
-    if (!room || !target) return notThere();
+    const room = this.roomOf(guest);
+    const from = room && personAt(room, guest.id);
+    if (!room || !from) return notThere();
+    const target = receiverOf(room, from, to);
+    // Signals make links, and the hall has none.
+    const isAllowed = 'frame' in load || (room.present.has(from) && room.present.has(to));
+    if (!target || !isAllowed) return notThere();
     const parcel: Parcel = { code: room.code, founder: room.founder, to, ...load };
     this.#replication.sendParcel(processOf(target.connection), parcel, notThere);
+  }
+
+  /** Passes a frame to all guests in the hall. It travels once to each process that has some of them. */
+  passToHall({ code, founder, hallSeats }: Room, frame: Buffer): void {
+    const parcel: Parcel = { code, founder, to: wholeHall, frame };
+    for (const process of new Set([...hallSeats.keys()].map(processOf))) {
+      this.#replication.sendParcel(process, parcel, () => undefined);
+    }
   }
 
   /** Forgets rooms that have been empty too long. */
@@ -140,11 +161,19 @@ export class Rooms {
   }
 
   #onParcel(parcel: Parcel): void {
-    const target = roomAt(this.#options.directory, parcel)?.present.get(parcel.to);
-    const receiver = target && this.#options.guests.get(target.connection);
-    if (!receiver) return;
-    if ('signal' in parcel) sendMessage(receiver, parcel.signal);
-    else sendRelayed(receiver, parcel.frame);
+    const room = roomAt(this.#options.directory, parcel);
+    if (!room) return;
+    const targets = parcel.to === wholeHall ? [...room.hall.values()] : [placeOf(room, parcel.to)];
+    const receivers = targets.flatMap(
+      (target) => (target && this.#options.guests.get(target.connection)) ?? [],
+    );
+    if ('signal' in parcel) {
+      for (const receiver of receivers) sendMessage(receiver, parcel.signal);
+      return;
+    }
+    // All outboxes share one copy.
+    const frame = detached(parcel.frame);
+    for (const receiver of receivers) sendRelayed(receiver, frame, room);
   }
 
   /** Publishes the entry, if its room exists or may be made. */
@@ -192,7 +221,9 @@ export class Rooms {
     this.#countEntry(code, -1);
     const guest = this.#options.guests.get(connection);
     const room = roomAt(this.#options.directory, { code, founder });
-    const hasPlace = room !== undefined && connectionsOf(room).includes(connection);
+    const hasPlace =
+      room !== undefined &&
+      (personAt(room, connection) ?? waitingAt(room, connection)) !== undefined;
     if (guest) {
       guest.entering = false;
       // A tab may change rooms on one connection.
@@ -201,15 +232,15 @@ export class Rooms {
         guest.room = { code, founder };
       }
     }
-    if (hasPlace) this.#disconnectClosed(room);
+    if (hasPlace) this.#disconnectClosed(room, [connection]);
     this.#replication.unsubscribeIfUnused(code);
   }
 
   /** Gives up places whose sockets, of this process, have closed or moved to another room. */
-  #disconnectClosed(room: Room): void {
+  #disconnectClosed(room: Room, connections: readonly ConnectionId[]): void {
     const { guests, bus } = this.#options;
     const { code, founder } = room;
-    for (const connection of connectionsOf(room)) {
+    for (const connection of connections) {
       if (processOf(connection) !== bus.process || isAt(guests.get(connection), room)) continue;
       this.#replication.publish({ type: 'disconnect', code, founder, connection, at: Date.now() });
     }

@@ -35,7 +35,7 @@ import { fullest, SocketOutbox, waitingBytes, outboxBytesMax } from '../network/
 import { Places } from '../network/places.ts';
 import { farewellMs, Sockets, type Upgrade } from '../network/sockets.ts';
 import { createAddressBuckets, forgetQuiet, rates } from '../rules/rate.ts';
-import type { ConnectionId } from '../rules/room.ts';
+import { isFacilitator, personAt, type ConnectionId } from '../rules/room-state.ts';
 import { Rooms } from './rooms.ts';
 
 export interface SignalingServerOptions {
@@ -118,7 +118,7 @@ function createContext(options: SignalingServerOptions): SocketsContext {
   // Monotonic: a change of the system clock must not disconnect everybody.
   const now = options.now ?? (() => performance.now());
   const bus = options.bus ?? new MemoryHub().bus();
-  const directory = createDirectory(options.roomsMax);
+  const directory = createDirectory(options.roomsMax, { hasHalls: true });
   const guests = new Map<ConnectionId, Guest>();
   const counts = createCounts();
   const firstLetters = options.firstLetters ?? codeAlphabet;
@@ -153,10 +153,15 @@ interface SocketsContext extends ServerContext {
 
 function levelsOf({ directory, guests, bus }: SocketsContext): Levels {
   let members = 0;
-  for (const { present } of directory.rooms.values()) members += present.size;
+  let hallGuests = 0;
+  for (const { present, hall } of directory.rooms.values()) {
+    members += present.size;
+    hallGuests += hall.size;
+  }
   return {
     rooms: directory.rooms.size,
     members,
+    hallGuests,
     sockets: guests.size,
     waitingBytes: waitingBytes(guests.values()),
     bus: bus.status,
@@ -212,13 +217,16 @@ function addGuest(
   return guest;
 }
 
-function onJoined(context: SocketsContext, guest: Guest, { code, founder, members }: Joined): void {
-  const member = roomAt(context.directory, { code, founder })?.seats.get(guest.id);
-  if (member === undefined) return;
-  guest.meter.enter(directoryKey({ code, founder }), member);
-  // Every member is told of it.
-  guest.meter.charge(members.length * costs.text);
-  giveTurn(context, guest, member);
+function onJoined(context: SocketsContext, guest: Guest, joined: Joined): void {
+  const room = roomAt(context.directory, joined);
+  const id = room && personAt(room, guest.id);
+  if (!room || id === undefined) return;
+  if (joined.type === 'inHall') return guest.meter.enterHall(directoryKey(room), id);
+  guest.meter.enter(directoryKey(room), id);
+  // Every member is told of it, and a facilitator is told of every guest.
+  const guests = isFacilitator(room, id) ? room.hall.size : 0;
+  guest.meter.charge(joined.members.length * costs.text + guests * costs.frame);
+  giveTurn(context, guest, id);
 }
 
 function giveTurn({ options, now }: SocketsContext, guest: Guest, member: string): void {

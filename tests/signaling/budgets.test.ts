@@ -1,6 +1,7 @@
 /** Who waits when a budget is empty, by a manual clock. */
 import { beforeEach, expect, test } from 'vitest';
 import { ServerBudgets, costs, type SocketMeter } from '#signaling/server/budgets.ts';
+import { signalingLimits } from '#signaling/rules/messages.ts';
 import { rates } from '#signaling/rules/rate.ts';
 
 let now: number;
@@ -85,4 +86,38 @@ test('[T8] 64 people behind one address may each relay 150 small frames a second
     for (const meter of hall) meter.charge(15 * (costs.frame + 300));
   }
   expect(budgets.waits).toEqual(new Map());
+});
+
+/** A guest who has paid for its connection and its signature. */
+function guest(address: string, name: string): SocketMeter {
+  const meter = budgets.open(address);
+  meter.charge(costs.text + costs.signature);
+  meter.enterHall('A', name);
+  return meter;
+}
+
+test('a full hall enters from one address in one moment, and nobody waits', () => {
+  many(signalingLimits.hallGuestsMax, (i) => guest('hall', `guest ${i}`));
+  expect(budgets.waits).toEqual(new Map());
+});
+
+test('[T8] flooders in the hall take nothing from the members, and delay a vote by less than a second', () => {
+  const ben = member('hall', 'A', 'ben');
+  const guests = many(1_000, (i) => guest('hall', `guest ${i}`));
+  const cy = guest('hall', 'cy');
+  expect(flood(guests.slice(0, 200), 5)).toBeLessThan(2 * rates.bytesOfGuestsPerAddress.perSecond);
+  guests[0]?.charge(2 * rates.bytesOfGuestsPerAddress.burst);
+  expect(waitAfterFrame(ben)).toBe(0);
+  expect(waitAfterFrame(cy)).toBeLessThan(1_000);
+});
+
+test('[T8] a room sends each guest no more than its budget, also from new sockets, and other rooms do not notice', () => {
+  const { burst } = rates.bytesToEachGuest;
+  const sent = many(100, () => member('hall', 'B', 'eve')).filter((eve) =>
+    eve.takeToHall(16_384, 100),
+  );
+  expect(sent.length * 16_384).toBeLessThan(2 * burst);
+  expect(sent.at(-1)?.takeWaitMs()).toBeGreaterThan(1_000);
+  const ana = member('hall', 'A', 'ana');
+  expect([ana.takeToHall(16_384, 1_000), ana.takeWaitMs()]).toEqual([true, 0]);
 });

@@ -47,13 +47,16 @@ test('[T8] the longest honest messages are parsed', () => {
   const order = orderOf('234567', ana, {
     admitted: people(authorityLimits.admittedMax),
     removed: people(authorityLimits.removedMax),
+    admittedGuests: people(authorityLimits.admittedGuestsMax),
+    hall: people(authorityLimits.hallMembersMax),
     deputies: people(authorityLimits.deputiesMax),
   });
   const room = { code: '234567', founder: ana.member.id };
   const resume = { type: 'resume', ...room, order, member: ana.member, proof: '0'.repeat(128) };
   const signal = { type: 'signal', to: room.founder, data: '",'.repeat(20_000) };
   for (const one of [resume, signal]) expect(parseToServer(JSON.stringify(one))).toEqual(one);
-  const came = people(signalingLimits.waitingPerRoomMax).map(({ member: { id, name } }) => ({
+  expect(JSON.stringify(resume).length).toBeLessThan(signalingLimits.messageBytesMax);
+  const came = people(signalingLimits.newsMax).map(({ member: { id, name } }) => ({
     id,
     name,
     wiped: false,

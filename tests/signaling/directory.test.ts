@@ -14,7 +14,7 @@ import {
 } from '#signaling/rules/directory.ts';
 import { signalingLimits, type PresentMember } from '#signaling/rules/messages.ts';
 import { rates } from '#signaling/rules/rate.ts';
-import { knownMax } from '#signaling/rules/room.ts';
+import { knownMax } from '#signaling/rules/room-state.ts';
 import { identity, orderOf, stranger, type OrderTerms } from './identity.ts';
 import { nonEmpty } from '../setup/present.ts';
 

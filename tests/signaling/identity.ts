@@ -6,6 +6,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import {
   delegationText,
   orderText,
+  packIds,
   type Door,
   type SignedOrder,
 } from '#signaling/rules/authority.ts';
@@ -40,6 +41,9 @@ export interface OrderTerms {
   readonly entry?: Door['entry'];
   readonly admitted?: readonly Person[];
   readonly removed?: readonly Person[];
+  readonly admittedGuests?: readonly Person[];
+  /** Opens the hall. These people stay members. */
+  readonly hall?: readonly Person[];
   readonly number?: number;
   readonly edition?: number;
   readonly deputies?: readonly Person[];
@@ -58,7 +62,13 @@ export function orderOf(code: string, founder: Identity, terms: OrderTerms = {})
   const unsigned = {
     delegation: { ...delegated, signature: founder.sign(delegationText(delegated)) },
     number,
-    door: { entry, admitted: idsOf(terms.admitted), removed: idsOf(terms.removed) },
+    door: {
+      entry,
+      admitted: idsOf(terms.admitted),
+      removed: idsOf(terms.removed),
+      ...(terms.admittedGuests && { admittedGuests: packIds(idsOf(terms.admittedGuests)) }),
+      ...(terms.hall && { hall: { members: idsOf(terms.hall) } }),
+    },
     charter: '0'.repeat(64),
     signerKey: by.member.publicKey,
   };
@@ -68,6 +78,7 @@ export function orderOf(code: string, founder: Identity, terms: OrderTerms = {})
 /** A member whose key is not used: for the pure rules, which check no keys. */
 export function stranger(name: string): PresentMember {
   made += 1;
-  const id = made.toString(16).padStart(32, '0');
+  // In both halves, since a hall's lists have only the first.
+  const id = made.toString(16).padStart(16, '0').repeat(2);
   return { id, publicKey: id + id, name };
 }

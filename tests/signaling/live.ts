@@ -5,7 +5,13 @@ import type { AddressInfo } from 'node:net';
 import * as v from 'valibot';
 import { WebSocket, type ClientOptions } from 'ws';
 import type { SignedOrder } from '#signaling/rules/authority.ts';
-import { signalPath, toTabSchema, type IceServers, type ToTab } from '#signaling/rules/messages.ts';
+import {
+  relayHeaderBytes,
+  signalPath,
+  toTabSchema,
+  type IceServers,
+  type ToTab,
+} from '#signaling/rules/messages.ts';
 import {
   createSignaling,
   type SignalingServer,
@@ -45,12 +51,15 @@ export async function openServer(
 
 /** Long, since the machine may be busy. These tests do not measure time. */
 const patienceMs = 15_000;
+/** A tab keeps only the start of each frame, since some tests flood it. */
+const framePartBytes = 64;
 
 /** One connection. Everything it hears is checked against the schema and kept until asked for. */
 export class Tab {
   readonly #heard: ToTab[] = [];
   #wake: (() => void) | null = null;
-  #relayed = 0;
+  /** The relayed frames that have come. */
+  readonly frames: { from: string; text: string }[] = [];
   closeCode: number | null = null;
   /** What the server said first. */
   welcome: ToTab | null = null;
@@ -62,7 +71,7 @@ export class Tab {
     private readonly version: string,
   ) {
     socket.on('message', (data, isBinary) => {
-      if (isBinary) this.#relayed++;
+      if (isBinary) this.#hearFrame(data as Buffer);
       else this.#hear(v.parse(toTabSchema, JSON.parse(String(data))));
       this.#wake?.();
     });
@@ -98,7 +107,7 @@ export class Tab {
 
   /** Waits until `count` relayed frames have come. */
   async relayed(count: number): Promise<void> {
-    await this.#until(() => this.#relayed >= count);
+    await this.#until(() => this.frames.length >= count);
   }
 
   /** The close code, once the connection has ended. */
@@ -134,6 +143,15 @@ export class Tab {
     const proof = prove(this.nonce, room.code);
     this.send({ type: 'resume', order: null, ...room, member, proof, version: this.version });
     return this.next();
+  }
+
+  relay(to: string, text: string): void {
+    this.socket.send(Buffer.concat([Buffer.from(to, 'hex'), Buffer.from(text)]));
+  }
+
+  #hearFrame(frame: Buffer): void {
+    const from = frame.toString('hex', 0, relayHeaderBytes);
+    this.frames.push({ from, text: frame.toString('utf8', relayHeaderBytes, framePartBytes) });
   }
 
   #hear(message: ToTab): void {

@@ -32,6 +32,13 @@ test('[T8] a guest with many rooms gets the share of its address, and neither lo
   expect(connect('elsewhere', 'ana')).toBe(true);
 });
 
+test('[T8] ten addresses do not fill the server: it takes sockets from the largest for a hall elsewhere', () => {
+  const { connect, count } = server();
+  for (let i = 0; i < placeLimits.allMax; i += 1) connect(`address ${i % 10}`, 'eve');
+  for (let i = 0; i < 300; i += 1) connect('hall', 'student');
+  expect([count('student'), count('eve')]).toEqual([300, placeLimits.allMax - 300]);
+});
+
 test('a full server refuses', () => {
   const { connect } = server();
   for (let i = 0; i < placeLimits.allMax; i += 1) connect(`address ${i}`, 'one');

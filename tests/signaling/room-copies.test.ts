@@ -15,7 +15,7 @@ import {
   type DirectoryEvent,
 } from '#signaling/rules/directory.ts';
 import { merge, roomOf, stateOf } from '#signaling/cluster/room-copies.ts';
-import type { Room } from '#signaling/rules/room.ts';
+import type { Room } from '#signaling/rules/room-state.ts';
 import { identity, orderOf, stranger } from './identity.ts';
 import { nonEmpty } from '../setup/present.ts';
 
@@ -44,7 +44,7 @@ type Act =
 
 /** The room as `process` sees it after these events. */
 function roomAt(process: string, ...acts: Act[]): Room {
-  const directory: RoomDirectory = createDirectory();
+  const directory: RoomDirectory = createDirectory(1, { hasHalls: true });
   const numbers = new Map<string, number>();
   let joins = 0;
   const act = (event: object, who: typeof ana, at = 0): void => {

@@ -5,6 +5,7 @@ import { RedisBus } from '#signaling/cluster/redis-bus.ts';
 import { noRedis, RedisProcess } from '../setup/redis.ts';
 import { ServerProcess } from '../setup/server-process.ts';
 import { doorSuite } from './door-suite.ts';
+import { hallSuite } from './hall-suite.ts';
 import { orderOf } from './identity.ts';
 import { codeIn, Tab } from './live.ts';
 import {
@@ -31,6 +32,7 @@ describe.skipIf(noRedis !== '')(`over Redis${noRedis && ` (needs ${noRedis})`}`,
   afterAll(() => redis.kill());
   suite(newBus);
   doorSuite(newBus);
+  hallSuite(newBus);
 
   test('without Redis a room goes on inside each process, and is merged when Redis is back', async () => {
     const { one, two, anasTab, bensTab, code } = await meet(newBus);

@@ -2,6 +2,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { MemoryHub } from '#signaling/cluster/bus.ts';
 import { doorSuite } from './door-suite.ts';
+import { hallSuite } from './hall-suite.ts';
 import { orderOf } from './identity.ts';
 import { codeIn } from './live.ts';
 import { ana, arrived, ben, cy, departed, error, connect, open, suite } from './rooms-suite.ts';
@@ -11,6 +12,7 @@ describe('over memory', () => {
   afterEach(() => (hub = new MemoryHub()));
   suite(() => hub.bus());
   doorSuite(() => hub.bus());
+  hallSuite(() => hub.bus());
 
   test('a full server also refuses rooms of other processes, and gives up an empty one', async () => {
     const server = await open(hub.bus(), { roomsMax: 1 });

@@ -26,7 +26,7 @@ import {
   spendTokens,
   type Bucket,
 } from '#signaling/rules/rate.ts';
-import type { ConnectionId, Room } from '#signaling/rules/room.ts';
+import type { ConnectionId, Room } from '#signaling/rules/room-state.ts';
 import { meshLimits } from '#lib/mesh/limits.ts';
 import type { PeerCall } from '#lib/mesh/webrtc/peerjs-call.ts';
 import type { PeerLine } from '#lib/mesh/webrtc/peerjs-line.ts';

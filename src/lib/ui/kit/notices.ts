@@ -85,7 +85,7 @@ export const notices: Readonly<Record<NoticeKind, NoticeText>> = {
   },
   roomFull: {
     title: 'This room is full',
-    text: 'Ask the facilitator to open another one, or to remove somebody who has left.',
+    text: 'A room through a PeerServer holds 64 people. A room at a Synod server holds 1,500 more. Ask the facilitator to open another one.',
     choices: [retry, home],
   },
   roomLocked: {

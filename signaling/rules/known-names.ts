@@ -1,0 +1,50 @@
+/** The names of all who were in a room. */
+import { looksOf } from './names.ts';
+
+export interface Known {
+  /** The first name of this key. It gets no other one in this room. */
+  readonly name: string;
+  /** `false`: the person has left or was put out, and others may take the name. */
+  readonly holdsName: boolean;
+}
+
+/** By member id, oldest first. It also knows who holds each look, so that a check takes no longer in a full hall. */
+export class KnownNames extends Map<string, Known> {
+  readonly #holders = new Map<string, Set<string>>();
+
+  override set(id: string, known: Known): this {
+    this.#release(id);
+    for (const look of known.holdsName ? looksOf(known.name) : []) {
+      this.#holders.set(look, (this.#holders.get(look) ?? new Set<string>()).add(id));
+    }
+    return super.set(id, known);
+  }
+
+  override delete(id: string): boolean {
+    this.#release(id);
+    return super.delete(id);
+  }
+
+  /** Whether somebody other than `id` holds a name that looks like `name`. A person who is asleep still holds theirs. */
+  isTaken(name: string, id: string): boolean {
+    return looksOf(name).some((look) => {
+      const holders = this.#holders.get(look);
+      return holders !== undefined && holders.size > Number(holders.has(id));
+    });
+  }
+
+  /** Others may take the name of `id` from now on. */
+  free(id: string): void {
+    const known = this.get(id);
+    if (known?.holdsName) this.set(id, { ...known, holdsName: false });
+  }
+
+  #release(id: string): void {
+    const known = this.get(id);
+    for (const look of known?.holdsName ? looksOf(known.name) : []) {
+      const holders = this.#holders.get(look);
+      holders?.delete(id);
+      if (holders?.size === 0) this.#holders.delete(look);
+    }
+  }
+}

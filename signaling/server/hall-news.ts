@@ -1,0 +1,35 @@
+/** Collects who came into the hall and who left, so that a facilitator's tab gets a few messages a second. */
+import type { PresentMember, ToTab } from '../rules/messages.ts';
+import { inBatches, type News } from '../rules/news.ts';
+
+/** How long news waits for more, in ms. */
+const collectMs = 100;
+
+export class HallNews {
+  /** By member id: the guest, or `null` if it has left. Only the last change of each counts. */
+  readonly #changes = new Map<string, PresentMember | null>();
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(private readonly send: (message: ToTab) => void) {}
+
+  add({ came, left }: News<PresentMember>): void {
+    for (const id of left) this.#changes.set(id, null);
+    for (const guest of came) this.#changes.set(guest.id, guest);
+    this.#timer ??= setTimeout(() => this.flush(), collectMs).unref();
+  }
+
+  /** Whether news of this guest has not been sent yet. */
+  isAbout(id: string): boolean {
+    return this.#changes.has(id);
+  }
+
+  flush(): void {
+    if (this.#timer === undefined) return;
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    const came = [...this.#changes.values()].filter((guest) => guest !== null);
+    const left = [...this.#changes.keys()].filter((id) => this.#changes.get(id) === null);
+    this.#changes.clear();
+    for (const batch of inBatches({ came, left })) this.send({ type: 'hall', ...batch });
+  }
+}

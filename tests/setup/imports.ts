@@ -34,6 +34,7 @@ const areas = {
   'src/lib/mesh/': 'mesh',
   'src/lib/lessons/content/': 'lessons',
   'src/lib/lessons/': 'lesson engine',
+  'src/lib/hall/': 'hall',
   'src/lib/room/': 'room',
   'src/lib/replay/': 'replay',
   'src/cli/': 'cli',
@@ -52,7 +53,7 @@ const live = [
   'registry',
   'signaling schema',
 ];
-const belowScreens = [...live, 'simulator', 'room', 'replay', 'lesson engine', 'lessons'];
+const belowScreens = [...live, 'simulator', 'hall', 'room', 'replay', 'lesson engine', 'lessons'];
 
 /** The folders of src/lib/ui. Each may import only those before it, so there is no cycle. A new folder needs a place. */
 const uiFeatures = [
@@ -127,7 +128,9 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   tab: [...pure, 'version', 'controls', 'host', 'clock', 'transport', 'registry', 'byzantine'],
   mesh: [...pure, 'controls', 'clock', 'transport'],
   // Without our own server, one of the tabs hosts signaling by the same rules.
-  room: [...live, 'signaling rules', 'lesson engine'],
+  room: [...live, 'signaling rules', 'lesson engine', 'hall'],
+  // A guest's page loads no protocol and no room.
+  hall: [...pure, 'host', 'clock', 'signaling schema', 'signaling rules', 'lesson engine'],
   'lesson engine': [...pure, 'controls', 'registry'],
   lessons: [...pure, 'lesson engine'],
   replay: [...live, 'room'],

@@ -8,6 +8,7 @@ import {
   type PresentMember,
   type ToTab,
 } from '#signaling/rules/messages.ts';
+import type { HallHost } from '#lib/hall/host.ts';
 import type { Mesh } from '#lib/mesh/mesh.ts';
 import { PlainClock, WorkerClock } from '#lib/tab/clock.ts';
 import { PatientClock } from '#lib/tab/patience.ts';
@@ -17,6 +18,7 @@ import { Bots } from '../seats/bots.ts';
 import { deviceFacts } from './device.ts';
 import { DoorKeeper } from './door-keeper.ts';
 import type { HallVisit } from './hall-entry.ts';
+import { hallOf } from './hall-hosting.ts';
 import { roomRecordOf, keepRoomRecord, type RoomRecord } from './room-record.ts';
 import type { Adopted } from '../charter/charter-keeper.ts';
 import { Facilitator } from '../charter/facilitator.ts';
@@ -74,6 +76,8 @@ export interface Visit {
   readonly session: RoomSession;
   readonly facilitator: Facilitator;
   readonly door: DoorKeeper;
+  /** The guests without links. A bot's visit has the hall of its tab. */
+  readonly hall: HallHost;
   /** The group that this room belongs to; `null` for any other room. */
   readonly group: GroupPlace | null;
   /** For a visit in the room of a group: the visit in the big room, which goes on. Otherwise `null`. */
@@ -348,12 +352,14 @@ export class RoomEntry {
     this.#mesh = member.mesh;
     const { session } = member;
     const facilitator = new Facilitator(session, (runner) => this.#connector.codeFor(runner));
+    const hall = hallOf(session, facilitator, this.#signaling);
     const door = new DoorKeeper(session, facilitator, this.#signaling);
     const visit: Visit = {
       code,
       session,
       facilitator,
       door,
+      hall,
       group: this.#options.group,
       home: null,
       bots: this.#bots,
@@ -365,6 +371,7 @@ export class RoomEntry {
       // Later, because the session is in the middle of a step.
       if (this.#hallOf) this.#clock.setTimeout(() => this.#followIntoHall(), 0);
     });
+    await hall.begin();
     await door.begin();
     await session.begin();
     this.#tell({ type: 'inside', visit });

@@ -22,12 +22,17 @@ export interface ModerationRules extends ModerationOrders {
 export class Moderation {
   readonly writers = new Writers();
   readonly valueParts = new ValueParts();
+  /** The guests of the hall, whom only a facilitator's tab knows. */
+  hall: { readonly guests: readonly (NameRecord & { readonly isPresent: boolean })[] } = {
+    guests: [],
+  };
   /** Its own room last. */
   #rooms: readonly Moderated[];
   /** Every bot that a charter named: the past still shows those that are gone. */
   readonly #bots = new Map<MemberId, NameRecord>();
   /** What `#rules` and `#names` were made from. */
   #sources: readonly unknown[] = [];
+  #hallGuests = this.hall.guests;
   #rulesText = '';
   #rules: ModerationRules = { ...noModeration, removed: new Set() };
   #names: ReadonlyMap<MemberId, string> = new Map();
@@ -73,8 +78,9 @@ export class Moderation {
       door,
       gossip.members.version,
     ]);
-    if (sources.every((source, i) => source === this.#sources[i])) return;
+    if (this.hall.guests === this.#hallGuests && sources.every((source, i) => source === this.#sources[i])) return;
     this.#sources = sources;
+    this.#hallGuests = this.hall.guests;
     const charters = this.#rooms.flatMap(({ charter }) => charter ?? []);
     for (const bot of charters.flatMap(({ bots }) => bots)) this.#bots.set(bot.id, bot);
     this.#applyOrders(charters);
@@ -106,7 +112,10 @@ export class Moderation {
   /** Seats first, so that nobody takes the name of a seat. The roster also names seats that left before this tab came. */
   #typed(charters: readonly Charter[]): readonly (NameRecord & { readonly present: boolean })[] {
     const roster = charters.flatMap(({ genesis }) => genesis?.genesis.roster ?? []);
-    const heard = this.#rooms.flatMap(({ gossip }) => gossip.members.all());
+    const heard = [
+      ...this.#rooms.flatMap(({ gossip }) => gossip.members.all()),
+      ...this.#hallGuests.map(({ id, name, isPresent }) => ({ id, name, present: isPresent })),
+    ];
     const ids = new Set([...roster, ...heard].map(({ id }) => id));
     const names = new Map(roster.map(({ id, name }) => [id, name]));
     for (const { id, name } of heard.toReversed()) if (name !== '') names.set(id, name);

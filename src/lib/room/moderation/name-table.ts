@@ -27,6 +27,17 @@ export interface NameSources extends Pick<ModerationOrders, 'given' | 'drawn'> {
 /** How `Bot 12` looks, with or without its space. */
 const botLook = /^\w+ bot ?\d[\dlo]*$|^\w+ bot [\dlo]+$/i;
 
+/** The table is made again whenever somebody comes, and a hall has a thousand names. */
+const knownLooks = new Map<string, readonly string[]>();
+const knownLooksMax = 8_000;
+
+function cachedLooksOf(name: string): readonly string[] {
+  if (knownLooks.size >= knownLooksMax) knownLooks.clear();
+  const looks = knownLooks.get(name) ?? looksOf(name);
+  knownLooks.set(name, looks);
+  return looks;
+}
+
 /** A set of names that also contains their look-alikes. */
 export class TakenNames {
   readonly #looks = new Set<string>();
@@ -37,12 +48,12 @@ export class TakenNames {
   }
 
   add(name: string): void {
-    for (const look of looksOf(name)) this.#looks.add(look);
+    for (const look of cachedLooksOf(name)) this.#looks.add(look);
   }
 
   /** The names of bots are always taken, also of those that do not exist yet. */
   has(name: string): boolean {
-    return looksOf(name).some((look) => this.#looks.has(look) || botLook.test(look));
+    return cachedLooksOf(name).some((look) => this.#looks.has(look) || botLook.test(look));
   }
 }
 

@@ -63,10 +63,36 @@ const noteSchema = v.pipe(
 
 export class Writers {
   readonly #witnesses = new Map<MemberId, Witness>();
+  /** By text: the member who wrote it for a guest of the hall. */
+  readonly #passedOn = new Map<string, MemberId>();
   #number = 0;
 
-  note(whole: string, kind: TextKind, { writer, witness: id }: WriterClaim): void {
+  /**
+   * The witness writes `whole` for a guest of the hall. Replicas will name the witness as its writer; such claims do
+   * not count, unless the witness had written this text before.
+   */
+  passOn(whole: string, kind: TextKind, claim: WriterClaim & { readonly writer: MemberId }): void {
     const text = startOf(whole);
+    if (text === '') return;
+    if (!this.of(text, new Set()).includes(claim.witness)) this.#passedOn.set(text, claim.witness);
+    const [oldest] = this.#passedOn.keys();
+    if (this.#passedOn.size > claimsMax && oldest !== undefined) this.#passedOn.delete(oldest);
+    this.note(text, kind, claim);
+  }
+
+  /** The texts that this tab wrote for one of `guests`, and that only `removed` people wrote. The oldest first. */
+  passedOnOnlyFor(guests: readonly MemberId[], removed: ReadonlySet<MemberId>): readonly string[] {
+    if (guests.length === 0) return [];
+    return [...this.#passedOn.keys()].filter(
+      (text) =>
+        this.of(text, removed).length === 0 &&
+        this.of(text, new Set()).some((writer) => guests.includes(writer)),
+    );
+  }
+
+  note(whole: string, kind: TextKind, { writer: named, witness: id }: WriterClaim): void {
+    const text = startOf(whole);
+    const writer = named === this.#passedOn.get(text) ? null : named;
     const witness: Witness = this.#witnesses.get(id) ?? { texts: new Map(), claims: 0 };
     this.#witnesses.set(id, witness);
     const { texts } = witness;

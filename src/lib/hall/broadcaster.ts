@@ -106,7 +106,8 @@ export class Broadcaster {
     if (now < this.#paidAt) return false;
     if (!isSame(coreOf(state), coreOf(last.state))) return true;
     // Pictures leave half of the budget to the next question.
-    const mayDraw = spend(this.#bytes, byteRate, now, 0) === 0 && this.#bytes.tokens > byteRate.burst / 2;
+    const mayDraw =
+      spend(this.#bytes, byteRate, now, 0) === 0 && this.#bytes.tokens > byteRate.burst / 2;
     const isOld = now - last.at >= clusterEveryMs;
     return mayDraw && isOld && !isSame(picturesOf(state), picturesOf(last.state));
   }

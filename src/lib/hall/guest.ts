@@ -112,7 +112,7 @@ export class HallGuest {
     this.#options = options;
     this.#stops = [
       options.line.on((event) => this.#onLine(event)),
-      options.line.onRelayed((from, frame) => this.#host?.onFrame(from, frame)),
+      options.line.onHallFrame((from, frame) => this.#host?.onFrame(from, frame)),
     ];
   }
 
@@ -180,7 +180,9 @@ export class HallGuest {
   /** A vote for a question that is over is not sent: it could count for the wrong one. */
   get #openVote(): Vote | null {
     const { sent, view } = this.#state;
-    return sent && view.lesson?.phase === 'ask' && sent.turn === view.lesson.question?.turn ? sent : null;
+    return sent && view.lesson?.phase === 'ask' && sent.turn === view.lesson.question?.turn
+      ? sent
+      : null;
   }
 
   #onLine(event: HallLineEvent): void {
@@ -264,7 +266,8 @@ export class HallGuest {
     if (!isDue && now - sentAt < (isWaiting ? askAgainMs : refreshMs)) return;
     if (paidUntil - now > statusRate.burst * statusRate.everyMs) return;
     const { isWatching = false } = this.#options;
-    if (!host.send({ type: 'status', state: host.stateCount, vote, isHandRaised, isWatching })) return;
+    if (!host.send({ type: 'status', state: host.stateCount, vote, isHandRaised, isWatching }))
+      return;
     const paid = Math.max(paidUntil, now) + statusRate.everyMs;
     this.#status = { isDue: false, sentAt: now, paidUntil: paid };
   }

@@ -101,7 +101,7 @@ export class HallHost {
     this.#announced.guests = this.guests;
     this.#stops = [
       line.on((event) => this.#onLine(event)),
-      line.onRelayed((from, frame) => this.#onFrame(from, frame)),
+      line.onHallFrame((from, frame) => this.#onFrame(from, frame)),
     ];
   }
 
@@ -261,7 +261,8 @@ export class HallHost {
   #onFrame(from: MemberId, frame: Uint8Array): void {
     const visitor = this.#visitors.get(from);
     const now = this.#options.clock.now();
-    if (!visitor?.person.isPresent || now < visitor.mutedUntil || !this.#isAdmitted(visitor)) return;
+    if (!visitor?.person.isPresent || now < visitor.mutedUntil || !this.#isAdmitted(visitor))
+      return;
     const type = isHello(frame) ? 'hello' : 'sealed';
     if (!visitor.allows(type, frame.length, now)) return visitor.refuse(now);
     if (type === 'hello') return void this.#welcome(visitor, frame);
@@ -282,7 +283,11 @@ export class HallHost {
     const secret = await (visitor.secret ??= this.#agree(visitor.publicKey));
     const ticket = this.#broadcaster?.ticket;
     if (!secret || !ticket || !this.#isAdmitted(visitor)) return;
-    const { frame, seal } = welcomeFor({ hello, secret, room: room.code }, identity.publicKey, ticket);
+    const { frame, seal } = welcomeFor(
+      { hello, secret, room: room.code },
+      identity.publicKey,
+      ticket,
+    );
     visitor.seal = seal;
     visitor.isWelcomed = false;
     this.#keyHolders.add(visitor.person.id);

@@ -11,7 +11,7 @@ export interface HallLine {
   readonly connected: boolean;
   on(listener: (event: HallLineEvent) => void): () => void;
   relay(to: MemberId, bytes: Uint8Array<ArrayBuffer>): void;
-  onRelayed(receive: (from: MemberId, bytes: Uint8Array) => void): () => void;
+  onHallFrame(receive: (from: MemberId, bytes: Uint8Array) => void): () => void;
 }
 
 /** Records that survive a reload: a `Seat`. */

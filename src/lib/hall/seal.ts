@@ -19,7 +19,7 @@ import type { Sign, Verify } from '#lib/host/crypto/ed25519.ts';
 
 type Frame = Uint8Array<ArrayBuffer>;
 
-/** The first byte of a frame. Those of a relayed link (mesh/relay/relay.ts) are lower. */
+/** The first byte of a frame. */
 export const frameKinds = { hello: 0x40, welcome: 0x41, sealed: 0x42, broadcast: 0x43 } as const;
 
 const keyBytes = 32;
@@ -95,7 +95,8 @@ export const newHallKey = (): Uint8Array => randomBytes(keyBytes);
 const keyIdOf = (key: Uint8Array): Uint8Array => sha256(key).subarray(0, keyIdBytes);
 export const hallKeyId = (key: Uint8Array): string => bytesToHex(keyIdOf(key));
 
-export const newHello = (): Frame => frameOf(Uint8Array.of(frameKinds.hello), randomBytes(nonceBytes));
+export const newHello = (): Frame =>
+  frameOf(Uint8Array.of(frameKinds.hello), randomBytes(nonceBytes));
 
 export const isHello = (frame: Uint8Array): boolean =>
   frame[0] === frameKinds.hello && frame.length === 1 + nonceBytes;

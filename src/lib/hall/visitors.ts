@@ -66,7 +66,10 @@ export class Visitor {
   /** Whether a message of this type and size is within its row. If so, it counts. */
   allows(type: keyof typeof guestRows, bytes: number, now: number): boolean {
     const { kB, rate } = guestRows[type];
-    return bytes <= kB * 1_000 && spendTokens((this.#buckets[type] ??= createBucket(rate, now)), rate, now);
+    return (
+      bytes <= kB * 1_000 &&
+      spendTokens((this.#buckets[type] ??= createBucket(rate, now)), rate, now)
+    );
   }
 
   /** Counts a frame that was dropped, and mutes the guest after too many. */

@@ -5,6 +5,7 @@ import { LoopbackHub } from '#lib/mesh/loopback.ts';
 import { Bots } from '#lib/room/seats/bots.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
 import { DoorKeeper } from '#lib/room/entry/door-keeper.ts';
+import { hallOf } from '#lib/room/entry/hall-hosting.ts';
 import { Facilitator } from '#lib/room/charter/facilitator.ts';
 import { openMember, type Member } from '#lib/room/member.ts';
 import { createSeat, forgetAll, offers, type Seat } from '#lib/room/seats/seats.ts';
@@ -63,6 +64,7 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
     session,
     facilitator,
     door: new DoorKeeper(session, facilitator, noServer),
+    hall: hallOf(session, facilitator, { ...noServer, relay() {}, onHallFrame: () => () => {} }),
     group: null,
     home: null,
     bots,

@@ -6,9 +6,13 @@ import type { HallPut } from '#lib/hall/messages.ts';
 import type { Facilitator } from '../charter/facilitator.ts';
 import { fingerprintOf, hide } from '../moderation/orders.ts';
 import type { RoomSession } from '../session.ts';
+import type { Visit } from './room-entry.ts';
 
 /** The newest texts of removed guests that one order hides. More would push older orders out of the charter. */
 const hiddenAtOnceMax = 128;
+
+/** A hall that was just closed has guests until the server has the order. That takes less than this, in ms. */
+const overflowMs = 4_000;
 
 /** The hall of this session. It runs until the session's clock is closed. */
 export function hallOf(session: RoomSession, facilitator: Facilitator, line: HallLine): HallHost {
@@ -57,4 +61,30 @@ function submit({ id, run, moderation }: RoomSession, put: HallPut, writer: Memb
   moderation.writers.passOn(put.key, 'key', { writer, witness: id });
   moderation.writers.passOn(put.value, 'value', { writer, witness: id });
   return run.submit({ op: 'put', ...put });
+}
+
+/** Gives the orders that guests of the hall cause: it opens for those who found no place, and lets a second device pair. */
+export function keepHallDoor({
+  session,
+  hall,
+  door,
+}: Pick<Visit, 'session' | 'hall' | 'door'>): void {
+  const { clock } = session.options;
+  const isOverflowing = (): boolean => hall.isHost && !session.door.hall;
+  let isDue = false;
+  const openSoon = (): void => {
+    if (isDue || !isOverflowing()) return;
+    isDue = true;
+    clock.setTimeout(() => {
+      isDue = false;
+      if (isOverflowing()) void door.openHall();
+    }, overflowMs);
+  };
+  session.listen(({ type }) => type === 'charter' && openSoon());
+  hall.listen((news) => {
+    if (news.type === 'changed') openSoon();
+    const pairing = session.gossip.pairing.state;
+    if (news.type === 'pair' && pairing.step === 'offering' && pairing.code === news.code)
+      void door.bringIn([news.from]);
+  });
 }

@@ -18,7 +18,7 @@ import { Bots } from '../seats/bots.ts';
 import { deviceFacts } from './device.ts';
 import { DoorKeeper } from './door-keeper.ts';
 import type { HallVisit } from './hall-entry.ts';
-import { hallOf } from './hall-hosting.ts';
+import { hallOf, keepHallDoor } from './hall-hosting.ts';
 import { roomRecordOf, keepRoomRecord, type RoomRecord } from './room-record.ts';
 import type { Adopted } from '../charter/charter-keeper.ts';
 import { Facilitator } from '../charter/facilitator.ts';
@@ -371,6 +371,7 @@ export class RoomEntry {
       // Later, because the session is in the middle of a step.
       if (this.#hallOf) this.#clock.setTimeout(() => this.#followIntoHall(), 0);
     });
+    keepHallDoor(visit);
     await hall.begin();
     await door.begin();
     await session.begin();

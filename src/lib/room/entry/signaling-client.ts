@@ -86,6 +86,9 @@ export class SignalingClient implements Signaling, Relay {
   #early: [from: MemberId, data: string][] = [];
   #undelivered = new Set<(to: MemberId) => void>();
   #relayed = new Set<(from: MemberId, bytes: Uint8Array) => void>();
+  #hallFrames = new Set<(from: MemberId, bytes: Uint8Array) => void>();
+  /** For a facilitator: who is in the hall. Their frames must not reach the links. */
+  #hallGuests = new Set<string>();
   #lost = new Set<() => void>();
   /** Messages dropped because they were malformed, oversized or out of turn. */
   badMessages = 0;
@@ -169,6 +172,11 @@ export class SignalingClient implements Signaling, Relay {
     return listen(this.#relayed, receive);
   }
 
+  /** Frames between a guest of the hall and a facilitator. */
+  onHallFrame(receive: (from: MemberId, bytes: Uint8Array) => void): () => void {
+    return listen(this.#hallFrames, receive);
+  }
+
   onLost(lost: () => void): () => void {
     return listen(this.#lost, lost);
   }
@@ -230,6 +238,7 @@ export class SignalingClient implements Signaling, Relay {
     this.#failures = 0;
     this.#inside = true;
     this.#isInHall = message.type === 'inHall';
+    this.#hallGuests.clear();
     // From now on it reconnects with `resume`: the server may have forgotten the room.
     this.#entry = { type: 'resume', code: message.code, founder: message.founder as MemberId };
     this.#become({ state: 'connected' });
@@ -255,7 +264,16 @@ export class SignalingClient implements Signaling, Relay {
     message: Exclude<ToTab, Entered | { type: 'welcome' | 'turn' | 'wait' | 'error' }>,
   ): void {
     if (message.type === 'signal') return this.#onSignal(message.from as MemberId, message.data);
+    if (message.type === 'hall') this.#noteHall(message);
+    if (message.type === 'arrived') this.#hallGuests.delete(message.member.id);
     this.#emit(message);
+  }
+
+  #noteHall({ came, left }: Extract<ToTab, { type: 'hall' }>): void {
+    for (const id of left) this.#hallGuests.delete(id);
+    for (const { id } of came) {
+      if (this.#hallGuests.size < signalingLimits.hallGuestsMax) this.#hallGuests.add(id);
+    }
   }
 
   #onSignal(from: MemberId, data: string): void {
@@ -268,7 +286,9 @@ export class SignalingClient implements Signaling, Relay {
   #onRelayed(frame: Uint8Array): void {
     if (!this.#inside || frame.byteLength <= relayHeaderBytes) return void this.badMessages++;
     const from = bytesToHex(frame.subarray(0, relayHeaderBytes)) as MemberId;
-    for (const receive of this.#relayed) receive(from, frame.subarray(relayHeaderBytes));
+    const receivers =
+      this.#isInHall || this.#hallGuests.has(from) ? this.#hallFrames : this.#relayed;
+    for (const receive of receivers) receive(from, frame.subarray(relayHeaderBytes));
   }
 
   #onError({ error, about, order }: Extract<ToTab, { type: 'error' }>): void {

@@ -78,7 +78,11 @@ export class Moderation {
       door,
       gossip.members.version,
     ]);
-    if (this.hall.guests === this.#hallGuests && sources.every((source, i) => source === this.#sources[i])) return;
+    if (
+      this.hall.guests === this.#hallGuests &&
+      sources.every((source, i) => source === this.#sources[i])
+    )
+      return;
     this.#sources = sources;
     this.#hallGuests = this.hall.guests;
     const charters = this.#rooms.flatMap(({ charter }) => charter ?? []);

@@ -1,7 +1,8 @@
 /** Bots play every lesson to its verdict, so that none can stop working unnoticed. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { agendas, chapters, lessons } from '#lib/lessons/content/index.ts';
+import { chapters } from '#lib/lessons/chapters.ts';
+import { agendas, lessons } from '#lib/lessons/content/index.ts';
 import { totalMinutes } from '#lib/ui/lessons/agenda-items.ts';
 import { castOf } from '#lib/lessons/cast.ts';
 import type { LessonAction, Lesson } from '#lib/lessons/lesson.ts';

@@ -84,26 +84,6 @@ export const lessonNamed = (id: string | undefined): Lesson | undefined =>
 export const lessonOf = (run: LessonRun | null | undefined): Lesson | undefined =>
   run?.item ? itemLesson(run.lesson, run.item) : lessonNamed(run?.lesson);
 
-/** By number. */
-export const chapters = [
-  'Introduction',
-  'State machine replication',
-  'Impossibility results',
-  'Failure models',
-  'Paxos',
-  'Raft',
-  'Viewstamped Replication',
-  'Byzantine faults',
-  'PBFT',
-  'HotStuff',
-  'Randomized consensus',
-  'Production systems',
-  'Permissioned blockchains',
-  'What goes wrong',
-  'Choosing',
-  'Further reading',
-] as const;
-
 const agendaOf = (title: string, planned: readonly Lesson[]): Agenda => ({
   version: agendaVersion,
   title,

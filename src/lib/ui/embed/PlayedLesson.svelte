@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { LessonAlone } from '#lib/ui/lessons/alone.svelte.ts';
   import LessonSlide from '#lib/ui/lessons/LessonSlide.svelte';
+  import LivePicture from '#lib/ui/lessons/LivePicture.svelte';
   import type { SimulatedLesson } from '#lib/ui/lessons/simulated.ts';
   import StepButtons from '#lib/ui/lessons/StepButtons.svelte';
   import { setRoomProtocol } from '#lib/ui/protocols/protocol-context.ts';
@@ -22,7 +23,11 @@
 
 <Title title={played.lesson.title} />
 
-<LessonSlide {view} actions={alone} room={null} picture={alone.picture}>
+{#snippet live()}
+  {#if alone.picture}<LivePicture header={null} picture={alone.picture} look={view.look} />{/if}
+{/snippet}
+
+<LessonSlide {view} actions={alone} room={null} live={alone.picture && live}>
   {#snippet foot()}
     <OpenInSynod />
     <StepButtons {view} isAlone after="More lessons" onBack={() => alone.back()} {onNext} />

@@ -1,7 +1,8 @@
 /** What the page *Learn* shows beside the lessons: parts, protocols, exhibits and scenarios by chapter. */
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { shortPath } from './course.ts';
-import { chapters, lessons } from '#lib/lessons/content/index.ts';
+import { chapters } from '#lib/lessons/chapters.ts';
+import { lessons } from '#lib/lessons/content/index.ts';
 import type { Lesson } from '#lib/lessons/lesson.ts';
 import type { Sketch } from '#lib/ui/kit/sketch.ts';
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { isOnShortPath, shortPath } from '#lib/ui/learn/course.ts';
-  import { chapters, lessons } from '#lib/lessons/content/index.ts';
+  import { chapters } from '#lib/lessons/chapters.ts';
+  import { lessons } from '#lib/lessons/content/index.ts';
   import type { Lesson } from '#lib/lessons/lesson.ts';
   import Tick from '#lib/ui/learn/Tick.svelte';
 

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { chapters, lessons } from '#lib/lessons/content/index.ts';
+  import { chapters } from '#lib/lessons/chapters.ts';
+  import { lessons } from '#lib/lessons/content/index.ts';
   import type { Lesson } from '#lib/lessons/lesson.ts';
   import { isForRooms } from '#lib/lessons/run.ts';
 

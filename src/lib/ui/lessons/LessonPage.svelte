@@ -9,6 +9,7 @@
   import { setLookBack } from '#lib/ui/time/context.ts';
   import LessonEnding from './LessonEnding.svelte';
   import LessonSlide from './LessonSlide.svelte';
+  import LivePicture from './LivePicture.svelte';
   import ShareLesson from './ShareLesson.svelte';
   import StepButtons from './StepButtons.svelte';
 
@@ -30,7 +31,11 @@
   const onNext = () => (isFinished ? onGo(next ? lessonAddress(next) : '#/learn') : alone.next());
 </script>
 
-<LessonSlide {view} actions={alone} room={null} picture={alone.picture}>
+{#snippet live()}
+  {#if alone.picture}<LivePicture header={null} picture={alone.picture} look={view.look} />{/if}
+{/snippet}
+
+<LessonSlide {view} actions={alone} room={null} live={alone.picture && live}>
   {#snippet corner()}<ShareLesson {lesson} />{/snippet}
   {#snippet ending()}<LessonEnding {lesson} {done} {next} />{/snippet}
   {#snippet foot()}

@@ -1,13 +1,9 @@
 <script lang="ts">
-  import type { ComponentProps, Snippet } from 'svelte';
-  import type { Workshop } from '#lib/lessons/messages.ts';
+  import type { Snippet } from 'svelte';
   import type { LessonActions, LessonView } from './view.ts';
   import Explained from '#lib/ui/kit/Explained.svelte';
   import Icon from '#lib/ui/kit/Icon.svelte';
-  import Board from '#lib/ui/stage/Board.svelte';
   import Slide from '#lib/ui/stage/Slide.svelte';
-  import type { TimeHeader } from '#lib/ui/time/TimeBar.svelte';
-  import TimeFrame from '#lib/ui/time/TimeFrame.svelte';
   import LessonCaption from './LessonCaption.svelte';
   import LessonSteps from './LessonSteps.svelte';
   import Scores from './Scores.svelte';
@@ -18,21 +14,19 @@
     readonly actions: LessonActions;
     /** `null` alone. */
     readonly room: {
-      header: TimeHeader;
-      workshop: Workshop;
       conductorName: string;
       isConductor: boolean;
       isWall: boolean;
     } | null;
-    /** `null` until the cluster of this step runs. */
-    readonly picture: ComponentProps<typeof Board>['picture'] | null;
+    /** Draws the running cluster; `null` until that of this step runs. The hall has a lighter picture than members. */
+    readonly live: Snippet | null;
     readonly corner?: Snippet;
     readonly notes?: Snippet;
     /** Below the results, after the verdict. */
     readonly ending?: Snippet;
     readonly foot: Snippet;
   }
-  const { view, actions, room, picture, corner, notes, ending, foot }: Props = $props();
+  const { view, actions, room, live, corner, notes, ending, foot }: Props = $props();
   const { question, record, progress } = $derived(view);
   const isWall = $derived(room?.isWall ?? false);
   const own = $derived(isWall ? null : view.own);
@@ -50,14 +44,10 @@
   };
 </script>
 
-{#snippet simulated()}<span class="soft">Simulated in this page</span>{/snippet}
-
 <Slide {isWall} {notes} {foot}>
   {#snippet head()}<LessonSteps {view} />{@render corner?.()}{/snippet}
-  {#if picture && !view.isHidden && !record}
-    <TimeFrame header={room?.header ?? null} status={room ? undefined : simulated}>
-      <Board {picture} look={view.look} large={isWall} />
-    </TimeFrame>
+  {#if live && !view.isHidden && !record}
+    {@render live()}
   {:else}
     <div class="text" class:large={isWall}>
       {#if secrets.length}

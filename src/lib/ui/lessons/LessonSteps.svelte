@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { chapters } from '#lib/lessons/content/index.ts';
+  import { chapters } from '#lib/lessons/chapters.ts';
   import type { LessonView } from './view.ts';
 
   /** The title of a lesson, its chapter, and how far it is. */

@@ -4,9 +4,8 @@
   import { Saving } from '#lib/ui/saved-run/saving.svelte.ts';
   import type { RoomSession } from '#lib/room/session.ts';
   import type { RoomLessons } from './room-lessons.svelte.ts';
-  import Explained from '#lib/ui/kit/Explained.svelte';
   import Slide from '#lib/ui/stage/Slide.svelte';
-  import Scores from './Scores.svelte';
+  import Verdicts from './Verdicts.svelte';
 
   /** The end of a workshop: all verdicts, and the file to take home. */
   interface Props extends Record<'notes' | 'foot', Snippet> {
@@ -33,15 +32,7 @@
 
 <Slide {isWall} {notes} {foot}>
   {#snippet head()}<h1>What we have seen</h1>{/snippet}
-  <div class="verdicts">
-    {#each past as { title, verdict }, i (i)}
-      <div>
-        <h2>{title}</h2>
-        <Explained text={verdict} />
-      </div>
-    {:else}<p>No lesson has reached its end.</p>{/each}
-    {#if workshop.isScored}<Scores best={workshop.best} />{/if}
-  </div>
+  <Verdicts {past} best={workshop.isScored ? workshop.best : null} />
   {#snippet caption()}
     <div class="row wrap">
       {#if past.length > 0}
@@ -61,19 +52,6 @@
 </Slide>
 
 <style>
-  .verdicts {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 24em), 1fr));
-    gap: 0.8em 2em;
-    align-content: center;
-    padding: 0.5em var(--edge);
-    font-size: 0.9em;
-  }
-
-  h2 {
-    font-size: 1em;
-  }
-
   .row {
     gap: 0.5em;
   }

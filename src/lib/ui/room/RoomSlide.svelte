@@ -6,6 +6,7 @@
   import LessonPicker from '#lib/ui/lessons/LessonPicker.svelte';
   import ResultsButton from '#lib/ui/lessons/ResultsButton.svelte';
   import LessonSlide from '#lib/ui/lessons/LessonSlide.svelte';
+  import LivePicture from '#lib/ui/lessons/LivePicture.svelte';
   import WorkshopSummary from '#lib/ui/lessons/WorkshopSummary.svelte';
   import FreezeButton from '#lib/ui/facilitator/FreezeButton.svelte';
   import Icon from '#lib/ui/kit/Icon.svelte';
@@ -58,6 +59,8 @@
 
 {#snippet notes()}<RoomNotes {header} {actions} />{/snippet}
 
+{#snippet live()}<LivePicture {header} {picture} look={lesson?.look} large={isWall} />{/snippet}
+
 {#snippet foot()}
   <PeopleButton isTool />
   <button class="quiet" type="button" onclick={() => (sheet = { kind: 'legend' })}>Help</button>
@@ -89,8 +92,8 @@
   <LessonSlide
     view={lesson}
     actions={lessons}
-    room={{ header, workshop, conductorName, isConductor, isWall }}
-    picture={header.epoch === lesson.epoch && lesson.epoch > 0 ? picture : null}
+    room={{ conductorName, isConductor, isWall }}
+    live={header.epoch === lesson.epoch && lesson.epoch > 0 ? live : null}
     {corner}
     {notes}
     {foot}

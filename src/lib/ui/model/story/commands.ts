@@ -5,6 +5,7 @@ import { definitionOf, isStoreError, storeErrors } from '#protocols/contract/com
 import type { ClientCommand } from '#lib/controls/actions.ts';
 import type { Settled } from '#lib/tab/client/client-machine.ts';
 import { keepTextsOf } from '../foreign/kept.ts';
+import { resultWords } from './result-words.ts';
 
 /** A command this tab's client sent. */
 export interface CommandLine {
@@ -26,14 +27,6 @@ export interface CommandLine {
 /** Lines kept. */
 const linesMax = 100;
 
-/** Why a command did not execute. */
-const errors = {
-  'epoch-ended': 'not executed: the epoch has ended',
-  'too-many-clients': 'refused: the cluster cannot take more clients',
-  'too-many-in-flight': 'refused: this tab has too many unanswered commands. Try again',
-  forgotten: 'unknown: the cluster has dropped the answer. Read the key to see its value',
-} as const;
-
 /** What a read cost, and how far it can be trusted. */
 const costs: Readonly<Record<Served, string>> = {
   log: 'through the log: an entry on a quorum of disks',
@@ -44,10 +37,7 @@ const costs: Readonly<Record<Served, string>> = {
 };
 
 function outcomeOf(command: ClientCommand, result: Result): string {
-  if (result.ok) return definitionOf(command.op).answer(result.value);
-  if (!isStoreError(result.error)) return errors[result.error];
-  const { says, isCondition } = storeErrors[result.error];
-  return isCondition ? `${says} (${result.value ?? 'absent'})` : says;
+  return result.ok ? definitionOf(command.op).answer(result.value) : resultWords(result);
 }
 
 function isDone(result: Result): boolean {

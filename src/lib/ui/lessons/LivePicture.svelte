@@ -1,0 +1,17 @@
+<script lang="ts">
+  import type { ComponentProps } from 'svelte';
+  import Board from '#lib/ui/stage/Board.svelte';
+  import type { TimeHeader } from '#lib/ui/time/TimeBar.svelte';
+  import TimeFrame from '#lib/ui/time/TimeFrame.svelte';
+
+  /** The running cluster of a lesson, from its traces, with the time bar. */
+  interface Props extends ComponentProps<typeof Board> {
+    /** `null` alone. */
+    readonly header: TimeHeader | null;
+  }
+  const { header, ...board }: Props = $props();
+</script>
+
+{#snippet simulated()}<span class="soft">Simulated in this page</span>{/snippet}
+
+<TimeFrame {header} status={header ? undefined : simulated}><Board {...board} /></TimeFrame>

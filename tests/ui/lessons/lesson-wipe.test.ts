@@ -44,7 +44,8 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
   const controls = new TabControls(session as unknown as RoomSession, quiet);
   Object.assign(session, { controls });
   const screen = { session } as unknown as RoomScreen;
-  new RoomLessons({ session, group } as unknown as Visit, screen, String);
+  const hall = { listen: () => undefined, show: () => undefined };
+  new RoomLessons({ session, group, hall } as unknown as Visit, screen, String);
   let wipes = 0;
   controls.onWipe = () => wipes++;
   await new Promise((resolve) => setTimeout(resolve));

@@ -82,7 +82,7 @@ export class Conducting {
   #goneMs = 0;
   /** As of the last tick. */
   #voters: ReadonlySet<MemberId> = new Set();
-  /** For so many more ms, voters may still be on their way back to this tab: after a reload or a takeover. */
+  /** For so many more ms, voters may still be on their way back: after a reload here or there, or a takeover. */
   #returningMs: number;
 
   /** The workshop and its ballots are as this tab last knew them: before a reload, or from the conductor */
@@ -266,7 +266,8 @@ export class Conducting {
 
   /** Bots and screens have no vote. */
   onVote(from: MemberId, vote: Vote): void {
-    if (this.#voters.has(from)) this.#conductor?.onVote(from, vote);
+    if (this.#voters.has(from) || this.#hallVoters.includes(from))
+      this.#conductor?.onVote(from, vote);
   }
 
   tick(ms: number): void {
@@ -276,8 +277,7 @@ export class Conducting {
     if (!conductor) return this.#silent.clear();
     for (const { id } of session.gossip.members.present())
       this.#silent.set(id, (this.#silent.get(id) ?? 0) + ms);
-    this.#voters = new Set(this.#people.map(({ id }) => id));
-    this.#returningMs -= ms;
+    this.#findVoters(ms);
     conductor.tick(session.freeze.frozen ? 0 : ms);
     const { run, lesson } = conductor;
     if (run !== this.workshop.run) this.#keep(lesson, run);
@@ -303,6 +303,21 @@ export class Conducting {
       ...(run.phase === 'verdict' ? [lessonRecordOf(lesson, run)] : []),
     ];
     this.workshop = { ...this.workshop, run, past: past.slice(-lessonLimits.pastMax) };
+  }
+
+  #findVoters(ms: number): void {
+    const voters = new Set([...this.#people.map(({ id }) => id), ...this.#hallVoters]);
+    const hasLeft = [...this.#voters].some((id) => !voters.has(id));
+    this.#returningMs =
+      hasLeft && this.workshop.run?.phase === 'ask' ? silentMs : this.#returningMs - ms;
+    this.#voters = voters;
+  }
+
+  get #hallVoters(): readonly MemberId[] {
+    const { guests } = this.#visit.hall;
+    return guests
+      .filter(({ isPresent, isWatching }) => isPresent && !isWatching)
+      .map(({ id }) => id);
   }
 
   #count(ms: number): void {

@@ -16,12 +16,14 @@ import type { LessonReplica } from '#lib/lessons/replica.ts';
 import {
   memorySchema,
   workshopSchema,
+  type Best,
   type LessonRecord,
   type LessonReport,
   type LessonRun,
   type Workshop,
 } from '#lib/lessons/messages.ts';
 import { Participant } from '#lib/lessons/participant.ts';
+import type { PublicView } from '#lib/lessons/public-view.ts';
 import { withNames } from '#lib/lessons/run.ts';
 import { areRolesSecret, withCard } from '#lib/lessons/secret-roles.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
@@ -127,6 +129,7 @@ export class RoomLessons implements LessonActions {
     });
     this.#stop = () => {
       stop();
+      this.#votes.close();
       void loaded.then(() => (this.#kept = null));
     };
   }
@@ -248,6 +251,7 @@ export class RoomLessons implements LessonActions {
     this.#participant = null;
     this.#version = 0;
     this.#visit.session.setSecret(false);
+    this.#visit.hall.show({ lesson: null, summary: null });
   }
 
   #conduct(conducting: Conducting, ms: number): void {
@@ -299,6 +303,14 @@ export class RoomLessons implements LessonActions {
         : null;
     const own = view && role && partWithNames(role, this.#votes.answerIn(view), this.#nameOf);
     this.#show(conductor, view && { ...view, own });
+    if (session.isFacilitator) this.#showHall(view, best);
+  }
+
+  /** `lesson` is made from the public run, so the hall learns no more than a member without a role. */
+  #showHall(lesson: PublicView | null, best: Best | null): void {
+    const isOver = this.workshop?.run === null;
+    const verdicts = this.past.map(({ title, verdict }) => ({ title, verdict }));
+    this.#visit.hall.show({ lesson, summary: isOver ? { verdicts, best } : null });
   }
 
   /** `null` for a player who cannot read its card yet. */

@@ -1,11 +1,13 @@
 /**
  * One member's side of votes in a room. It repeats its vote until the conductor confirms it. A facilitator also keeps
  * the ballots: it counts them while it conducts, and otherwise gets them from the conductor. All of it travels sealed.
+ * The votes of the hall go into the same ballots.
  */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Json } from '#protocols/contract/replica.ts';
 import { isSame } from '#protocols/kit/same.ts';
+import type { HallNews } from '#lib/hall/host.ts';
 import { ballotsSchema } from '#lib/lessons/ballots.ts';
 import {
   ownVotesSchema,
@@ -31,6 +33,7 @@ const noVotes: OwnVotes = { vote: null, score: null };
 
 export class RoomVotes {
   readonly counter: VoteCounter;
+  readonly close: () => void;
   readonly #visit: Visit;
   readonly #envelopes: LessonSeals;
   readonly #key: string;
@@ -61,6 +64,7 @@ export class RoomVotes {
       nameOf: (id) => session.moderation.names.get(id),
       confirmed: (changed) => this.#confirm(changed),
     });
+    this.close = visit.hall.listen((news) => this.#onHallNews(news));
   }
 
   /** Reads the ballots that this tab had before a reload. */
@@ -136,13 +140,24 @@ export class RoomVotes {
     if (isSame(this.counter.ownOf(from).vote, vote)) this.#untold.add(from);
   }
 
+  #onHallNews(news: HallNews): void {
+    const { session, hall } = this.#visit;
+    if (session.conductor !== session.id) return;
+    if (news.type === 'vote') this.#onVote(news.from, news.vote);
+    if (news.type === 'welcomed') hall.tell(news.from, this.counter.ownOf(news.from));
+  }
+
   #confirm(changed: readonly MemberId[]): void {
-    for (const id of changed) this.#untold.add(id);
+    const { session, hall } = this.#visit;
+    for (const id of changed) {
+      hall.tell(id, this.counter.ownOf(id));
+      if (session.gossip.members.get(id) && !session.isInHall(id)) this.#untold.add(id);
+    }
   }
 
   #tell(member: MemberId): void {
     const { id, gossip } = this.#visit.session;
-    if (member === id || !gossip.members.get(member)) return;
+    if (member === id) return;
     const sealed = this.#envelopes.sealVote(member, this.counter.ownOf(member));
     if (sealed) gossip.say(member, { type: 'lessonOwn', sealed });
   }

@@ -81,7 +81,12 @@ describe('reports', () => {
     const words = new Words(oneLiar);
     expect(words.at(words.numberOf('RUDE'))).toBe(otherWord);
     const entryWith = (value: string): string =>
-      words.at(words.numberOfEntry({ command: { op: 'put', key: 'price', value }, more: 1 }));
+      words.at(
+        words.numberOfEntry({
+          kind: 'command',
+          batch: { command: { op: 'put', key: 'price', value }, more: 1 },
+        }),
+      );
     expect([entryWith('10'), entryWith('10 RUDE')]).toEqual(['put price=10', otherWord]);
     expect(words.at(lessonLimits.countMax)).toBe(otherWord);
   });

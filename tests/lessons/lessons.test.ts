@@ -8,6 +8,7 @@ import { castOf } from '#lib/lessons/cast.ts';
 import type { LessonAction, Lesson } from '#lib/lessons/lesson.ts';
 import { actionsOf } from '#lib/lessons/run.ts';
 import { r } from '../protocols/fixtures/ids.ts';
+import { disagreements, heldResultOf, type HeldResult } from './held-picture.ts';
 import { play } from './play.ts';
 import { nonEmpty } from '../setup/present.ts';
 import { size } from '../setup/size.ts';
@@ -32,11 +33,16 @@ describe.each(lessons)('$title', { timeout: 60_000 }, (lesson) => {
   test.each(size({ quick: [0], full: [0, 4_000] }))(
     'reaches its verdict if each press takes %i ms',
     async (hesitationMs) => {
-      const record = await play(lesson, 1 + hesitationMs, hesitationMs);
+      const held: HeldResult[] = [];
+      const record = await play(lesson, 1 + hesitationMs, hesitationMs, (played) =>
+        held.push(heldResultOf(played)),
+      );
       expect(record.verdict).toBe(lesson.verdict);
       expect(record.polls.map(({ right }) => right !== null)).toEqual(
         lesson.steps.flatMap(({ ask }) => (ask ? true : [])),
       );
+      expect(held).toHaveLength(lesson.steps.filter(({ result }) => result).length);
+      expect(held.flatMap(disagreements)).toEqual([]);
       expect(record.polls).not.toEqual([]);
       expect(JSON.stringify(record)).not.toMatch(/undefined|NaN|something else|\{\w+\}/);
     },

@@ -35,8 +35,21 @@ export function playTo(
   }
 }
 
-export async function play(lesson: Lesson, seed: number, hesitationMs = 0): Promise<LessonRecord> {
+/** @param onResult called at each result, before the lesson goes on */
+export async function play(
+  lesson: Lesson,
+  seed: number,
+  hesitationMs = 0,
+  onResult?: (played: SimulatedLesson) => void,
+): Promise<LessonRecord> {
   const played = await SimulatedLesson.open(lesson, seed);
-  playTo(played, ({ phase }) => phase === 'verdict', hesitationMs);
+  const isThere = ({ phase }: LessonRun): boolean => phase === 'result' || phase === 'verdict';
+  playTo(played, isThere, hesitationMs);
+  while (played.run.phase === 'result') {
+    pass(played, hesitationMs);
+    onResult?.(played);
+    played.next();
+    playTo(played, isThere, hesitationMs);
+  }
   return withNames(lessonRecordOf(lesson, played.run), played.nameOf);
 }

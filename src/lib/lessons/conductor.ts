@@ -27,7 +27,11 @@ import {
   votingOf,
   type Person,
 } from './run.ts';
+import type { Scene } from './scene.ts';
+import { sceneFrom } from './scene-making.ts';
+import { areRolesSecret } from './secret-roles.ts';
 import { seenOf, without, type LastReport, type ConductorKnowledge } from './seen.ts';
+import { StepScenes } from './step-scenes.ts';
 import { changedVoting, withCounts, withVoting } from './voting.ts';
 
 /** All in ms. */
@@ -88,6 +92,9 @@ export class Conductor {
   readonly #reports = new Map<MemberId, LessonReport>();
   /** By player: when its replica last changed in this phase, as a value of `#elapsed`. */
   readonly #changedAt = new Map<MemberId, number>();
+  #scenes = new StepScenes();
+  /** Whether a report has changed since the last scene. */
+  #hasNews = false;
   readonly #box: BallotBox;
   readonly #look: () => ConductorInput;
   /** In ms since the phase began: now, the end of the countdown, and the moment at which all had answered. */
@@ -125,6 +132,18 @@ export class Conductor {
     };
   }
 
+  /** How the cluster looks while a step runs. It changes at most once a second; `null` while screens hide the cluster. */
+  get liveScene(): Scene | null {
+    return isRunning(this.run) ? this.#scenes.live : null;
+  }
+
+  /** Lets every screen show the result again, slowly. Does nothing in another phase. */
+  showAgain(): void {
+    const { phase, replay } = this.run;
+    if (phase === 'result' && replay)
+      this.run = { ...this.run, replay: { ...replay, shown: replay.shown + 1 } };
+  }
+
   started(epoch: number): void {
     this.run = { ...this.run, epoch };
   }
@@ -133,7 +152,10 @@ export class Conductor {
   onReport(from: MemberId, report: LessonReport): void {
     if (report.turn !== this.run.turn || !this.run.cast.some(({ id }) => id === from)) return;
     const before = this.#reports.get(from)?.replica ?? null;
-    if (!isSame(report.replica, before)) this.#changedAt.set(from, this.#elapsed);
+    if (!isSame(report.replica, before)) {
+      this.#changedAt.set(from, this.#elapsed);
+      this.#hasNews = true;
+    }
     this.#reports.set(from, report);
   }
 
@@ -164,6 +186,7 @@ export class Conductor {
   /** `ms` have passed. Ends the phase if what it waits for has happened. */
   tick(ms: number): void {
     this.#elapsed += ms;
+    this.#scenes.tick(ms, this.#newScene());
     const haveActed = this.#actors.every(({ id }) => this.#reports.get(id)?.actedBy);
     if (this.run.phase === 'act' && haveActed) this.#go({ ...this.run, phase: 'watch' });
     else if (this.#isDue()) this.next();
@@ -195,12 +218,32 @@ export class Conductor {
   }
 
   #go(run: LessonRun): void {
-    if (run.turn !== this.run.turn) this.#reports.clear();
+    if (run.turn !== this.run.turn) {
+      this.#reports.clear();
+      this.#scenes = new StepScenes();
+    }
     this.run = withCounts(this.lesson, withVoting(run, this.#box.isByName()), this.#box.ballots);
     this.#elapsed = 0;
     this.#changedAt.clear();
     this.#closesAt = null;
     this.#completeAt = null;
+  }
+
+  /** `null` if nothing has changed, or if there is nothing to show yet. */
+  #newScene(): Scene | null {
+    const { lesson, run } = this;
+    const isShown = (run.phase === 'act' || run.phase === 'watch') && !areRolesSecret(lesson, run);
+    if (!isShown || !this.#hasNews || !this.#areHeard(null)) return null;
+    this.#hasNews = false;
+    return sceneFrom(this.#knowledge());
+  }
+
+  /** Without a report, a replica would seem to be down. */
+  #areHeard(leftOut: MemberId | null): boolean {
+    const { present } = this.#look();
+    return this.run.cast.every(
+      ({ id }) => id === leftOut || this.#reports.has(id) || !present.includes(id),
+    );
   }
 
   #isDue(): boolean {
@@ -252,16 +295,11 @@ export class Conductor {
 
   /** Whether `holds` is true by all reports, or after a while by all but one. `null`: it is not. */
   #find(holds: (seen: Seen) => boolean): { readonly leftOut: MemberId | null } | null {
-    const { present } = this.#look();
     const { cast } = this.run;
     const knowledge = this.#knowledge();
     const players = this.#elapsed >= patience.dissent ? sorted(cast).map(({ id }) => id) : [];
     for (const leftOut of [null, ...players]) {
-      // Without a report, a replica would seem to be down.
-      const areHeard = cast.every(
-        ({ id }) => id === leftOut || this.#reports.has(id) || !present.includes(id),
-      );
-      if (areHeard && holds(seenOf(knowledge, leftOut))) return { leftOut };
+      if (this.#areHeard(leftOut) && holds(seenOf(knowledge, leftOut))) return { leftOut };
     }
     return null;
   }
@@ -281,14 +319,16 @@ export class Conductor {
         : `The step was skipped while it waited for ${waits}.`;
     const outcome = effect ? this.#outcome(seenOf(this.#knowledge(), leftOut)) : unexpected(missed);
     if (!outcome) return this.#go(entered(lesson, run, run.step + 1));
+    const told = { ...outcome, text: filled(run, outcome.text) };
     const last = {
-      ...outcome,
-      text: filled(run, outcome.text),
+      ...told,
+      scene: sceneFrom(this.#knowledge(), { outcome: told, hasEffect: effect !== null, leftOut }),
       step: run.step,
       source: effect ? this.#source(outcome, leftOut) : '',
       at: this.#look().now,
     };
-    this.#go({ ...run, phase: 'result', results: [...run.results, last] });
+    const replay = this.#scenes.replay();
+    this.#go({ ...run, phase: 'result', results: [...run.results, last], replay });
     if (run.step < run.replayTo) this.next();
   }
 

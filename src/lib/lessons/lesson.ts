@@ -8,6 +8,7 @@ import type { ProtocolName } from '#protocols/registry.ts';
 import type { ClientCommand, DeviceSettings, SimpleAction } from '#lib/controls/actions.ts';
 import type { LinkFault } from '#lib/controls/link-fault.ts';
 import type { EventName, Note, ReplicaReport, LessonRole } from './messages.ts';
+import type { AlsoShown } from './show.ts';
 
 export interface Lesson {
   /** Lowercase words with hyphens. Part of its address, so it never changes. */
@@ -67,6 +68,8 @@ export interface LessonStep {
   readonly until: (seen: Seen) => boolean;
   /** What happened. Without it, the next step begins at once. */
   readonly result?: (seen: Seen) => string | LessonOutcome;
+  /** What the picture needs to show all that the result says. */
+  readonly show?: (seen: Seen) => AlsoShown;
   /** Whether its result answers the last question. */
   readonly settles?: true;
   /** What a person learns from their own replica while the cards are secret. Gets the first entry that it had. */
@@ -141,12 +144,14 @@ export interface CommandAnswer {
 /** One replica and its client, by its own report. A text that the lesson did not write is `otherWord`. */
 export interface ReportedReplica extends Omit<
   ReplicaReport,
-  'log' | 'store' | 'decisions' | 'answers'
+  'log' | 'firstEntry' | 'store' | 'decisions' | 'asked' | 'answers'
 > {
   /** For a text. Screens put the name of its player in this place. */
   readonly name: string;
   /** The first command of each of its newest entries. */
   readonly log: readonly string[];
+  readonly firstEntry: string;
+  readonly asked: readonly string[];
   readonly store: Readonly<Record<string, string>>;
   readonly decisions: readonly string[];
   readonly answers: readonly (CommandAnswer | null)[];
@@ -172,8 +177,8 @@ export interface Seen extends Readonly<Record<LessonRole, ReportedReplica>> {
   /** By evidence that the conductor has verified. */
   readonly convicted: readonly ReportedReplica[];
   readonly isForked: boolean;
-  /** The last figure of an earlier step; 0 if there is none. */
-  readonly figure: number;
+  /** The figures of the earlier steps, oldest first. */
+  readonly figures: readonly number[];
   /** The events of this step with this name. */
   readonly events: (name: EventName) => readonly Note[];
   /** The names of a list of ids in an event, as words. */

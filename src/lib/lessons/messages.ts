@@ -8,6 +8,7 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { logTailMax, textSchema, type Frozen } from '#protocols/contract/summary.ts';
 import { agendaSchema, placeSchema, playedItemSchema } from './agenda.ts';
+import { replaySchema, sceneSchema } from './scene.ts';
 
 /** The seats in the order of the ring, and the newcomer. */
 export const roles = ['L', 'A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'Z'] as const;
@@ -62,6 +63,8 @@ const resultSchema = v.strictObject({
   source: text,
   /** In a room: ms since 1970, by the conductor's clock. */
   at: integerSchema,
+  /** The picture of its moment. Only the conductor keeps it after the next step has begun. */
+  scene: v.exactOptional(sceneSchema),
 });
 
 /** People vote; the vote is closed; the cluster starts; they act; the step waits; it is over; all steps are. */
@@ -106,6 +109,8 @@ const runSchema = v.strictObject({
   isLate: v.boolean(),
   votes: list(votingSchema, lessonLimits.questionsMax),
   results: list(resultSchema, stepsMax),
+  /** What led to the last result. */
+  replay: v.exactOptional(replaySchema),
 });
 /** The state of one lesson. */
 export type LessonRun = Of<typeof runSchema>;
@@ -255,10 +260,25 @@ const replicaSchema = v.strictObject({
   voters: players,
   /** Its newest entries. */
   log: list(word, logTailMax),
+  /** The index of each of them. */
+  indexes: list(count, logTailMax),
+  /** The first command that it had in its log in this epoch. */
+  firstEntry: word,
+  /** The round in which it last locked on a value. */
+  lockedSince: v.nullable(count),
+  /** To whom it cannot send, and from whom it cannot receive. */
+  cutTo: players,
+  cutFrom: players,
+  isDelayed: v.boolean(),
+  isClockSlow: v.boolean(),
+  isLying: v.boolean(),
+  isRecovering: v.boolean(),
   /** The keys of the lesson, with their values. */
   store: list(v.strictTuple([word, word]), itemsMax),
   /** Without a log: what it has decided in its newest instances, oldest first. */
   decisions: list(word, itemsMax),
+  /** The commands of the lesson that its client has sent in this epoch. */
+  asked: list(word, itemsMax),
   /** To each command of the lesson in this epoch; `null` while it waits. */
   answers: list(
     v.nullable(v.strictObject({ ok: v.boolean(), value: v.nullable(word), ms: count })),

@@ -63,6 +63,9 @@ export class Participant {
   readonly #words: Words;
   #run: LessonRun;
   #answers: ReplicaReport['answers'][number][] = [];
+  /** The command of each answer, as a number of `#words`. */
+  #asked: number[] = [];
+  #lockedSince: number | null = null;
   #notes: Note[] = [];
   /** How many messages its replica had sent before this step; `null` until people may act. */
   #sentBefore: number | null = null;
@@ -124,6 +127,8 @@ export class Participant {
     this.#run = run;
     if (run.epoch !== before.epoch) {
       this.#answers = [];
+      this.#asked = [];
+      this.#lockedSince = null;
       this.firstEntry = '';
     }
     if (run.turn !== before.turn) {
@@ -173,6 +178,8 @@ export class Participant {
   note(event: ProtocolEvent): void {
     const note = noteOn(event);
     if (note) this.#notes = [...this.#notes, note].slice(-lessonLimits.notesMax);
+    const lock = event.note === 'locked' ? event['round'] : event['lockedRound'];
+    if (typeof lock === 'number') this.#lockedSince = counted(lock);
     const awaited = this.#awaited;
     if (!awaited || awaited.on !== event.note) return;
     this.#awaited = null;
@@ -256,6 +263,7 @@ export class Participant {
     const answers = this.#answers;
     const place = answers.length;
     answers.push(null);
+    this.#asked.push(this.#words.numberOf(shortCommand(command)));
     this.#replica.perform({ type: 'send', command });
     this.#replica.awaitAnswer(({ ok, value }, ms) => {
       const word = value === null ? null : this.#words.numberOf(value);
@@ -344,6 +352,9 @@ export class Participant {
     return {
       ...reportOn(state, lessonClusterOf(this.#lesson, this.#run).protocol, this.#words),
       answers: [...this.#answers, ...(isDue ? [null] : [])].slice(-lessonLimits.itemsMax),
+      asked: this.#asked.slice(-lessonLimits.itemsMax),
+      firstEntry: this.#words.numberOf(this.firstEntry),
+      lockedSince: this.#lockedSince,
       notes: this.#notes,
       messages: counted(this.#sent(state) - (this.#sentBefore ?? Infinity)),
     };

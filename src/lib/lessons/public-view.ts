@@ -15,6 +15,7 @@ import {
   recordSchema,
   type OwnVotes,
 } from './messages.ts';
+import { replaySchema, sceneSchema } from './scene.ts';
 
 export { ownVotesSchema, voteSchema, type OwnVotes, type Vote } from './messages.ts';
 
@@ -59,6 +60,10 @@ export const publicViewSchema = v.strictObject({
   /** Whether the screen must show nothing of the cluster. */
   isHidden: v.boolean(),
   look: v.optional(v.picklist(['logs', 'decision', 'evidence'])),
+  /** At a result: its picture, also if `isHidden`. While a step runs: `null`, but the live picture for the hall. */
+  scene: v.nullable(sceneSchema),
+  /** `null` except at a result. */
+  replay: v.nullable(replaySchema),
   /** What happens now, or what has happened. */
   caption: text,
   /** Whose reports the result in `caption` comes from. */

@@ -2,7 +2,7 @@
 import type { Behaviour } from '#protocols/checking/behaviour.ts';
 import type { Result } from '#protocols/contract/client.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
-import type { ReplicaControls } from '#lib/controls/actions.ts';
+import type { ReplicaControls, ReplicaSettings } from '#lib/controls/actions.ts';
 import type { ReplicaReport } from './messages.ts';
 
 /** An event of the protocol, with its fields. */
@@ -20,6 +20,8 @@ export interface ControlledState {
   readonly sent: Readonly<Record<string, number>>;
   /** Whether its own person has made a setting. Faults that others have set on its links do not count. */
   readonly hasSettings: boolean;
+  /** As they are in force. The faults of its links may include those that the other end has set. */
+  readonly settings: ReplicaSettings;
   readonly lies: readonly Behaviour[];
 }
 

@@ -3,10 +3,11 @@
  * points into a list of words that the lesson's file gives, and no foreign text can get into a result (T6).
  */
 import { isMemberId, type MemberId } from '#protocols/contract/ids.ts';
-import type { BatchSummary } from '#protocols/contract/summary.ts';
+import type { EntrySummary } from '#protocols/contract/summary.ts';
 import { textsIn } from '#protocols/contract/commands.ts';
 import { shortCommand } from '#protocols/contract/command-text.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { cuts, type LinkFault } from '#lib/controls/link-fault.ts';
 import type { Lesson, ReportedReplica } from './lesson.ts';
 import type { ControlledState, ProtocolEvent } from './replica.ts';
 import {
@@ -21,6 +22,8 @@ import { actionsOf } from './run.ts';
 
 /** It stands for every text that is not the lesson's. */
 export const otherWord = 'something else';
+/** It stands for an entry that changes the members. */
+const changeWord = 'new voters';
 
 /** The commands, keys and values of one lesson. */
 export class Words {
@@ -36,7 +39,7 @@ export class Words {
     );
     this.keys = [...new Set(commands.flatMap((one) => textsIn(one, 'key')))];
     const entries = commands.map(shortCommand);
-    this.#all = [otherWord, '', ...entries, ...this.keys, ...values, ...decisions];
+    this.#all = [otherWord, '', ...entries, ...this.keys, ...values, ...decisions, changeWord];
   }
 
   numberOf(text: string): number {
@@ -44,7 +47,11 @@ export class Words {
   }
 
   /** An entry may be a batch. Its first command stands for it. */
-  numberOfEntry({ command, label = '' }: BatchSummary): number {
+  numberOfEntry({
+    kind,
+    batch: { command, label = '' },
+  }: Pick<EntrySummary, 'kind' | 'batch'>): number {
+    if (kind === 'config') return this.numberOf(changeWord);
     return this.numberOf(command ? shortCommand(command) : label);
   }
 
@@ -62,6 +69,12 @@ export function reportOn(state: ControlledState, protocol: ProtocolName, words: 
   const { role, leader, term, commitIndex, log, configuration, instances } = state.summary;
   const values = protocolNamed(protocol).instances?.values;
   const begun = instances ? [...instances.past, instances.open] : [];
+  const { faults, clock } = state.settings;
+  const peers = (has: (fault: LinkFault) => boolean): readonly MemberId[] =>
+    faults
+      .filter(has)
+      .map(({ peer }) => peer)
+      .slice(0, roles.length);
   return {
     condition: state.condition,
     leads: role === 'leader',
@@ -69,7 +82,14 @@ export function reportOn(state: ControlledState, protocol: ProtocolName, words: 
     term: counted(term),
     committed: counted(commitIndex),
     voters: configuration.voters.slice(0, roles.length),
-    log: log.map(({ batch }) => words.numberOfEntry(batch)),
+    log: log.map((entry) => words.numberOfEntry(entry)),
+    indexes: log.map(({ index }) => counted(index)),
+    cutTo: peers((fault) => cuts(fault, 'out')),
+    cutFrom: peers((fault) => cuts(fault, 'in')),
+    isDelayed: faults.some(({ delayMs }) => delayMs > 0),
+    isClockSlow: clock.rate < 1,
+    isLying: state.lies.length > 0,
+    isRecovering: state.summary.isRecovering ?? false,
     store: state.store
       .filter(([key]) => words.keys.includes(key))
       .map(([key, value]) => [words.numberOf(key), words.numberOf(value)] as const),
@@ -105,6 +125,8 @@ export function replicaFrom(report: ReplicaReport, name: string, words: Words): 
     ...report,
     name,
     log: report.log.map((entry) => words.at(entry)),
+    firstEntry: words.at(report.firstEntry),
+    asked: report.asked.map((command) => words.at(command)),
     store: Object.fromEntries(report.store.map(([key, value]) => [words.at(key), words.at(value)])),
     decisions: report.decisions.map((value) => words.at(value)),
     answers,

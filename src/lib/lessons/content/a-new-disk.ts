@@ -1,4 +1,5 @@
 import { act, agreed, allHave, crash, order, restart, together, type Lesson } from '../lesson.ts';
+import { factAbout, isVoter } from '../show.ts';
 
 export const aNewDisk: Lesson = {
   id: 'a-new-disk',
@@ -42,6 +43,7 @@ export const aNewDisk: Lesson = {
       waits: 'the disk to be gone',
       until: ({ A, B }) => A.condition === 'wiped' && allHave([B], 'pizza'),
       settles: true,
+      show: () => ({ logs: 'committed' }),
       result: () =>
         'The seat of {A} stays empty. {B} has got pizza from {L}, which had the last copy.',
     },
@@ -53,6 +55,7 @@ export const aNewDisk: Lesson = {
       waits: 'the new voter',
       until: ({ Z, events }) =>
         allHave([Z], 'pizza') && events('membershipChanged').some(({ ids }) => ids.length > 0),
+      show: ({ L, B, Z }) => ({ facts: factAbout([L, B, Z], isVoter, 'yes', 'is a voter') }),
       result: ({ L, B, Z, names }) =>
         `The voters are now ${names(agreed([L, B, Z], ({ voters }) => voters))}, and {Z} has pizza.`,
     },

@@ -10,9 +10,10 @@ import {
   put,
   together,
   unexpected,
-  type LessonAction,
   type Lesson,
+  type LessonAction,
 } from '../lesson.ts';
+import { answerFact, answerTime, whoHas } from '../show.ts';
 
 const split: LessonAction = { links: ['B', 'C', 'D'], cut: 'both' };
 
@@ -54,6 +55,7 @@ export const bothSides: Lesson = {
       look: 'logs',
       waits: 'soup to be committed',
       until: ({ B, C, D }) => allHave([B, C, D], 'soup'),
+      show: ({ all }) => ({ figures: [whoHas(all, 'soup')] }),
       result: ({ L }) =>
         L.answer
           ? unexpected('Pizza was committed before the split.')
@@ -66,6 +68,7 @@ export const bothSides: Lesson = {
       look: 'logs',
       waits: 'an answer',
       until: ({ A }) => A.answer !== null,
+      show: ({ A }) => ({ facts: answerFact(A) }),
       result: ({ A }) =>
         A.answer?.value === null
           ? '{A} read that there is no lunch yet, although soup is committed. The smaller side can answer, but its answer may be old.'
@@ -79,6 +82,7 @@ export const bothSides: Lesson = {
       waits: 'all copies',
       until: (seen) => atRest(seen) && allHave(seen.all, agreedLunch(seen)),
       settles: true,
+      show: (seen) => ({ figures: [whoHas(seen.all, agreedLunch(seen)), ...answerTime(seen.L)] }),
       result: (seen) =>
         agreedLunch(seen) === 'pizza'
           ? `All ${seen.all.length} have pizza. Its client kept asking for ${seconds(seen.L.answer?.ms ?? 0)}, and it was committed after soup.`

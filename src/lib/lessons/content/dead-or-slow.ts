@@ -1,4 +1,5 @@
 import { act, card, crash, cutOff, heal, isUp, restart, together, type Lesson } from '../lesson.ts';
+import { factAbout } from '../show.ts';
 
 export const deadOrSlow: Lesson = {
   id: 'dead-or-slow',
@@ -50,6 +51,10 @@ export const deadOrSlow: Lesson = {
       ],
       waits: 'a leader',
       until: ({ all, leader }) => all.every((one) => isUp(one) && one.term === leader?.term),
+      show: ({ A, B, C }) => ({
+        era: 'term',
+        facts: factAbout([A, B, C], isUp, 'yes', 'was silent, and runs'),
+      }),
       result: ({ leader }) =>
         `${leader?.name} leads term ${leader?.term}. Raft never needed to know why the three were silent.`,
     },

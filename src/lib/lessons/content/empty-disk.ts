@@ -15,6 +15,7 @@ import {
   unexpected,
   type Lesson,
 } from '../lesson.ts';
+import { factAbout, stillWaiting } from '../show.ts';
 
 export const emptyDisk: Lesson = {
   id: 'empty-disk',
@@ -72,6 +73,10 @@ export const emptyDisk: Lesson = {
       waits: 'an answer',
       until: answeredOrStuck,
       settles: true,
+      show: ({ A, B, seconds }) => ({
+        headline: '{A} needs 2 answers, one of them from the primary.',
+        figures: stillWaiting(B, seconds),
+      }),
       result: ({ A, B, seconds }) =>
         B.answer || !isUp(A) || A.log.length > 0
           ? unexpected('{A} did not have to wait for {L}.')
@@ -85,6 +90,9 @@ export const emptyDisk: Lesson = {
       waits: '{A} to recover',
       until: ({ A, all, leader }) =>
         hasReported(A, 'memoryRecovered') && leader !== undefined && allHave(all, 'soup'),
+      show: ({ A }) => ({
+        facts: factAbout([A], (one) => hasReported(one, 'memoryRecovered'), 'yes', 'votes again'),
+      }),
       result: ({ A, leader }) =>
         A.log[0]?.includes('pizza')
           ? `Both others have answered, and {A} has got the log of the primary ${leader?.name}: first pizza, then soup. {A} votes again, in its old seat.`

@@ -1,13 +1,16 @@
 import { seconds } from '#protocols/contract/words.ts';
 import { act, countTo, crash, together, type Lesson, type Seen } from '../lesson.ts';
+import { barsSoFar } from '../show.ts';
 
 const writes = together(act('A', 'Write three times', ...countTo(3)));
+const ms = ({ A }: Seen): number => A.answer?.ms ?? 0;
+const cases = ['A write with all four', 'With one crashed', 'With one crashed, and the rule'];
 const timed = {
+  show: (seen: Seen) => ({ figures: barsSoFar(seconds, cases, [...seen.figures, ms(seen)]) }),
   look: 'decision',
   waits: 'three commits',
   until: ({ isAnswered }: Seen) => isAnswered,
 } as const;
-const ms = ({ A }: Seen): number => A.answer?.ms ?? 0;
 
 export const emptySeat: Lesson = {
   id: 'empty-seat',
@@ -49,7 +52,7 @@ export const emptySeat: Lesson = {
       result: (seen) => ({
         text: `This time, the last write took ${seconds(ms(seen))}.`,
         figure: ms(seen),
-        isExpected: ms(seen) > 2 * seen.figure,
+        isExpected: ms(seen) > 2 * (seen.figures.at(-1) ?? 0),
       }),
     },
     {
@@ -60,7 +63,7 @@ export const emptySeat: Lesson = {
       ...timed,
       result: (seen) => ({
         text: `With this rule, the last write took ${seconds(ms(seen))}.`,
-        isExpected: ms(seen) < seen.figure,
+        isExpected: ms(seen) < (seen.figures.at(-1) ?? 0),
       }),
     },
   ],

@@ -1,4 +1,5 @@
 import { act, allHave, crash, heal, order, restart, together, type Lesson } from '../lesson.ts';
+import { bars } from '../show.ts';
 
 export const findItInThePaper: Lesson = {
   id: 'find-it-in-the-paper',
@@ -45,6 +46,14 @@ export const findItInThePaper: Lesson = {
       until: ({ A }) =>
         A.notes.some(({ note, reason }) => note === 'voteRefused' && reason === 'log-behind'),
       settles: true,
+      show: ({ A, B }) => ({
+        headline: '{A} refuses to vote for {B}.',
+        logs: 'committed',
+        figures: bars((index) => `entry ${index}`, {
+          'The log of {A} ends at': A.log.length,
+          'The log of {B} ends at': B.log.length,
+        }),
+      }),
       result: ({ A, B }) =>
         `{A} refuses to vote for {B}. Its log ends at entry ${A.log.length}, and that of {B} at entry ${B.log.length}.`,
     },

@@ -1,5 +1,31 @@
 import { list } from '#protocols/contract/words.ts';
-import { agreedLunch, allHave, atRest, card, put, together, type Lesson } from '../lesson.ts';
+import {
+  agreedLunch,
+  allHave,
+  atRest,
+  card,
+  put,
+  together,
+  type Lesson,
+  type ReportedReplica,
+} from '../lesson.ts';
+import { stated, type AlsoShown } from '../show.ts';
+
+const lunchIn = (entry: string): string => /pizza|soup/.exec(entry)?.[0] ?? 'nothing';
+
+/** By the reports of those who were told, not by that of the liar. */
+function whoWasTold(liar: ReportedReplica, honest: readonly ReportedReplica[]): AlsoShown {
+  const told = ({ firstEntry }: ReportedReplica): string => lunchIn(firstEntry);
+  const stories = [...new Set(honest.map(told))].map((lunch) => {
+    const names = honest.filter((one) => told(one) === lunch).map(({ name }) => name);
+    return `${list(names)} “${lunch} first”`;
+  });
+  return {
+    headline: `${liar.name} told ${stories.join(', but ')}.`,
+    figures: [stated('Different proposals with its signature', 2)],
+    arrows: honest.map((one) => [liar, one, told(one)]),
+  };
+}
 
 export const findTheLiar: Lesson = {
   id: 'find-the-liar',
@@ -51,7 +77,7 @@ export const findTheLiar: Lesson = {
         ),
         card('all', 'You are honest. You only vote. Later, tell the others what you were told.'),
       ],
-      clue: (entry) => `“I was told ${/pizza|soup/.exec(entry)?.[0] ?? 'nothing'} first.”`,
+      clue: (entry) => `“I was told ${lunchIn(entry)} first.”`,
       waits: 'both lunches',
       until: (seen) =>
         atRest(seen) &&
@@ -60,6 +86,9 @@ export const findTheLiar: Lesson = {
           agreedLunch(seen),
         ),
       settles: true,
+      show: (seen) => ({
+        figures: [stated('The lunch of every honest replica', agreedLunch(seen) ?? 'none')],
+      }),
       result: (seen) => `All honest replicas have ${agreedLunch(seen)}.`,
     },
     {
@@ -77,6 +106,11 @@ export const findTheLiar: Lesson = {
       waits: 'evidence',
       until: ({ convicted }) => convicted.length > 0,
       settles: true,
+      show: ({ L, all }) =>
+        whoWasTold(
+          L,
+          all.filter((one) => one !== L),
+        ),
       result: ({ convicted }) =>
         `It was ${list(convicted.map(({ name }) => name))}, who signed two different proposals for one slot.`,
     },

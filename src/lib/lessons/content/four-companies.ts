@@ -1,5 +1,6 @@
 import { seconds } from '#protocols/contract/words.ts';
 import { act, put, together, unexpected, type Lesson } from '../lesson.ts';
+import { answerTime, factAbout } from '../show.ts';
 
 const buy = (who: 'A' | 'B', value: string) =>
   together(
@@ -47,6 +48,18 @@ export const fourCompanies: Lesson = {
       waits: 'two answers',
       until: ({ isAnswered }) => isAnswered,
       settles: true,
+      show: ({ A, B }) => ({
+        facts: [
+          ...factAbout([A, B], ({ answer }) => answer?.ok, 'yes', 'got the car'),
+          ...factAbout(
+            [A, B],
+            ({ answer }) => answer?.ok === false,
+            'no',
+            'was refused: the car is no longer for sale',
+          ),
+        ],
+        figures: [A, B].filter(({ answer }) => answer?.ok).flatMap(answerTime),
+      }),
       result: ({ A, B }) => {
         const [first, second] = A.answer?.ok ? [A, B] : [B, A];
         return first.answer?.ok && second.answer?.ok === false

@@ -11,6 +11,7 @@ import {
   type LessonAction,
   type LessonStep,
 } from '../lesson.ts';
+import { answerFact, answerTime, stated } from '../show.ts';
 
 const slowClock: LessonAction = { device: { clock: { rate: 0.01, offsetMs: 0 } } };
 
@@ -61,6 +62,13 @@ export const freshReads: Lesson = {
       acts: [act('L', 'Read twice', get('price', 'local'), get('price', 'index'))],
       waits: 'two answers',
       until: answeredOrStuck,
+      show: ({ L }) => ({
+        logs: 'committed',
+        facts: answerFact(L, 1),
+        figures: L.answers[1]
+          ? [stated('Its own copy answered after', seconds(L.answers[1].ms))]
+          : [],
+      }),
       result: ({
         L: {
           answers: [, own, asked],
@@ -77,6 +85,7 @@ export const freshReads: Lesson = {
       waits: 'the second answer',
       until: ({ L }) => L.answer !== null,
       settles: true,
+      show: ({ L }) => ({ logs: 'committed', facts: answerFact(L), figures: answerTime(L) }),
       result: ({ L: { answer } }) => ({
         text: `The read that asks a majority answered “${answer?.value}” after ${seconds(answer?.ms ?? 0)}.`,
         isExpected: answer?.value === '99',
@@ -119,6 +128,7 @@ export const freshReads: Lesson = {
       waits: 'an answer',
       until: answeredOrStuck,
       settles: true,
+      show: ({ L }) => ({ facts: L.asked.length > 2 ? answerFact(L) : [] }),
       result: ({ L }) =>
         L.answer?.value === '10'
           ? '{L} answered “10”, although 99 is committed. On its slow clock, the lease has not ended yet.'

@@ -14,6 +14,7 @@ import {
   unexpected,
   type Lesson,
 } from '../lesson.ts';
+import { factAbout } from '../show.ts';
 
 export const halfAWrite: Lesson = {
   id: 'half-a-write',
@@ -65,6 +66,7 @@ export const halfAWrite: Lesson = {
       waits: 'a leader',
       until: ({ B, leader }) => leader !== undefined && allHave([B], 'tea'),
       settles: true,
+      show: () => ({ logs: 'committed', era: 'epoch' }),
       result: ({ A, leader }) =>
         leader === A
           ? `{A} leads, and {B} has got tea. Zab calls the time of one leader an epoch: this is epoch ${A.term}.`
@@ -77,6 +79,7 @@ export const halfAWrite: Lesson = {
       look: 'logs',
       waits: '{A} to give up',
       until: ({ A }) => !A.leads,
+      show: ({ A }) => ({ facts: factAbout([A], ({ leads }) => !leads, 'no', 'no longer leads') }),
       result: ({ A, B }) =>
         copies(A, 'pizza') > 0 && copies(B, 'pizza') === 0
           ? {
@@ -106,8 +109,9 @@ export const halfAWrite: Lesson = {
       waits: 'pizza to be committed',
       until: (seen) => atRest(seen) && allHave([seen.A, seen.B], 'pizza'),
       settles: true,
-      result: ({ A, figure }) =>
-        A.notes.some(({ note, number }) => note === 'established' && number === figure)
+      show: () => ({ era: 'epoch' }),
+      result: ({ A, figures }) =>
+        A.notes.some(({ note, number }) => note === 'established' && number === figures.at(-1))
           ? `{A} copied its whole log to {B}, and only then began to lead epoch ${A.term}. That committed pizza, without any new entry.`
           : unexpected('{A} did not begin its epoch with the old entry.'),
     },

@@ -1,5 +1,6 @@
 import { seconds } from '#protocols/contract/words.ts';
 import { act, order, together, unexpected, type Lesson } from '../lesson.ts';
+import { answerTime, factAbout, stillWaiting } from '../show.ts';
 
 const acts = [
   act('L', 'Stop receiving', { links: 'all', cut: 'in' }),
@@ -38,6 +39,7 @@ export const iAmHealthy: Lesson = {
       waits: 'an answer',
       until: ({ isAnswered, seconds }) => isAnswered || seconds >= 15,
       settles: true,
+      show: ({ A, seconds }) => ({ figures: stillWaiting(A, seconds) }),
       result: ({ A, L, seconds }) =>
         A.answer || !L.leads
           ? unexpected('The cluster did not stop.')
@@ -50,6 +52,11 @@ export const iAmHealthy: Lesson = {
       acts,
       waits: 'a commit',
       until: ({ A, leader }) => A.answer !== null && leader !== undefined,
+      show: ({ A, L }) => ({
+        logs: 'committed',
+        facts: factAbout([L], ({ leads }) => !leads, 'no', 'stepped down'),
+        figures: answerTime(A),
+      }),
       result: ({ A, L, leader }) =>
         L.leads
           ? unexpected('{L} still leads.')

@@ -1,4 +1,16 @@
-import { allHave, order, unexpected, type Lesson } from '../lesson.ts';
+import { allHave, order, unexpected, type Lesson, type Seen } from '../lesson.ts';
+
+/** What each of three certificates in a row does to the first block. */
+const effects = ['prepares pizza', 'locks pizza', 'commits pizza'];
+
+/** The first three views in a row that have a certificate; empty if there are none. */
+function certifiedInARow({ events }: Seen): readonly number[] {
+  const views = new Set(events('certified').map(({ number }) => number));
+  const first = [...views]
+    .sort((a, b) => a - b)
+    .find((view) => views.has(view + 1) && views.has(view + 2));
+  return first === undefined ? [] : [first, first + 1, first + 2];
+}
 
 export const isItFinal: Lesson = {
   id: 'is-it-final',
@@ -29,11 +41,16 @@ export const isItFinal: Lesson = {
       waits: 'pizza to be committed',
       until: ({ all }) => allHave(all, 'pizza'),
       settles: true,
-      result: ({ events }) => {
-        const views = new Set(events('certified').map(({ number }) => number));
-        const first = [...views]
-          .sort((a, b) => a - b)
-          .find((view) => views.has(view + 1) && views.has(view + 2));
+      show: (seen) => ({
+        logs: 'committed',
+        figures: certifiedInARow(seen).map((view, i) => ({
+          label: `Certificate ${i + 1}, of view ${view}`,
+          value: effects[i] ?? '',
+          share: (i + 1) / effects.length,
+        })),
+      }),
+      result: (seen) => {
+        const [first] = certifiedInARow(seen);
         return first === undefined
           ? unexpected('The replicas reported no three certificates in a row.')
           : `It took three certificates in a row to commit pizza: those of views ${first}, ${first + 1} and ${first + 2}.`;

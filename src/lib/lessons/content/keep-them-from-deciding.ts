@@ -10,6 +10,7 @@ import {
   type Lesson,
   type LessonAction,
 } from '../lesson.ts';
+import { bars, stated, stillWaiting, whoHas } from '../show.ts';
 
 const delay: LessonAction = { links: 'all', delayMs: 3_000 };
 
@@ -52,6 +53,12 @@ export const keepThemFromDeciding: Lesson = {
       waits: 'a commit, or 20 s without one',
       until: ({ A, seconds }) => A.answer !== null || seconds >= 20,
       settles: true,
+      show: ({ A, seconds, events }) => ({
+        figures: [
+          ...stillWaiting(A, seconds),
+          stated('Tries to become the leader', events('preVoteStarted').length),
+        ],
+      }),
       result: ({ A, seconds, events }) =>
         A.answer
           ? unexpected(`The cluster won: it committed pizza after ${seconds} s.`)
@@ -63,6 +70,7 @@ export const keepThemFromDeciding: Lesson = {
       acts: [together(act('all', 'End the delay', heal))],
       waits: 'pizza to be committed',
       until: ({ all, leader }) => leader !== undefined && allHave(all, 'pizza'),
+      show: ({ all }) => ({ logs: 'committed', figures: [whoHas(all, 'pizza')] }),
       result: ({ leader, all }) =>
         `Without the delay, ${leader?.name} leads, and all ${all.length} have pizza.`,
     },
@@ -89,6 +97,13 @@ export const keepThemFromDeciding: Lesson = {
       waits: 'pizza to be committed',
       until: ({ A }) => A.answer !== null,
       settles: true,
+      show: ({ seconds }) => ({
+        logs: 'committed',
+        figures: bars((amount) => `${amount} s`, {
+          'Each message takes': 3,
+          'The commit took': seconds,
+        }),
+      }),
       result: ({ all, seconds }) =>
         agreed(all, ({ term }) => term > 0)
           ? `At first their timeouts ran out too. But after ${seconds} s pizza is committed, although every message still takes 3 s.`

@@ -10,7 +10,20 @@ import {
   together,
   unexpected,
   type Lesson,
+  type ReportedReplica,
+  type Seen,
 } from '../lesson.ts';
+import { countOf, factAbout, plainEntry, type SeatFact } from '../show.ts';
+
+/** While a replica is locked, its open entry has the value of its lock. */
+const locks = ({ all }: Seen): readonly SeatFact[] =>
+  all.flatMap((one) => {
+    const text = `is locked on ${plainEntry(one.log[0] ?? 'a value')}, since round ${one.lockedSince}`;
+    const isLocked = one.lockedSince !== null && !hasReported(one, 'lockOpened');
+    return factAbout([one], () => isLocked && one.committed === 0, 'lock', text);
+  });
+const refusesSoup = ({ notes }: ReportedReplica): boolean =>
+  notes.some(({ note, reason }) => note === 'prevotedNil' && reason === 'locked');
 
 export const lockedIn: Lesson = {
   id: 'locked-in',
@@ -45,6 +58,10 @@ export const lockedIn: Lesson = {
       look: 'decision',
       waits: 'a lock',
       until: ({ L, stillSeconds }) => hasReported(L, 'locked') && stillSeconds >= 1,
+      show: (seen) => ({
+        facts: locks(seen),
+        figures: [countOf('Precommits for pizza', seen.events('locked').length, 3)],
+      }),
       result: ({ events }) =>
         events('locked').length === 1
           ? 'Only {L} is locked on pizza, and has precommitted it. A decision takes three precommits.'
@@ -80,8 +97,16 @@ export const lockedIn: Lesson = {
       waits: 'the votes of {L} in round 1',
       until: ({ L }) => hasReported(L, 'precommittedNil'),
       settles: true,
+      show: (seen) => ({
+        headline: '{A} proposes soup, without a proof.',
+        facts: [
+          ...locks(seen),
+          ...factAbout([seen.L], refusesSoup, 'no', 'refused soup, and prevoted nil'),
+        ],
+        arrows: [[seen.A, seen.L, 'soup']],
+      }),
       result: ({ L }) =>
-        L.notes.some(({ note, reason }) => note === 'prevotedNil' && reason === 'locked')
+        refusesSoup(L)
           ? '{L} has refused soup, and prevoted nil. {L} is locked on pizza, and {A} shows no proof for soup.'
           : unexpected('{L} did not get the proposal in time.'),
     },
@@ -96,6 +121,11 @@ export const lockedIn: Lesson = {
       look: 'decision',
       waits: 'three prevotes for soup',
       until: ({ B, C }) => [B, C].every((one) => hasReported(one, 'locked')),
+      show: (seen) => ({
+        headline: 'The proof: 3 prevotes for soup in round 1.',
+        facts: locks(seen),
+        figures: [countOf('Precommits for soup', seen.events('locked').length, 3)],
+      }),
       result: () =>
         'Three prevotes of one round are a proof. {B} and {C} have one for soup, and are locked on soup. But two precommits decide nothing.',
     },
@@ -122,6 +152,19 @@ export const lockedIn: Lesson = {
       waits: 'the prevote of {L} in round 2',
       until: ({ L }) => hasReported(L, 'lockOpened') || L.committed > 0,
       settles: true,
+      show: (seen) => ({
+        headline: '{B} shows the proof from round 1.',
+        facts: [
+          ...locks(seen),
+          ...factAbout(
+            [seen.L],
+            (one) => hasReported(one, 'lockOpened'),
+            'yes',
+            'opened its lock of round 0, and prevoted soup',
+          ),
+        ],
+        arrows: [[seen.B, seen.L, 'proof']],
+      }),
       result: ({ L }) =>
         hasReported(L, 'lockOpened')
           ? '{L} has prevoted soup: the proof from round 1 opened its lock of round 0.'
@@ -134,6 +177,7 @@ export const lockedIn: Lesson = {
       look: 'decision',
       waits: 'a decision',
       until: ({ L, B, C }) => [L, B, C].every(({ committed }) => committed > 0),
+      show: () => ({ logs: 'decided' }),
       result: ({ L }) =>
         L.log[0]?.includes('soup')
           ? '{L}, {B} and {C} have decided soup.'

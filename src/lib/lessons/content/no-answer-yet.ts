@@ -10,6 +10,7 @@ import {
   unexpected,
   type Lesson,
 } from '../lesson.ts';
+import { answerFact, answerTime, whoHas } from '../show.ts';
 
 export const noAnswerYet: Lesson = {
   id: 'no-answer-yet',
@@ -74,6 +75,10 @@ export const noAnswerYet: Lesson = {
       waits: 'the answer',
       until: (seen) => atRest(seen) && allHave(seen.all, agreedLunch(seen)),
       settles: true,
+      show: ({ A, all }) => ({
+        facts: answerFact(A),
+        figures: [whoHas(all, 'soup'), ...answerTime(A)],
+      }),
       result: ({ A, all }) =>
         allHave(all, 'soup')
           ? `{A} got “written” after ${seconds(A.answer?.ms ?? 0)}, and the lunch is still soup. Pizza took effect only once.`

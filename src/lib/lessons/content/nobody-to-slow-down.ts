@@ -10,6 +10,7 @@ import {
   type Seen,
   type Who,
 } from '../lesson.ts';
+import { answerTime, factAbout, type AlsoShown } from '../show.ts';
 
 const delayMs = 10_000;
 const slow = (who: Who) => together(act(who, 'Slow down my links', { links: 'all', delayMs }));
@@ -19,6 +20,16 @@ const took = ({ B }: Seen): string => seconds(B.answer?.ms ?? 0);
 /** The names of the replicas whose batch was left out. */
 const leftOut = ({ events, names }: Seen): readonly string[] =>
   events('subsetAgreed').map(({ ids }) => names(ids));
+
+const batches = (seen: Seen): AlsoShown => ({
+  facts: factAbout(
+    seen.all,
+    ({ name }) => leftOut(seen).includes(name),
+    'no',
+    'its batch was left out',
+  ),
+  figures: answerTime(seen.B),
+});
 
 export const nobodyToSlowDown: Lesson = {
   id: 'nobody-to-slow-down',
@@ -43,6 +54,15 @@ export const nobodyToSlowDown: Lesson = {
       acts: [slow('L'), together(order('B', 'pizza'))],
       waits: 'the write',
       until,
+      show: ({ L, B, events }) => ({
+        facts: factAbout(
+          [L],
+          () => events('viewChangeStarted').length > 0,
+          'no',
+          'the others replace it after their timeout',
+        ),
+        figures: answerTime(B),
+      }),
       result: (seen) =>
         seen.events('viewChangeStarted').length === 0
           ? unexpected('Nobody had to replace {L}.')
@@ -69,6 +89,7 @@ export const nobodyToSlowDown: Lesson = {
       waits: 'the write',
       until,
       settles: true,
+      show: batches,
       result: (seen) =>
         leftOut(seen).includes(seen.L.name)
           ? `The write took ${took(seen)}. The others left out the batch of {L}, and no timeout was needed.`
@@ -82,6 +103,11 @@ export const nobodyToSlowDown: Lesson = {
       waits: 'the delayed messages',
       // A link keeps the order of its messages, so {L} stays slow until the last delayed one has arrived.
       until: (seen) => seen.seconds * 1_000 >= delayMs && allHave(seen.all, 'soup'),
+      show: () => ({
+        headline: 'Slot 1 is closed, without the batch of {L}.',
+        logs: 'decided',
+        place: 'slot',
+      }),
       result: () => 'The batch of {L} has arrived at last. It changes nothing: slot 1 is closed.',
     },
     {
@@ -91,6 +117,7 @@ export const nobodyToSlowDown: Lesson = {
       look: 'decision',
       waits: 'the write',
       until: (seen) => until(seen) && seen.B.store['lunch'] === 'tea',
+      show: batches,
       result: (seen) =>
         leftOut(seen).includes(seen.A.name)
           ? `The write took ${took(seen)}. This time the batch of {A} was left out.`

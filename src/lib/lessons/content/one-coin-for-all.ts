@@ -1,9 +1,23 @@
-import { act, input, together, unexpected, type Lesson, type Seen } from '../lesson.ts';
+import {
+  act,
+  hasReported,
+  input,
+  together,
+  unexpected,
+  type Lesson,
+  type ReportedReplica,
+  type Seen,
+} from '../lesson.ts';
+import { countOf, decisionFacts, factAbout, stated } from '../show.ts';
 
 const tea = input(0);
 const soup = input(1);
-const coinsIn = ({ events }: Seen) =>
-  events('coinOpened').map(({ number }) => (number ? 'soup' : 'tea'));
+const sidesIn = (notes: ReportedReplica['notes']) =>
+  notes.filter(({ note }) => note === 'coinOpened').map(({ number }) => (number ? 'soup' : 'tea'));
+const coinsIn = ({ events }: Seen) => sidesIn(events('coinOpened'));
+const coinOf = ({ notes }: ReportedReplica) => sidesIn(notes)[0];
+const lastRound = ({ events }: Seen): number =>
+  Math.max(0, ...events('instanceDecided').map(({ number }) => number));
 
 export const oneCoinForAll: Lesson = {
   id: 'one-coin-for-all',
@@ -34,6 +48,14 @@ export const oneCoinForAll: Lesson = {
       look: 'decision',
       waits: 'the votes of round 1',
       until: ({ events }) => events('valuesFixed').length >= 4,
+      show: ({ all }) => ({
+        facts: factAbout(
+          all,
+          (one) => hasReported(one, 'valuesFixed'),
+          'yes',
+          'has voted, and may give its share',
+        ),
+      }),
       result: () =>
         'All four have voted. Only now may they give their shares: nobody can change the votes any more.',
     },
@@ -44,6 +66,11 @@ export const oneCoinForAll: Lesson = {
       look: 'decision',
       waits: 'the coin, or 3 s without it',
       until: (seen) => coinsIn(seen).length > 0 || seen.seconds >= 3,
+      show: (seen) => ({
+        headline: 'The coin is closed.',
+        arrows: [seen.L, seen.A, seen.B].map((one) => [seen.C, one, 'share']),
+        figures: coinsIn(seen).length > 0 ? [] : [countOf('Shares for the coin', 1, 2)],
+      }),
       result: (seen) =>
         coinsIn(seen).length > 0
           ? unexpected('Somebody else has given a share too, and the coin is open.')
@@ -57,6 +84,14 @@ export const oneCoinForAll: Lesson = {
       waits: 'the coin',
       until: (seen) => coinsIn(seen).length > 0 && seen.stillSeconds >= 1,
       settles: true,
+      show: (seen) => ({
+        headline:
+          coinsIn(seen)[0] === 'soup' ? 'Soup is decided.' : 'All keep soup for one more round.',
+        facts: seen.all.flatMap((one) =>
+          factAbout([one], () => coinOf(one), 'coin', `sees the coin: ${coinOf(one)}`),
+        ),
+        figures: [countOf('Shares for the coin', 2, 2)],
+      }),
       result: (seen) => {
         const [side, ...others] = coinsIn(seen);
         if (others.some((other) => other !== side)) return unexpected('They see different coins.');
@@ -89,12 +124,16 @@ export const oneCoinForAll: Lesson = {
       waits: 'a decision',
       until: ({ L, A, B }) => [L, A, B].every(({ decisions }) => decisions.length > 0),
       settles: true,
-      result: ({ L, A, B, events }) => {
+      show: (seen) => ({
+        facts: decisionFacts([seen.L, seen.A, seen.B]),
+        figures: [stated('Decided in round', lastRound(seen))],
+      }),
+      result: (seen) => {
+        const { L, A, B } = seen;
         const [value, ...others] = [L, A, B].map(({ decisions }) => decisions[0]);
         if (others.some((other) => other !== value))
           return unexpected('They have decided differently.');
-        const round = Math.max(...events('instanceDecided').map(({ number }) => number));
-        return `{L}, {A} and {B} have decided ${value} in round ${round}, without a leader and without a timeout.`;
+        return `{L}, {A} and {B} have decided ${value} in round ${lastRound(seen)}, without a leader and without a timeout.`;
       },
     },
   ],

@@ -7,6 +7,7 @@ import {
   type Lesson,
   type ReportedReplica,
 } from '../lesson.ts';
+import { answerFact } from '../show.ts';
 
 const write = together(act('A', 'Write price = 10', put('price', '10')));
 const hasPrice = ({ store }: ReportedReplica): boolean => store['price'] === '10';
@@ -42,6 +43,10 @@ export const oneLiar: Lesson = {
       look: 'logs',
       waits: 'the price to be committed',
       until: ({ A, B, C, D }) => [A, C, D].every(hasPrice) && B.committed >= A.committed,
+      show: ({ L, A, B, C, D }) => ({
+        headline: '{L} told {B} “lie = lie”, and the others “price = 10”.',
+        arrows: [A, B, C, D].map((one) => [L, one, one === B ? 'lie' : '10']),
+      }),
       result: ({ B }) =>
         isFooled(B)
           ? '{A}, {C} and {D} have committed price = 10. In the same place, the honest {B} has committed “lie = lie”, which no client wrote.'
@@ -55,6 +60,7 @@ export const oneLiar: Lesson = {
       waits: 'two answers',
       until: ({ isAnswered }) => isAnswered,
       settles: true,
+      show: ({ B, C }) => ({ facts: [B, C].flatMap((one) => answerFact(one)) }),
       result: ({ B, C }) =>
         C.answer?.value === '10' && B.answer?.value === null
           ? '{C} read “10”. {B} read that there is no price. {B} has followed every rule, and has a wrong answer.'
@@ -68,6 +74,10 @@ export const oneLiar: Lesson = {
       look: 'logs',
       waits: 'all copies',
       until: ({ A, B, C, D }) => [A, C, D].every(hasPrice) && B.committed >= A.committed,
+      show: ({ L, B }) => ({
+        headline: '{L} told {B} “lie = lie”, without a signature. {B} refused it.',
+        arrows: [[L, B, 'lie']],
+      }),
       result: ({ B }) =>
         hasPrice(B) && !isFooled(B)
           ? '{B} has price = 10, like the others. In PBFT, a command counts only with the signature of its client, and {L} cannot forge that.'

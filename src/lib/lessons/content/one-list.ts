@@ -12,6 +12,7 @@ import {
   type Lesson,
   type ReportedReplica,
 } from '../lesson.ts';
+import { whoHas } from '../show.ts';
 
 /** A command that its client sent again may be in the log twice. Only the first one counts. */
 const lunchesIn = ({ log }: ReportedReplica): readonly string[] => [
@@ -51,6 +52,7 @@ export const oneList: Lesson = {
       waits: 'all copies',
       until: (seen) => atRest(seen) && allHave(seen.all, agreedLunch(seen)),
       settles: true,
+      show: (seen) => ({ figures: [whoHas(seen.all, agreedLunch(seen))] }),
       result: (seen) => {
         const lunches = agreed(seen.all, lunchesIn) ?? [];
         return lunches.length === 3 && lunches.at(-1) === agreedLunch(seen)

@@ -2,6 +2,7 @@ import {
   act,
   allHave,
   crash,
+  hasReported,
   heal,
   isUp,
   put,
@@ -9,6 +10,7 @@ import {
   unexpected,
   type Lesson,
 } from '../lesson.ts';
+import { factAbout } from '../show.ts';
 
 export const onlyOneSawIt: Lesson = {
   id: 'only-one-saw-it',
@@ -40,6 +42,18 @@ export const onlyOneSawIt: Lesson = {
       look: 'logs',
       waits: 'somebody to execute pizza',
       until: ({ C, stillSeconds }) => allHave([C], 'pizza') && stillSeconds >= 1,
+      show: ({ A, B, C }) => ({
+        logs: 'executed',
+        facts: [
+          ...factAbout(
+            [A, B],
+            (one) => hasReported(one, 'prepared') && one.committed === 0,
+            'waits',
+            'prepared, with 2 of 3 commits',
+          ),
+          ...factAbout([C], ({ committed }) => committed > 0, 'yes', 'has 3 of 3 commits'),
+        ],
+      }),
       result: ({ L, A, B }) =>
         [L, A, B].some(({ committed }) => committed > 0)
           ? unexpected('Others have executed pizza too.')
@@ -68,6 +82,17 @@ export const onlyOneSawIt: Lesson = {
       waits: 'slot 1 to be executed',
       until: ({ A, B }) => A.committed > 0 && B.committed > 0,
       settles: true,
+      show: ({ C }) => ({
+        logs: 'executed',
+        place: 'slot',
+        era: 'view',
+        facts: factAbout(
+          [C],
+          ({ committed }) => committed > 0,
+          'yes',
+          `executed it in view ${C.term}`,
+        ),
+      }),
       result: ({ A }) =>
         A.log[0]?.includes('pizza')
           ? `In view ${A.term}, the others have executed pizza in slot 1, as {C} did in view 0.`

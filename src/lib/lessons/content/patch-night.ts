@@ -3,11 +3,13 @@ import {
   act,
   answeredOrStuck,
   crash,
+  isUp,
   order,
   together,
   unexpected,
   type Lesson,
 } from '../lesson.ts';
+import { answerTime, countOf, stillWaiting } from '../show.ts';
 
 export const patchNight: Lesson = {
   id: 'patch-night',
@@ -43,6 +45,12 @@ export const patchNight: Lesson = {
       waits: 'an answer',
       until: answeredOrStuck,
       settles: true,
+      show: ({ L, all, seconds }) => ({
+        figures: [
+          countOf('Replicas that run', all.filter(isUp).length, all.length),
+          ...stillWaiting(L, seconds),
+        ],
+      }),
       result: ({ L, seconds }) =>
         L.answer
           ? unexpected('Soup was committed.')
@@ -55,6 +63,13 @@ export const patchNight: Lesson = {
       acts: [act(['A', 'B'], 'Crash', crash), together(order('L', 'soup'))],
       waits: 'a commit',
       until: ({ L }) => L.answer !== null,
+      show: ({ L, all }) => ({
+        logs: 'committed',
+        figures: [
+          countOf('Replicas that run', all.filter(isUp).length, all.length),
+          ...answerTime(L),
+        ],
+      }),
       result: ({ L }) => `With five seats, soup was committed in ${seconds(L.answer?.ms ?? 0)}.`,
     },
   ],

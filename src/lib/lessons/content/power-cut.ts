@@ -11,6 +11,7 @@ import {
   type Lesson,
   type LessonStep,
 } from '../lesson.ts';
+import { answerFact } from '../show.ts';
 
 const write: Omit<LessonStep, 'say'> = {
   title: 'Write',
@@ -36,6 +37,7 @@ const read: LessonStep = {
   look: 'logs',
   waits: 'an answer',
   until: ({ A }) => A.answer !== null,
+  show: ({ A }) => ({ facts: [...answerFact(A, 0), ...answerFact(A, 1)] }),
 };
 
 export const powerCut: Lesson = {

@@ -11,6 +11,7 @@ import {
   unexpected,
   type Lesson,
 } from '../lesson.ts';
+import { answerFact, bars, inMessages, stated, stillWaiting } from '../show.ts';
 
 const answers = ['Raft.', 'PBFT.', 'No consensus at all.'] as const;
 
@@ -42,8 +43,15 @@ export const threeCustomers: Lesson = {
       waits: 'a commit',
       until: (seen) => atRest(seen) && !isUp(seen.B),
       settles: true,
-      result: ({ messages }) =>
-        `Raft survived the crash with 3 replicas. The write took ${messages} messages.`,
+      show: ({ A, messages }) => ({
+        facts: answerFact(A),
+        figures: [stated('The write took', inMessages(messages))],
+      }),
+      result: ({ messages }) => ({
+        text: `Raft survived the crash with 3 replicas. The write took ${messages} messages.`,
+        figure: messages,
+        isExpected: true,
+      }),
     },
     {
       title: 'Banks',
@@ -63,6 +71,13 @@ export const threeCustomers: Lesson = {
       waits: 'two answers',
       until: atRest,
       settles: true,
+      show: ({ A, messages, figures: [raft] }) => ({
+        facts: [...answerFact(A, 0), ...answerFact(A, 1)],
+        figures: bars(inMessages, {
+          'A command with Raft': raft,
+          'A command with PBFT': Math.round(messages / 2),
+        }),
+      }),
       result: ({ A, messages }) => ({
         text: `PBFT needs 4 replicas for one liar. {A} wrote 10 and read ${A.answer?.value}. Each command took ${Math.round(messages / 2)} messages.`,
         isExpected: A.answer?.value === '10',
@@ -83,6 +98,7 @@ export const threeCustomers: Lesson = {
       waits: 'an answer',
       until: answeredOrStuck,
       settles: true,
+      show: ({ C, seconds }) => ({ figures: stillWaiting(C, seconds) }),
       result: ({ C, seconds }) =>
         C.answer
           ? unexpected('The message was committed.')

@@ -1,4 +1,5 @@
 import { act, copies, unexpected, type Lesson } from '../lesson.ts';
+import { countOf } from '../show.ts';
 
 const figure8 = { protocol: 'raft', seats: 5, scenario: 'figure-8' } as const;
 
@@ -31,6 +32,15 @@ export const threeOfFive: Lesson = {
       look: 'logs',
       waits: 'a third copy',
       until: ({ B }) => copies(B, 'pizza') > 0,
+      show: ({ all }) => ({
+        figures: [
+          countOf(
+            'Logs with pizza',
+            all.filter((one) => copies(one, 'pizza') > 0).length,
+            all.length,
+          ),
+        ],
+      }),
       result: ({ L }) =>
         L.committed > 0
           ? '“Pizza” is on three of five. This Raft lacks one rule, so {L} counts the copies and commits it.'
@@ -52,6 +62,7 @@ export const threeOfFive: Lesson = {
       waits: '“soup” to spread',
       until: ({ B }) => copies(B, 'soup') > 0,
       settles: true,
+      show: () => ({ era: 'term' }),
       result: ({ D }) =>
         `{D} leads term ${D.term}, and has overwritten “pizza”, which {L} had committed.`,
     },

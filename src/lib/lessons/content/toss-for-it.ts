@@ -3,10 +3,11 @@ import {
   input,
   together,
   unexpected,
-  type LessonAction,
   type Lesson,
+  type LessonAction,
   type Seen,
 } from '../lesson.ts';
+import { bars, decisionFacts, factAbout, stated } from '../show.ts';
 
 const cluster = { protocol: 'benor', seats: 4, seatsMax: 7, pace: 'lecture' } as const;
 const tea = ['L', 'B', 'D', 'F'] as const;
@@ -25,6 +26,11 @@ function decisionIn({ all }: Seen): string | undefined {
   const [first, ...others] = all.map(({ decisions }) => decisions[0]);
   return others.every((other) => other === first) ? first : undefined;
 }
+/** The phase of the last decision; `undefined` if none was reported in this step. */
+const lastPhase = ({ events }: Seen): number | undefined =>
+  events('instanceDecided')
+    .map(({ number }) => number)
+    .sort((a, b) => b - a)[0];
 const stubbornPhases = 8;
 
 export const tossForIt: Lesson = {
@@ -60,10 +66,17 @@ export const tossForIt: Lesson = {
       look: 'decision',
       waits: 'everybody to decide',
       until: (seen) => decisionIn(seen) !== undefined,
+      show: (seen) => ({
+        facts: decisionFacts(seen.all),
+        figures: bars((amount) => `${amount} phases`, {
+          'This run': lastPhase(seen),
+          'On average': phasesExpected[seen.seats],
+        }),
+      }),
       result: (seen) => {
         const { all, seats } = seen;
-        const phases = seen.events('instanceDecided').map(({ number }) => number);
-        const when = phases.length > 0 ? ` in phase ${Math.max(...phases)}` : '';
+        const phase = lastPhase(seen);
+        const when = phase === undefined ? '' : ` in phase ${phase}`;
         return `All ${all.length} decided ${decisionIn(seen)}${when}. With ${seats} replicas, that takes ${phasesExpected[seats]} phases on average.`;
       },
     },
@@ -92,6 +105,13 @@ export const tossForIt: Lesson = {
       until: (seen) =>
         decisionIn(seen) !== undefined || seen.all.every(({ term }) => term > stubbornPhases),
       settles: true,
+      show: (seen) => ({
+        facts: [
+          ...decisionFacts(seen.all),
+          ...factAbout(seen.all, ({ decisions }) => decisions.length === 0, 'waits', 'undecided'),
+        ],
+        figures: decisionIn(seen) ? [] : [stated('Phases without a decision', stubbornPhases)],
+      }),
       result: (seen) => {
         const value = decisionIn(seen);
         if (!value)

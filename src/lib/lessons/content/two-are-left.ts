@@ -10,6 +10,7 @@ import {
   unexpected,
   type Lesson,
 } from '../lesson.ts';
+import { countOf, stillWaiting, whoHas } from '../show.ts';
 
 export const twoAreLeft: Lesson = {
   id: 'two-are-left',
@@ -44,6 +45,13 @@ export const twoAreLeft: Lesson = {
       waits: 'an answer',
       until: answeredOrStuck,
       settles: true,
+      show: ({ L, all, seconds }) => ({
+        figures: [
+          countOf('Computers that run', all.filter(isUp).length, 4),
+          countOf('A majority', 3, 4),
+          ...stillWaiting(L, seconds),
+        ],
+      }),
       result: ({ L, all, seconds }) =>
         L.answer
           ? unexpected(`Pizza is committed: ${all.filter(isUp).length} of 4 computers run.`)
@@ -56,6 +64,7 @@ export const twoAreLeft: Lesson = {
       look: 'logs',
       waits: 'pizza to be committed',
       until: ({ L, A, B }) => allHave([L, A, B], 'pizza'),
+      show: ({ all }) => ({ figures: [whoHas(all, 'pizza'), countOf('A majority', 3, 4)] }),
       result: ({ all }) =>
         `${all.filter(isUp).length} of 4 have pizza. Now it is committed: nobody can take it back.`,
     },

@@ -1,5 +1,17 @@
 import { list } from '#protocols/contract/words.ts';
-import { act, heal, order, put, together, unexpected, type Lesson } from '../lesson.ts';
+import {
+  act,
+  heal,
+  order,
+  put,
+  together,
+  unexpected,
+  type Lesson,
+  type ReportedReplica,
+} from '../lesson.ts';
+import { plainEntry } from '../show.ts';
+
+const first = ({ log }: ReportedReplica): string => plainEntry(log[0] || 'nothing');
 
 export const twoLedgers: Lesson = {
   id: 'two-ledgers',
@@ -41,10 +53,16 @@ export const twoLedgers: Lesson = {
       waits: 'both to execute slot 1',
       until: ({ B, C }) => B.committed > 0 && C.committed > 0,
       settles: true,
+      show: ({ L, B, C }) => ({
+        logs: 'executed',
+        place: 'slot',
+        headline: `A fork: {L} told {B} “${first(B)}”, and {C} “${first(C)}”.`,
+        arrows: [B, C].map((one) => [L, one, first(one)]),
+      }),
       result: ({ B, C }) =>
         B.log[0] === C.log[0]
           ? unexpected('{B} and {C} have the same in slot 1.')
-          : `In slot 1, {B} has executed “${B.log[0] || 'nothing'}”, and {C} “${C.log[0] || 'nothing'}”. Two honest replicas disagree: this is a fork.`,
+          : `In slot 1, {B} has executed “${first(B)}”, and {C} “${first(C)}”. Two honest replicas disagree: this is a fork.`,
     },
     {
       title: 'Compare',
@@ -53,6 +71,11 @@ export const twoLedgers: Lesson = {
       look: 'evidence',
       waits: 'evidence',
       until: ({ isForked, convicted }) => isForked && convicted.length >= 2,
+      show: ({ convicted }) => ({
+        logs: 'executed',
+        place: 'slot',
+        headline: `${list(convicted.map(({ name }) => name))} signed both pizza and soup.`,
+      }),
       result: ({ convicted }) =>
         `Their own signatures convict ${list(convicted.map(({ name }) => name))}.`,
     },

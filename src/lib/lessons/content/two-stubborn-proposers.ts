@@ -5,12 +5,20 @@ import {
   unexpected,
   type Lesson,
   type ReportedReplica,
+  type Seen,
 } from '../lesson.ts';
+import { factAbout, stated, type SeatFact } from '../show.ts';
 
 const both = [together(order('L', 'pizza')), together(order('A', 'soup'))];
 const isChosen = (all: readonly ReportedReplica[]): boolean =>
   agreed(all, ({ committed }) => committed > 0) ?? false;
 const cluster = { protocol: 'paxos', seats: 5, pace: 'lecture' } as const;
+
+const lostBallots = ({ all }: Seen): readonly SeatFact[] =>
+  all.flatMap((one) => {
+    const lost = one.notes.filter(({ note }) => note === 'ballotLost').length;
+    return factAbout([one], () => lost > 0, 'no', `ballots lost: ${lost}`);
+  });
 
 export const twoStubbornProposers: Lesson = {
   id: 'two-stubborn-proposers',
@@ -32,6 +40,13 @@ export const twoStubbornProposers: Lesson = {
       look: 'decision',
       waits: 'eight lost ballots',
       until: ({ all, events }) => events('ballotLost').length >= 8 || isChosen(all),
+      show: (seen) => ({
+        facts: lostBallots(seen),
+        figures: [
+          stated('Ballots lost', seen.events('ballotLost').length),
+          stated('Chosen', isChosen(seen.all) ? 'a value' : 'nothing'),
+        ],
+      }),
       result: ({ all, events }) =>
         isChosen(all)
           ? unexpected('One of them was so early that its value was chosen.')
@@ -58,6 +73,13 @@ export const twoStubbornProposers: Lesson = {
       waits: 'both writes',
       until: ({ L, A }) => L.answer !== null && A.answer !== null,
       settles: true,
+      show: ({ events, seconds }) => ({
+        logs: 'decided',
+        figures: [
+          stated('Ballots lost', events('ballotLost').length),
+          stated('Both are decided after', `${seconds} s`),
+        ],
+      }),
       result: ({ events, seconds }) =>
         `Both writes are decided after ${seconds} s. Ballots lost: ${events('ballotLost').length}.`,
     },

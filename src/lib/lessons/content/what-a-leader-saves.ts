@@ -3,6 +3,7 @@ import {
   atRest,
   countTo,
   crash,
+  hasReported,
   isUp,
   put,
   restart,
@@ -11,6 +12,7 @@ import {
   type Lesson,
   type Seen,
 } from '../lesson.ts';
+import { bars, factAbout, inMessages, stated } from '../show.ts';
 
 const tenWrites = {
   acts: [act('L', 'Write ten times', ...countTo(10))],
@@ -36,6 +38,14 @@ export const whatALeaderSaves: Lesson = {
       cluster: { protocol: 'paxos', seats: 5 },
       say: 'Paxos has two phases: a proposer first collects promises, and then asks the others to accept its value. {L} writes ten times.',
       ...tenWrites,
+      show: ({ events, messages }) => ({
+        logs: '',
+        figures: [
+          stated('Writes', 10),
+          stated('First phases', events('prepared').length),
+          stated('Messages', messages),
+        ],
+      }),
       result: ({ events, messages }) => ({
         text: `Without a leader, ten writes took ${events('prepared').length} first phases and ${messages} messages.`,
         figure: messages,
@@ -48,6 +58,7 @@ export const whatALeaderSaves: Lesson = {
       say: 'Now the five run Multi-Paxos. One of them collects promises, and becomes the leader.',
       waits: 'a leader',
       until: ({ leader }) => leader !== undefined,
+      show: () => ({ era: 'ballot' }),
       result: ({ leader }) =>
         `${leader?.name} has finished the first phase with ballot ${leader?.term}, and leads.`,
     },
@@ -63,10 +74,20 @@ export const whatALeaderSaves: Lesson = {
       say: '{L} writes ten times.',
       ...tenWrites,
       settles: true,
-      result: ({ events, messages, figure }) =>
+      show: ({ events, messages, figures: [before] }) => ({
+        logs: '',
+        figures: [
+          ...bars(inMessages, {
+            '10 writes without a leader': before,
+            '10 writes with a leader': messages,
+          }),
+          stated('New first phases', events('electionStarted').length),
+        ],
+      }),
+      result: ({ events, messages, figures: [before = 0] }) =>
         events('electionStarted').length > 0
           ? unexpected('A replica began a new ballot meanwhile.')
-          : `With a leader, ten writes took no first phase, and ${messages} messages instead of ${figure}. Heartbeats, and passing a write to the leader, are not counted.`,
+          : `With a leader, ten writes took no first phase, and ${messages} messages instead of ${before}. Heartbeats, and passing a write to the leader, are not counted.`,
     },
     {
       title: 'Crash',
@@ -84,6 +105,15 @@ export const whatALeaderSaves: Lesson = {
       ].map(together),
       waits: 'a decision',
       until: ({ L, leader }) => L.answer !== null && leader !== undefined,
+      show: ({ all }) => ({
+        era: 'ballot',
+        facts: factAbout(
+          all,
+          (one) => hasReported(one, 'electionStarted'),
+          'yes',
+          'began a new first phase',
+        ),
+      }),
       result: ({ events, leader }) =>
         events('electionStarted').length > 0
           ? `This write had to wait for a new first phase. ${leader?.name} now leads with ballot ${leader?.term}.`

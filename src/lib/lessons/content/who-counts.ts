@@ -3,12 +3,12 @@ import {
   agreed,
   allHave,
   answeredOrStuck,
-  cutOff,
   heal,
   order,
   unexpected,
   type Lesson,
 } from '../lesson.ts';
+import { factAbout, isVoter, stillWaiting } from '../show.ts';
 
 export const whoCounts: Lesson = {
   id: 'who-counts',
@@ -34,7 +34,7 @@ export const whoCounts: Lesson = {
         why: 'Only those with a seat count. {Z} may write, but not vote.',
       },
       say: '{A} and {B} cut all their links.',
-      acts: [act(['A', 'B'], 'Cut all links', cutOff)],
+      acts: [act(['A', 'B'], 'Cut all links', { links: ['L', 'A', 'B', 'Z'], cut: 'both' })],
       waits: 'the leader to notice',
       until: ({ L }) => !L.leads,
     },
@@ -45,6 +45,10 @@ export const whoCounts: Lesson = {
       waits: 'an answer',
       until: answeredOrStuck,
       settles: true,
+      show: ({ Z, seconds }) => ({
+        headline: '{Z} reaches 1 of 3 voters, and needs 2.',
+        figures: stillWaiting(Z, seconds),
+      }),
       result: ({ Z, seconds }) =>
         Z.answer
           ? unexpected('Pizza was committed.')
@@ -66,6 +70,7 @@ export const whoCounts: Lesson = {
       waits: '{Z} to get a seat',
       until: ({ all, Z }) =>
         Z.committed === Z.log.length && [Z, ...all].every(({ voters }) => voters.length === 4),
+      show: ({ all, Z }) => ({ facts: factAbout([...all, Z], isVoter, 'yes', 'is a voter') }),
       result: ({ all, names }) =>
         `The voters are now ${names(agreed(all, ({ voters }) => voters))}. This change is in the log, like every other decision.`,
     },

@@ -1,4 +1,17 @@
-import { act, crash, isUp, restart, unexpected, type Lesson } from '../lesson.ts';
+import {
+  act,
+  crash,
+  isUp,
+  restart,
+  unexpected,
+  type Lesson,
+  type ReportedReplica,
+} from '../lesson.ts';
+import { mention } from '../run.ts';
+import { countOf, stated } from '../show.ts';
+
+const votesFor = (leader: ReportedReplica | undefined) =>
+  leader?.notes.findLast(({ note }) => note === 'becameLeader')?.ids ?? [];
 
 export const whoTakesOver: Lesson = {
   id: 'who-takes-over',
@@ -32,10 +45,24 @@ export const whoTakesOver: Lesson = {
       waits: 'a new leader',
       until: ({ L, leader }) => !isUp(L) && leader !== undefined,
       settles: true,
+      show: ({ all, leader, seconds, seats }) => {
+        const voters = all.filter(({ name }) =>
+          votesFor(leader).some((id) => mention(id) === name),
+        );
+        return {
+          era: 'term',
+          arrows: leader
+            ? voters.filter((one) => one !== leader).map((one) => [one, leader, 'vote'])
+            : [],
+          figures: [
+            countOf(`Votes for ${leader?.name}, with its own`, voters.length, seats),
+            stated('Without a leader', `${seconds} s`),
+          ],
+        };
+      },
       result: ({ L, leader, seconds, names, seats }) => {
-        const votes = leader?.notes.findLast(({ note }) => note === 'becameLeader')?.ids;
         const split = leader?.term === L.term + 1 ? '' : 'At first, nobody got enough votes. ';
-        return `${split}After ${seconds} s, ${leader?.name} leads term ${leader?.term}. The votes of ${names(votes)} were enough: more than half of ${seats}.`;
+        return `${split}After ${seconds} s, ${leader?.name} leads term ${leader?.term}. The votes of ${names(votesFor(leader))} were enough: more than half of ${seats}.`;
       },
     },
     {
@@ -53,6 +80,7 @@ export const whoTakesOver: Lesson = {
       waits: '{L} to hear from the others',
       until: ({ L, leader }) => isUp(L) && L.follows !== null && L.term === leader?.term,
       settles: true,
+      show: ({ L, leader }) => ({ era: 'term', arrows: leader ? [[L, leader, 'follows']] : [] }),
       result: ({ L, leader }) =>
         L.leads
           ? unexpected('{L} leads.')

@@ -1,6 +1,11 @@
 import { allHave, atRest, order, type Lesson, type Seen } from '../lesson.ts';
+import { barsSoFar, inMessages, stated } from '../show.ts';
 
+const cases = ['PBFT with 4', 'PBFT with 7', 'HotStuff with 7'];
+const messageBars = ({ figures, messages }: Seen) =>
+  barsSoFar(inMessages, cases, [...figures, messages]);
 const counted = {
+  show: (seen: Seen) => ({ figures: messageBars(seen) }),
   acts: [order('L', 'pizza')],
   waits: 'the last message',
   until: (seen: Seen) => atRest(seen) && allHave(seen.all, 'pizza'),
@@ -46,10 +51,10 @@ export const whoTalks: Lesson = {
       say: 'Seven PBFT replicas decide one command.',
       ...counted,
       settles: true,
-      result: ({ messages, figure }) => ({
+      result: ({ messages, figures: [four = 0] }) => ({
         text: `Seven PBFT replicas sent ${messages} messages.`,
         figure: messages,
-        isExpected: messages > 3 * figure,
+        isExpected: messages > 3 * four,
       }),
     },
     {
@@ -57,9 +62,15 @@ export const whoTalks: Lesson = {
       cluster: { protocol: 'hotstuff', seats: 7, pace: 'lecture' },
       say: 'In HotStuff, the replicas send their votes only to a leader.',
       ...counted,
-      result: ({ messages, figure, events }) => ({
+      show: (seen) => ({
+        figures: [
+          ...messageBars(seen),
+          stated('Blocks of HotStuff', seen.events('proposed').length),
+        ],
+      }),
+      result: ({ messages, figures, events }) => ({
         text: `Seven HotStuff replicas sent ${messages} messages for ${events('proposed').length} blocks. Under load, each of these blocks would carry commands.`,
-        isExpected: messages < figure,
+        isExpected: messages < (figures.at(-1) ?? 0),
       }),
     },
   ],

@@ -1,4 +1,5 @@
 import { act, input, together, unexpected, type Lesson, type Seen } from '../lesson.ts';
+import { decisionFacts } from '../show.ts';
 
 const cluster = { protocol: 'generals', pace: 'lecture' } as const;
 const attack = input(1);
@@ -37,6 +38,15 @@ export const whomDoYouBelieve: Lesson = {
       waits: 'the end of both rounds',
       until: haveDecided,
       settles: true,
+      show: ({ L, A, B }) => ({
+        headline: '{L} told {B} “attack”. {A} told {B} “retreat”.',
+        arrows: [
+          [L, A, 'attack'],
+          [L, B, 'attack'],
+          [A, B, 'retreat'],
+        ],
+        facts: decisionFacts([L, B]),
+      }),
       result: ({ B }) =>
         B.decisions[0] === 'retreat'
           ? '{B} heard one “attack” and one “retreat”, and retreats in doubt. The honest {L} attacks alone.'
@@ -50,6 +60,11 @@ export const whomDoYouBelieve: Lesson = {
       look: 'decision',
       waits: 'the end of both rounds',
       until: haveDecided,
+      show: ({ L, A, B, C }) => ({
+        headline: '{A} told {B} and {C} “retreat”. The other two told each of them “attack”.',
+        arrows: [B, C].map((one) => [A, one, 'retreat']),
+        facts: decisionFacts([L, B, C]),
+      }),
       result: ({ B, C }) =>
         B.decisions[0] === 'attack' && C.decisions[0] === 'attack'
           ? '{B} and {C} each heard “attack” twice and “retreat” once. Both attack, and neither knows who lied.'
@@ -72,6 +87,14 @@ export const whomDoYouBelieve: Lesson = {
       waits: 'the end of both rounds',
       until: haveDecided,
       settles: true,
+      show: ({ L, A, B }) => ({
+        headline: '{L} signed “retreat” for {A}, and “attack” for {B}.',
+        arrows: [
+          [L, A, 'retreat'],
+          [L, B, 'attack'],
+        ],
+        facts: decisionFacts([A, B]),
+      }),
       result: ({ A, B, convicted }) =>
         A.decisions[0] === B.decisions[0] && convicted.length > 0
           ? `{A} and {B} both ${A.decisions[0]}. The two signatures convict {L}.`

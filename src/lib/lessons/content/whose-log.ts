@@ -8,8 +8,8 @@ import {
   put,
   together,
   unexpected,
-  type LessonAction,
   type Lesson,
+  type LessonAction,
 } from '../lesson.ts';
 
 const split: LessonAction = { links: ['A', 'B', 'C'], cut: 'both' };
@@ -36,7 +36,7 @@ export const whoseLog: Lesson = {
       ],
       look: 'logs',
       waits: 'a new primary on the larger side',
-      until: ({ A }) => A.leads,
+      until: ({ A, leader }) => leader === A,
       result: ({ L }) =>
         L.log.length === 2 && L.committed === 0
           ? '{L} has two operations, but no majority for them. Nobody was elected: {A} is the primary because it is next in turn.'
@@ -78,6 +78,11 @@ export const whoseLog: Lesson = {
       waits: 'a new view',
       until: ({ leader, L, D }) => leader !== undefined && L.committed > 0 && D.committed > 0,
       settles: true,
+      show: ({ events, names }) => ({
+        logs: 'committed',
+        place: 'operation',
+        headline: `All take the log of ${names(events('viewStarted')[0]?.ids)}.`,
+      }),
       result: ({ L, events, names }) =>
         L.log[0]?.includes('soup')
           ? `The log of ${names(events('viewStarted')[0]?.ids)} won: it was shorter, but its label names a later view. Soup is still operation 1. The clients of pizza and cake send them again.`

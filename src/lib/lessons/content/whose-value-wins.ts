@@ -7,9 +7,10 @@ import {
   put,
   together,
   unexpected,
-  type LessonAction,
   type Lesson,
+  type LessonAction,
 } from '../lesson.ts';
+import { countOf } from '../show.ts';
 
 const withoutL: readonly LessonAction[] = [heal, { links: 'L', cut: 'both' }];
 
@@ -45,6 +46,16 @@ export const whoseValueWins: Lesson = {
       look: 'decision',
       waits: '{B} to accept tea',
       until: ({ L, B, seconds }) => [L, B].every((one) => copies(one, 'tea') > 0) && seconds >= 4,
+      show: ({ L, B, all }) => ({
+        logs: 'known to be chosen',
+        figures: [
+          countOf(
+            'Have accepted tea',
+            [L, B].filter((one) => copies(one, 'tea') > 0).length,
+            all.length,
+          ),
+        ],
+      }),
       result: ({ all }) =>
         all.some(({ committed }) => committed > 0)
           ? unexpected('The answer arrived, so tea is known to be chosen.')
@@ -70,6 +81,7 @@ export const whoseValueWins: Lesson = {
       waits: 'coffee to get a slot',
       until: ({ A }) => A.answer !== null && A.committed > 0,
       settles: true,
+      show: () => ({ logs: 'known to be chosen', place: 'slot' }),
       result: ({ A }) =>
         A.log[0]?.includes('tea') && copies(A, 'coffee') > 0
           ? 'Slot 1 has tea, although {L} is gone and {A} wanted coffee. Coffee has a later slot.'

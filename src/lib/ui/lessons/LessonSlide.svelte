@@ -3,6 +3,7 @@
   import type { LessonActions, LessonView } from './view.ts';
   import Explained from '#lib/ui/kit/Explained.svelte';
   import Icon from '#lib/ui/kit/Icon.svelte';
+  import HeldScene from '#lib/ui/scene/HeldScene.svelte';
   import Slide from '#lib/ui/stage/Slide.svelte';
   import LessonCaption from './LessonCaption.svelte';
   import LessonSteps from './LessonSteps.svelte';
@@ -17,6 +18,10 @@
       conductorName: string;
       isConductor: boolean;
       isWall: boolean;
+      /** The id of this tab's person, if the screen is theirs alone. */
+      self?: string | null;
+      /** Shows the result again on all screens, if this tab may. */
+      onShowAll?: (() => void) | undefined;
     } | null;
     /** Draws the running cluster; `null` until that of this step runs. The hall has a lighter picture than members. */
     readonly live: Snippet | null;
@@ -46,7 +51,18 @@
 
 <Slide {isWall} {notes} {foot}>
   {#snippet head()}<LessonSteps {view} />{@render corner?.()}{/snippet}
-  {#if live && !view.isHidden && !record}
+  {#if view.scene && view.phase === 'result'}
+    {#key view.turn}
+      <HeldScene
+        scene={view.scene}
+        replay={view.replay}
+        self={room?.self ?? null}
+        heading={room ? 'The room’s picture, held at the result' : 'Held at the result'}
+        large={isWall}
+        onShowAll={room?.onShowAll}
+      />
+    {/key}
+  {:else if live && !view.isHidden && !record}
     {@render live()}
   {:else}
     <div class="text" class:large={isWall}>

@@ -14,4 +14,16 @@
 
 {#snippet simulated()}<span class="soft">Simulated in this page</span>{/snippet}
 
-<TimeFrame {header} status={header ? undefined : simulated}><Board {...board} /></TimeFrame>
+<TimeFrame {header} status={header ? undefined : simulated}>
+  {#if !board.large && board.picture.seats.some(({ mine }) => mine)}
+    <p class="soft">Your replica’s own view, live</p>
+  {/if}
+  <Board {...board} />
+</TimeFrame>
+
+<style>
+  p {
+    padding-inline: var(--s2);
+    font-size: var(--t-s);
+  }
+</style>

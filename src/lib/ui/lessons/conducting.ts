@@ -35,6 +35,8 @@ import {
   votingOf,
   type Person,
 } from '#lib/lessons/run.ts';
+import { withoutPastScenes } from '#lib/lessons/past-scenes.ts';
+import type { Scene } from '#lib/lessons/scene.ts';
 import { areRolesSecret, publicRun, secretSeatsOf } from '#lib/lessons/secret-roles.ts';
 import { countsOf, unfinishedRecord } from '#lib/lessons/voting.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
@@ -129,16 +131,17 @@ export class Conducting {
 
   /** The workshop as every member may know it. */
   publicWorkshop(): Workshop {
-    const { run } = this.workshop;
+    const workshop = withoutPastScenes(this.workshop);
+    const { run } = workshop;
     const lesson = lessonOf(run);
     if (!run || !lesson || !areRolesSecret(lesson, run))
-      return { ...this.workshop, run: run && withoutAnswer(run), cards: [], agenda: null };
+      return { ...workshop, run: run && withoutAnswer(run), cards: [], agenda: null };
     const holders = run.epoch > 0 ? sorted(run.cast) : [];
     const cards = holders.flatMap(({ id, role }) => {
       const sealed = this.#envelopes.sealCard(id, role);
       return sealed ? { holder: id, role: sealed } : [];
     });
-    return { ...this.workshop, run: publicRun(lesson, run), cards, agenda: null };
+    return { ...workshop, run: publicRun(lesson, run), cards, agenda: null };
   }
 
   /** Another facilitator conducts, and has sent this. */
@@ -208,6 +211,16 @@ export class Conducting {
 
   startCountdown(): void {
     this.#conductor?.startCountdown();
+  }
+
+  /** Every screen shows the result again, slowly. */
+  showAgain(): void {
+    this.#conductor?.showAgain();
+  }
+
+  /** For the hall, which has no traces: see `Conductor.liveScene`. */
+  get liveScene(): Scene | null {
+    return this.#conductor?.liveScene ?? null;
   }
 
   askAgain(): void {

@@ -8,8 +8,9 @@ import {
 } from '#protocols/checking/schedule.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { hasSettings, setsLinks, type ReplicaAction } from '#lib/controls/actions.ts';
+import { hasSettings, setsLinks, settingsIn, type ReplicaAction } from '#lib/controls/actions.ts';
 import { Ballots } from '#lib/lessons/ballots.ts';
+import { cuts } from '#lib/controls/link-fault.ts';
 import { Conductor, type ConductorInput } from '#lib/lessons/conductor.ts';
 import { runBefore, runFrom } from '#lib/lessons/moves.ts';
 import type { Lesson } from '#lib/lessons/lesson.ts';
@@ -228,6 +229,7 @@ export class SimulatedLesson {
       sent: own.sent,
       store: own.store.entries.map(({ key, value }) => [key, value]),
       hasSettings: this.#links.has(machine) || hasSettings({ ...own, faults: [] }),
+      settings: settingsIn(own),
       lies: own.lying,
     };
   }
@@ -237,12 +239,26 @@ export class SimulatedLesson {
     const steps = scriptActionsOf(action, machine, last, script);
     if (setsLinks(action))
       this.#links.set(machine, [...(this.#links.get(machine) ?? []), ...steps]);
-    if (action.type !== 'healMine' && action.type !== 'healLinks') return this.#act(...steps);
+    if (action.type !== 'healMine' && action.type !== 'healLinks')
+      return this.#act(...steps.map((step) => this.#withPeersCut(step)));
     // As in a room, a person heals only their own faults, not those that others have set on the same links.
     const heals = this.#links.delete(machine)
       ? [...steps, ...[...this.#links.values()].flat()]
       : steps.filter(({ type }) => type !== 'link');
-    if (heals.length > 0) this.#act(...heals);
+    if (heals.length > 0) this.#act(...heals.map((step) => this.#withPeersCut(step)));
+  }
+
+  /** A step sets both directions of a link. As in a room, it must not open one that the other end has cut. */
+  #withPeersCut(step: ScriptAction): ScriptAction {
+    if (step.type !== 'link' || step.peers.length !== 1) return step;
+    const theirs = this.#links
+      .get(step.peers[0] ?? -1)
+      ?.findLast((one) => one.type === 'link' && one.peers.includes(step.machine));
+    if (theirs?.type !== 'link') return step;
+    const isOut = cuts(step, 'out') || cuts(theirs, 'in');
+    const isIn = cuts(step, 'in') || cuts(theirs, 'out');
+    if (isOut) return { ...step, cut: isIn ? 'both' : 'out' };
+    return isIn ? { ...step, cut: 'in' } : step;
   }
 
   #awaitAnswer(onAnswer: OnAnswer): void {

@@ -62,6 +62,7 @@ export function tabReplica(session: RoomSession, { noted, wipe }: Hooks): Lesson
         store,
         condition: isOld ? 'starting' : machine.condition,
         hasSettings: hasSettings(controls.settings),
+        settings: controls.settings,
         lies: forensics.declarationOf(session.id).behaviours,
       };
     },

@@ -9,6 +9,7 @@ import { list } from '#protocols/contract/words.ts';
 import type { Lesson } from '#lib/lessons/lesson.ts';
 import type { Best, Poll, LessonProgress, LessonRun } from '#lib/lessons/messages.ts';
 import type { Participant } from '#lib/lessons/participant.ts';
+import { recordWithoutScenes } from '#lib/lessons/past-scenes.ts';
 import type { OwnAnswer, PublicView } from '#lib/lessons/public-view.ts';
 import {
   actOf,
@@ -89,7 +90,7 @@ export function lessonView(
   const { id, title, chapter } = lesson;
   const { turn, step, phase, epoch, place, item } = run;
   const { ask, say, look } = stepOf(lesson, run);
-  const record = phase === 'verdict' ? lessonRecordOf(lesson, run) : null;
+  const record = phase === 'verdict' ? recordWithoutScenes(lessonRecordOf(lesson, run)) : null;
   const result = phase === 'result' ? run.results.at(-1) : undefined;
   const replay =
     step < run.replayTo
@@ -125,6 +126,8 @@ export function lessonView(
     steps: lesson.steps.map((one) => one.title),
     isHidden: isAsking(run) || secretStep(lesson, run) !== undefined,
     caption: record?.verdict ?? replay ?? result?.text ?? filled(run, say),
+    scene: result?.scene ?? null,
+    replay: (result && run.replay) ?? null,
     source: result?.source ?? '',
     status: statusOf(lesson, run, progress),
     question: question || null,

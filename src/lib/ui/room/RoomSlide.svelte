@@ -32,6 +32,8 @@
   const picture = $derived(
     lookBack.picture ?? { ...view, convictions: view.forensics?.convictions ?? [] },
   );
+  const self = $derived((!isWall && view.seats.find(({ mine }) => mine)?.id) || null);
+  const onShowAll = $derived(isConductor ? () => conducting?.showAgain() : undefined);
   let sheet = $state<OpenSheet | null>(null);
 
   function onkeydown(event: KeyboardEvent) {
@@ -92,7 +94,7 @@
   <LessonSlide
     view={lesson}
     actions={lessons}
-    room={{ conductorName, isConductor, isWall }}
+    room={{ conductorName, isConductor, isWall, self, onShowAll }}
     live={header.epoch === lesson.epoch && lesson.epoch > 0 ? live : null}
     {corner}
     {notes}

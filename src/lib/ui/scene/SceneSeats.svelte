@@ -5,7 +5,7 @@
   import { sidesOf } from './layout.ts';
   import SceneDisc from './SceneDisc.svelte';
   import SceneName from './SceneName.svelte';
-  import { stateWords } from './words.ts';
+  import { isLogKnown, stateWords } from './words.ts';
 
   /** What each seat has and has done: a column for each. Where that is too narrow, a row, which replaces the ring. */
   const { scene }: { readonly scene: Scene } = $props();
@@ -43,7 +43,7 @@
                 {logWords?.place ? `${entry.index}:` : ''}
                 {entry.text}
               </svelte:element>
-            {:else}<span class="entry none">{seat.condition === 'unknown' ? '?' : ''}</span>{/if}
+            {:else}<span class="entry none">{isLogKnown(seat) ? '' : '?'}</span>{/if}
           {/each}
           {#each seat.facts as { sign, text }, row (row)}
             <span class="fact {sign}"><Icon name={icons[sign]} /><span>{text}</span></span>
@@ -53,6 +53,9 @@
     {/each}
   {/each}
 </div>
+{#each scene.cuts as ends, i (i)}
+  <p class="cut">Cut: the link between {ends.map((end) => scene.seats[end]?.name).join(' and ')}</p>
+{/each}
 {#if logWords}
   <p class="key">
     <span>{logWords.place ? `The log of each, by ${logWords.place}` : 'The log of each'}</span>
@@ -163,6 +166,10 @@
     background: var(--fail-wash);
   }
 
+  .cut {
+    color: var(--fail);
+  }
+
   .apart {
     font-weight: var(--bold);
     line-height: 1;
@@ -172,6 +179,7 @@
   }
 
   @container scene (min-width: 44em) {
+    .cut,
     .disc,
     .state,
     .silent,

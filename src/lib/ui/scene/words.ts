@@ -20,6 +20,10 @@ export const stateWords = ({ condition, lead, liar, remarks }: SceneSeat): strin
     .filter(Boolean)
     .join(', ');
 
+/** A scene does not repeat what a liar says about its log. */
+export const isLogKnown = ({ condition, liar }: SceneSeat): boolean =>
+  condition !== 'unknown' && liar === null;
+
 function entryWords({ index, text, isCommitted }: SceneEntry, { logWords }: Scene): string {
   const place = logWords?.place ? ` in ${logWords.place} ${index}` : '';
   return `${text}${place} (${isCommitted ? '' : 'not '}${logWords?.final})`;
@@ -27,7 +31,7 @@ function entryWords({ index, text, isCommitted }: SceneEntry, { logWords }: Scen
 
 function seatSentence(seat: SceneSeat, scene: Scene): string {
   const entries = seat.log.flatMap((entry) => (entry ? entryWords(entry, scene) : []));
-  const hasLog = scene.logWords && seat.condition !== 'unknown';
+  const hasLog = scene.logWords && isLogKnown(seat);
   const parts = [
     stateWords(seat) || 'runs',
     seat.era !== null && `${scene.eraWord} ${seat.era}`,

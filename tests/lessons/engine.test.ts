@@ -50,7 +50,7 @@ describe('acts', () => {
     pass(played, 2_000);
     expect(conditions(played)).toEqual(['running', 'running', 'crashed', 'crashed']);
     const view = lessonView(twoAreLeft, played.run, played.conductor.progress, null);
-    expect(viewWithNames(view, played.nameOf).status).toContain('A bot did it for Ana and Ida.');
+    expect(viewWithNames(view, played.nameOf).status).toContain('A bot did it for 2 players.');
   });
 
   test('a press can be undone, and so can a crash that the lesson did not ask for', async () => {

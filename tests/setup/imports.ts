@@ -72,6 +72,7 @@ const uiFeatures = [
   'protocols',
   'lies',
   'stage',
+  'wall',
   'diagram',
   'measure',
   'bots',

@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/contract/client.ts';
 import { textSchema, type Frozen } from '#protocols/contract/summary.ts';
 import { placeSchema, routeSchema } from './agenda.ts';
+import { jargon } from './jargon.ts';
 import {
   bestSchema,
   lessonLimits,
@@ -64,6 +65,8 @@ export const publicViewSchema = v.strictObject({
   scene: v.nullable(sceneSchema),
   /** `null` except at a result. */
   replay: v.nullable(replaySchema),
+  /** The field's words that the lesson has said so far. A wall shows no number of any other. */
+  said: v.optional(list(v.picklist(jargon), jargon.length)),
   /** What happens now, or what has happened. */
   caption: text,
   /** Whose reports the result in `caption` comes from. */

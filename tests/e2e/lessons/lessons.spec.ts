@@ -102,7 +102,7 @@ async function oneActsOneIsLateOneDoesNothing(room: Room, dan: Page): Promise<vo
   await tap(ben, crash);
   await tap(wall, 'Let a bot do it');
   await joinRoom(dan, room, 'Dan');
-  for (const page of [dan, wall]) await says(page, /2 of 4.*A bot did it for Cleo\./s);
+  for (const page of [dan, wall]) await says(page, /2 of 4.*A bot did it for 1 player\./s);
   await expect(prediction(wall, right)).toContainText(/1 ×.*✓ right/s);
   await expectStanding(wall, 'Cleo', /crashed/);
   await expectAccessible(wall);

@@ -15,6 +15,9 @@
   import DeviceSheet from '#lib/ui/people/DeviceSheet.svelte';
   import GuestLobby from '#lib/ui/lobby/GuestLobby.svelte';
   import Lobby from '#lib/ui/lobby/Lobby.svelte';
+  import WallLobby from '#lib/ui/lobby/WallLobby.svelte';
+  import PeopleButton from '#lib/ui/people/PeopleButton.svelte';
+  import RoomNotes from '#lib/ui/status/RoomNotes.svelte';
   import ScreenNote from '#lib/ui/room/ScreenNote.svelte';
   import { setRoomProtocol } from '#lib/ui/protocols/protocol-context.ts';
   import LessonPicker from '#lib/ui/lessons/LessonPicker.svelte';
@@ -81,7 +84,7 @@
 
   function showControls(shown: boolean) {
     controls = shown;
-    isWallChosen = !shown && !lessons.isOn;
+    isWallChosen = !shown && !lessons.isOn && isRunning;
     if (isWallChosen) tabNotes.set(wallNote, '');
     else tabNotes.drop(wallNote);
   }
@@ -92,6 +95,16 @@
   const isBlank = $derived(
     Boolean(view?.people.isBlank && (isWall || ((seatless || isFacilitator) && large.current))),
   );
+  const arrivals = $derived(
+    (view?.members ?? []).flatMap(({ name, bot, facilitator, mine }) =>
+      bot === '' && !facilitator && !mine ? name : [],
+    ),
+  );
+  const isRunning = $derived(view?.header.phase === 'running');
+  // The start ends the settings of the lobby.
+  $effect(() => {
+    if (isRunning) controls = false;
+  });
   let isPeopleOpen = $state(false);
   const waiting = $derived(view?.door?.waiting.length ?? 0);
   const flooding = $derived(view?.people.all.filter(({ flood }) => flood).length ?? 0);
@@ -183,6 +196,26 @@
         </nav>
       {/if}
     </Room>
+  {:else if isScreen && large.current && !controls && !view.split.groups}
+    <WallLobby code={view.header.code} url={view.header.inviteUrl} names={arrivals}>
+      {#snippet notes()}<RoomNotes header={view.header} actions={move} />{/snippet}
+      {#snippet foot()}
+        <PeopleButton isTool />
+        <button class="quiet" type="button" onclick={() => (controls = true)}>Settings</button>
+        {#if isFacilitator}
+          <LessonPicker {lessons} members={view.members} quiet />
+          <button
+            class="quiet"
+            type="button"
+            disabled={view.startDisabledBecause !== null}
+            title={view.startDisabledBecause}
+            onclick={lobby.start}
+          >
+            Start {view.header.protocolTitle}
+          </button>
+        {/if}
+      {/snippet}
+    </WallLobby>
   {:else if !view.header.facilitator && !view.split.groups}
     <GuestLobby {view} actions={lobby} />
   {:else}
@@ -195,6 +228,7 @@
       bots={view.bots}
     >
       <LessonPicker {lessons} members={view.members} />
+      {#if isScreen && large.current}{@render toWall()}{/if}
     </Lobby>
   {/if}
   <DeviceSheet pairing={view.header.facilitation.pairing} onClose={room.endPairing} />

@@ -36,7 +36,7 @@
     {:else}
       {#if view.record}<p class="soft note">Verdict</p>{/if}
       <p class="say"><Explained text={view.caption} /></p>
-      {#if poll?.why}<p><Explained text={poll.why} /></p>{/if}
+      {#if poll?.why}<p data-spare="2"><Explained text={poll.why} /></p>{/if}
     {/if}
     <p class="soft note">
       {room ? view.source : ''}
@@ -101,6 +101,7 @@
     display: grid;
     flex: 1;
     gap: 0.3em;
+    min-width: 0;
     line-height: 1.3;
   }
 
@@ -112,7 +113,7 @@
   }
 
   .note {
-    font-size: 0.82em;
+    font-size: max(var(--t-s), 0.82em);
   }
 
   .do {
@@ -122,6 +123,8 @@
   }
 
   .asking {
+    --poll-width: 100%;
+
     flex-direction: column;
     gap: 0.3em;
     align-items: stretch;
@@ -149,6 +152,16 @@
 
   .do .primary {
     min-height: 3.3em;
+  }
+
+  @media (--not-phone) {
+    .answers:has(> p) {
+      font-size: 1.2em;
+    }
+
+    .many:has(> p) {
+      grid-template-columns: repeat(auto-fit, minmax(28%, 1fr));
+    }
   }
 
   @media (--phone) {

@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { LessonActions, LessonView } from './view.ts';
   import Explained from '#lib/ui/kit/Explained.svelte';
+  import { fit } from '#lib/ui/kit/fit.ts';
   import Icon from '#lib/ui/kit/Icon.svelte';
   import HeldScene from '#lib/ui/scene/HeldScene.svelte';
   import Slide from '#lib/ui/stage/Slide.svelte';
@@ -65,7 +66,7 @@
   {:else if live && !view.isHidden && !record}
     {@render live()}
   {:else}
-    <div class="text" class:large={isWall}>
+    <div class="text" class:large={isWall} {@attach isWall && fit}>
       {#if secrets.length}
         <details
           bind:open={isCardOpen}
@@ -92,9 +93,12 @@
       {:else if record}
         <h2>What happened</h2>
         <ol>
-          {#each record.results as { step, text, source } (step)}<li>
+          {#each record.results as { step, text, source }, i (step)}<li
+              value={i + 1}
+              data-spare={1 + i}
+            >
               <Explained {text} />
-              {#if room}<small class="soft">{source}</small>{/if}
+              {#if room}<small class="soft" data-spare="0">{source}</small>{/if}
             </li>{/each}
         </ol>
         {#if view.best}<Scores best={view.best} own={own?.score ?? null} />{/if}
@@ -124,7 +128,16 @@
   }
 
   .large {
-    font-size: 1.3em;
+    align-content: safe center;
+    width: 100%;
+    padding-inline: 6vw;
+    overflow: hidden;
+    font-size: max(var(--t-s), var(--fit, 1) * 1.3em);
+    line-height: 1.25;
+
+    small {
+      font-size: max(var(--t-s), 0.7em);
+    }
   }
 
   .given {

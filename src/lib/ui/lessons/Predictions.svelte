@@ -1,21 +1,41 @@
 <script lang="ts">
   import type { Poll } from '#lib/lessons/messages.ts';
 
-  /** What people had predicted. Wrong answers are normal: they get no colour. */
+  /** What people had predicted, as bars. Wrong answers are normal: they get no colour. */
   const { poll, chosen, isAlone }: { poll: Poll; chosen: number | null; isAlone: boolean } =
     $props();
+
+  /** Of more suspects than this, only those with votes are shown. */
+  const answersMax = 6;
+  const hasTwoRounds = $derived(poll.answers.some(({ before }) => before !== null));
+  const most = $derived(
+    Math.max(1, ...poll.answers.flatMap(({ count, before }) => [count, before ?? 0])),
+  );
 </script>
 
-<div>
-  <p class="soft">{poll.text}</p>
+{#snippet bar(count: number, isFirst: boolean)}
+  <span class="bar number" class:first={isFirst}>
+    <i style:--share={count / most}></i>{count}<span class="unseen">{isFirst ? ' →' : ' ×'}</span>
+  </span>
+{/snippet}
+
+<div
+  class="poll"
+  class:two={hasTwoRounds}
+  class:many={poll.answers.length > 3}
+  class:alone={isAlone}
+>
+  <p class="soft" data-spare="1">{poll.text}</p>
+  {#if hasTwoRounds}<p class="heads soft"><span>First vote</span> <span>Second vote</span></p>{/if}
   <ul aria-label="Predictions">
     {#each poll.answers as { text, count, before }, i (i)}
-      {#if poll.answers.length <= 3 || count > 0 || i === poll.right}
+      {#if poll.answers.length <= answersMax || count > 0 || before || i === poll.right}
         <li class:right={i === poll.right}>
-          {#if !isAlone}<span class="count number">
-              {before === null ? '' : `${before} → `}{count} ×
-            </span>{/if}
-          <span>
+          {#if !isAlone}
+            {#if hasTwoRounds}{@render bar(before ?? 0, true)}{/if}
+            {@render bar(count, false)}
+          {/if}
+          <span class="answer">
             {text}
             {#if i === poll.right}<span class="tag tone-ok">✓ right</span>{/if}
             {#if i === chosen}<span class="tag">your answer</span>{/if}
@@ -27,40 +47,94 @@
 </div>
 
 <style>
-  div {
-    font-size: 0.88em;
+  .poll {
+    --columns: minmax(0, 1.7fr) minmax(0, 1fr);
+
+    min-width: 0;
+    font-size: max(var(--t-s), 0.88em);
+    line-height: 1.2;
+    text-align: left;
   }
 
-  li {
+  .two {
+    --columns: minmax(0, 1.5fr) repeat(2, minmax(0, 1fr));
+  }
+
+  .alone {
+    --columns: minmax(0, 1fr);
+  }
+
+  li,
+  .heads {
+    display: grid;
+    grid-template-columns: var(--columns);
+    gap: 0.6em;
+    align-items: center;
+    padding-block: 0.22em;
+  }
+
+  .many li {
+    padding-block: 0.1em;
+  }
+
+  .heads :first-child {
+    grid-column: 2;
+  }
+
+  .answer {
+    order: -1;
+  }
+
+  .bar {
+    position: relative;
     display: flex;
-    align-items: baseline;
-    gap: 0.5em;
-    padding-block: 0.12em;
+    gap: 0.3em;
+    align-items: center;
+    font-weight: var(--bold);
+    white-space: nowrap;
   }
 
-  .count {
+  /* Four digits have room behind the longest bar. */
+  i {
     flex: none;
+    width: max(2px, var(--share) * (100% - 3.2em));
+    height: 1.1em;
+    background: var(--ink-soft);
+    border-radius: 0 0.2em 0.2em 0;
   }
 
   .right {
     font-weight: var(--bold);
   }
 
-  .soft {
-    font-weight: var(--regular);
+  .right i {
+    background: var(--ok);
+  }
+
+  .first i {
+    opacity: 0.55;
   }
 
   .tag {
     padding: 0 0.5em;
-    font-size: 0.85em;
+    font-size: max(var(--t-s), 0.85em);
     white-space: nowrap;
     border: 1px solid;
     border-radius: 1em;
   }
 
   @media (--not-phone) {
-    div {
-      flex: 0 0 36%;
+    .poll {
+      flex: 0 0 auto;
+      width: var(--poll-width, 44%);
+    }
+
+    .two {
+      width: var(--poll-width, 52%);
+    }
+
+    .alone {
+      width: 36%;
     }
   }
 </style>

@@ -6,11 +6,13 @@
 
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { list } from '#protocols/contract/words.ts';
+import { jargonIn, type Jargon } from '#lib/lessons/jargon.ts';
 import type { Lesson } from '#lib/lessons/lesson.ts';
 import type { Best, Poll, LessonProgress, LessonRun } from '#lib/lessons/messages.ts';
 import type { Participant } from '#lib/lessons/participant.ts';
 import { recordWithoutScenes } from '#lib/lessons/past-scenes.ts';
 import type { OwnAnswer, PublicView } from '#lib/lessons/public-view.ts';
+import { count } from '#lib/ui/kit/amounts.ts';
 import {
   actOf,
   choicesOf,
@@ -120,6 +122,7 @@ export function lessonView(
     phase,
     epoch,
     look,
+    said: saidIn(lesson, run),
     progress,
     record,
     best,
@@ -206,6 +209,25 @@ function pollOf(lesson: Lesson, run: LessonRun): Poll | null {
 
 const names = (ids: readonly MemberId[]): string => list(ids.map(mention));
 
+function saidIn({ steps }: Lesson, run: LessonRun): readonly Jargon[] {
+  const texts = steps
+    .slice(0, run.step + 1)
+    .flatMap(({ say, ask }) => [say, ask?.given, ask?.text]);
+  return jargonIn([...texts, ...run.results.map(({ text }) => text)].join(' '));
+}
+
+/** Names all whose turn it is, never those who are still missing: nobody is shown as slow. */
+function turnOf(lesson: Lesson, run: LessonRun, missing: number): string {
+  const step = stepOf(lesson, run);
+  const players = isSecret(step)
+    ? run.cast
+    : run.cast.filter(({ id }) => actOf(lesson, run, id, step));
+  if (players.length === 1) return `It is the turn of ${names(players.map(({ id }) => id))}.`;
+  const who =
+    players.length >= run.cast.length ? 'all players' : names(players.map(({ id }) => id));
+  return `It is the turn of ${who}. ${Math.max(0, players.length - missing)} of ${players.length} have pressed.`;
+}
+
 function statusOf(
   lesson: Lesson,
   run: LessonRun,
@@ -217,8 +239,8 @@ function statusOf(
   if (run.step < run.replayTo) return '';
   return [
     run.phase === 'setup' && 'The computers are starting.',
-    helped.length > 0 && `A bot did it for ${names(helped)}.`,
-    run.phase === 'act' && waiting.length > 0 && `Waiting for ${names(waiting)}.`,
+    helped.length > 0 && `A bot did it for ${count(helped.length, 'player')}.`,
+    run.phase === 'act' && waiting.length > 0 && turnOf(lesson, run, waiting.length),
     run.phase === 'watch' && `Waiting for ${filled(run, stepOf(lesson, run).waits)}.`,
     isSlow && 'This takes longer than usual.',
   ]

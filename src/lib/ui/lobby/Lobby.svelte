@@ -76,7 +76,7 @@
       />
     {:else}
       {#if header.facilitator}
-        <div class="lessons row loose">
+        <div class="lessons row loose wrap">
           {@render children()}<span>Guided experiments and whole workshops. Or play freely:</span>
         </div>
       {/if}

@@ -1,6 +1,6 @@
 /** What the seats together say about the cluster, by the rule of `room/witnesses.ts`. */
 import { isBacked, reached } from '#lib/room/witnesses.ts';
-import type { SeatView } from './seat.ts';
+import { isAlive, type SeatView } from './seat.ts';
 
 type Seat = Pick<SeatView, 'id' | 'summary' | 'witnessesNeeded'>;
 
@@ -22,11 +22,14 @@ export function isLeaderOf(seats: readonly Seat[], { id: leader, summary: own }:
 export const isOutdatedIn = (seats: readonly Seat[], seat: Seat): boolean =>
   (seat.summary?.term ?? 0) < (reached(seats, ({ summary }) => summary?.term) ?? 0);
 
-/** The seat whose picture a screen shows if its user chooses none: its own, else one that is not alone ahead. */
-export function typicalOf<S extends Seat & Pick<SeatView, 'mine'>>(
-  seats: readonly S[],
-): S | undefined {
+/**
+ * The seat whose picture a screen shows if its user chooses none: its own, else one that is not alone ahead. It is
+ * honest and up if any is, because in a liar's view the honest ones look guilty.
+ */
+export function typicalOf(seats: readonly SeatView[]): SeatView | undefined {
+  const honest = seats.filter(({ liar }) => !liar);
+  const best = [honest.filter(isAlive), honest].find(({ length }) => length > 0) ?? seats;
   const committed = committedIn(seats);
-  const inStep = seats.find(({ summary }) => (summary?.commitIndex ?? 0) <= committed + 1);
-  return seats.find(({ mine }) => mine) ?? inStep ?? seats[0];
+  const inStep = best.find(({ summary }) => (summary?.commitIndex ?? 0) <= committed + 1);
+  return best.find(({ mine }) => mine) ?? inStep ?? best[0];
 }

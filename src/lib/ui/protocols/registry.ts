@@ -8,27 +8,59 @@ import type { ProtocolPicture, ProtocolScreen } from './protocol-screen.ts';
 
 /** By the protocol's name. The others have only the table of their logs. */
 const pictures: Readonly<Record<string, Partial<ProtocolPicture>>> = {
-  paxos: { closeUp: () => import('./paxos/Ballots.svelte') },
-  multipaxos: { closeUp: () => import('./paxos/Ballots.svelte') },
-  fastpaxos: { closeUp: () => import('./paxos/Ballots.svelte') },
-  vr: { closeUp: () => import('./vr/LogChoice.svelte') },
-  zab: { closeUp: () => import('./zab/Phases.svelte') },
-  honeybadger: { closeUp: () => import('./honeybadger/Batches.svelte') },
-  pbft: { closeUp: () => import('./pbft/SlotMatrix.svelte'), progress: progressOf },
-  tendermint: { closeUp: () => import('./tendermint/Rounds.svelte'), progress: votesCounted },
-  hotstuff: { closeUp: () => import('./hotstuff/ChainedTree.svelte'), progress },
-  jolteon: { closeUp: () => import('./hotstuff/JolteonTree.svelte'), progress },
-  basichotstuff: { closeUp: () => import('./hotstuff/BasicTree.svelte'), progress },
+  paxos: { closeUp: () => import('./paxos/Ballots.svelte'), wall: () => import('./paxos/wall.ts') },
+  multipaxos: {
+    closeUp: () => import('./paxos/Ballots.svelte'),
+    wall: () => import('./paxos/wall.ts'),
+  },
+  fastpaxos: {
+    closeUp: () => import('./paxos/Ballots.svelte'),
+    wall: () => import('./paxos/wall.ts'),
+  },
+  vr: { closeUp: () => import('./vr/LogChoice.svelte'), wall: () => import('./vr/wall.ts') },
+  zab: { closeUp: () => import('./zab/Phases.svelte'), wall: () => import('./zab/wall.ts') },
+  honeybadger: {
+    closeUp: () => import('./honeybadger/Batches.svelte'),
+    wall: () => import('./honeybadger/wall.ts'),
+  },
+  pbft: {
+    closeUp: () => import('./pbft/SlotMatrix.svelte'),
+    wall: () => import('./pbft/wall.ts'),
+    progress: progressOf,
+  },
+  tendermint: {
+    closeUp: () => import('./tendermint/Rounds.svelte'),
+    wall: () => import('./tendermint/wall.ts'),
+    progress: votesCounted,
+  },
+  hotstuff: {
+    closeUp: () => import('./hotstuff/ChainedTree.svelte'),
+    wall: () => import('./hotstuff/wall.ts'),
+    progress,
+  },
+  jolteon: {
+    closeUp: () => import('./hotstuff/JolteonTree.svelte'),
+    wall: () => import('./hotstuff/wall.ts'),
+    progress,
+  },
+  basichotstuff: {
+    closeUp: () => import('./hotstuff/BasicTree.svelte'),
+    wall: () => import('./hotstuff/wall.ts'),
+    progress,
+  },
   generals: {
     closeUp: () => import('./generals/Reports.svelte'),
+    wall: () => import('./generals/wall.ts'),
     mine: () => import('./generals/MyOrders.svelte'),
   },
   benor: {
     closeUp: () => import('./benor/Votes.svelte'),
+    wall: () => import('./benor/wall.ts'),
     mine: () => import('./benor/MyCoin.svelte'),
   },
   commoncoin: {
     closeUp: () => import('./commoncoin/Rounds.svelte'),
+    wall: () => import('./commoncoin/wall.ts'),
     mine: () => import('./commoncoin/MyShare.svelte'),
   },
 };
@@ -37,5 +69,5 @@ export function screenOf(name: ProtocolName): ProtocolScreen {
   const { terms, instances = null } = protocolNamed(name);
   const progress: ProtocolPicture['progress'] = (summary) =>
     instances && instanceProgress(summary, instances);
-  return { terms, instances, closeUp: null, mine: null, progress, ...pictures[name] };
+  return { terms, instances, closeUp: null, wall: null, mine: null, progress, ...pictures[name] };
 }

@@ -14,6 +14,7 @@
   import RoomNotes from '#lib/ui/status/RoomNotes.svelte';
   import RoomSheets, { type OpenSheet } from './RoomSheets.svelte';
   import YouLead from './YouLead.svelte';
+  import WallStage from '#lib/ui/wall/WallStage.svelte';
   import Wall from './Wall.svelte';
 
   /** A room without its many controls: the lesson that it plays, or the view for a wall. */
@@ -35,6 +36,13 @@
   const self = $derived((!isWall && view.seats.find(({ mine }) => mine)?.id) || null);
   const onShowAll = $derived(isConductor ? () => conducting?.showAgain() : undefined);
   let sheet = $state<OpenSheet | null>(null);
+
+  /** When the last lesson ended, in ms of `performance.now()`. */
+  let lessonsEndedAt = $state(-Infinity);
+  const isInLessons = $derived(lessons.isOn);
+  $effect(() => {
+    if (isInLessons) return () => void (lessonsEndedAt = performance.now());
+  });
 
   function onkeydown(event: KeyboardEvent) {
     if (document.querySelector('dialog[open]')) return;
@@ -61,7 +69,18 @@
 
 {#snippet notes()}<RoomNotes {header} {actions} />{/snippet}
 
-{#snippet live()}<LivePicture {header} {picture} look={lesson?.look} large={isWall} />{/snippet}
+{#snippet live()}
+{#if isWall}
+  <WallStage
+    {picture}
+    epoch={header.epoch}
+    since={lessonsEndedAt}
+    look={lesson?.look}
+    said={lesson ? (lesson.said ?? []) : null}
+    isFacilitator={header.facilitator}
+  />
+{:else}<LivePicture {header} {picture} look={lesson?.look} />{/if}
+{/snippet}
 
 {#snippet foot()}
   <PeopleButton isTool />
@@ -89,7 +108,7 @@
 {/snippet}
 
 {#if !lessons.isOn}
-  <Wall {view} {picture} {corner} {notes} {foot} />
+  <Wall {view} {corner} {notes} {foot}>{@render live()}</Wall>
 {:else if lesson && workshop}
   <LessonSlide
     view={lesson}

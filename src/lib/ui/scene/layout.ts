@@ -27,7 +27,7 @@ function stretched(values: readonly number[]): readonly number[] {
 }
 
 /** From 0 to 1. As in the live ring, the first seat is on top, and the others follow clockwise. */
-function ringOf(count: number): readonly (readonly [number, number])[] {
+export function ringOf(count: number): readonly (readonly [number, number])[] {
   const places = Array.from({ length: count }, (_, i) => i);
   if (count <= roundMax) {
     const angles = places.map((i) => (2 * Math.PI * i) / count);

@@ -15,9 +15,8 @@
   interface Props {
     readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'convictions'>;
     readonly look?: LessonStep['look'];
-    readonly large: boolean;
   }
-  const { picture, look, large }: Props = $props();
+  const { picture, look }: Props = $props();
   const { header, seats, flights, convictions } = $derived(picture);
   setRoomProtocol(() => header.protocol);
   const room = roomProtocol();
@@ -26,17 +25,13 @@
   );
   const closeUp = $derived(look === 'logs' || isEmpty ? null : room.screen.closeUp);
   let width = $state(0);
-  /** The width of the board that each replica needs on a wall, in px. A cell of a log has no words. */
-  const seatPx = $derived(closeUp || room.screen.instances ? 150 : 70);
-  const zoom = $derived(
-    Math.max(1, width / (large ? Math.max(1_000, seatPx * seats.length) : 1_250)),
-  );
+  const zoom = $derived(Math.max(1, width / 1_250));
 </script>
 
 <div class="board" class:beside={look} {@attach watchWidth((px) => (width = px))}>
   <section class="ring" aria-label="Cluster">
     <Guarded>
-      <Ring {seats} {flights} quorum={header.quorum} large={large && width > 900} />
+      <Ring {seats} {flights} quorum={header.quorum} />
     </Guarded>
   </section>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a region that scrolls must be reachable by keyboard) -->

@@ -1,25 +1,28 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { fit } from '#lib/ui/kit/fit.ts';
 
   /** A screen with one picture and one caption: a lesson, or a wall. */
   interface Props {
     /** Readable from the last row of a classroom. */
     readonly isWall: boolean;
-    readonly head: Snippet;
+    readonly head?: Snippet;
     readonly notes?: Snippet | undefined;
     readonly children: Snippet;
-    readonly caption: Snippet;
+    readonly caption?: Snippet;
     readonly foot: Snippet;
   }
   const { isWall, head, notes, children, caption, foot }: Props = $props();
 </script>
 
 <div class="slide" class:wall={isWall}>
-  <header class="row wrap">{@render head()}</header>
+  {#if head}<header class="row wrap">{@render head()}</header>{/if}
   <main>
     {@render notes?.()}
     <div class="picture">{@render children()}</div>
-    <section class:dark={isWall} aria-label="Now">{@render caption()}</section>
+    {#if caption}<section class:dark={isWall} aria-label="Now" {@attach isWall && fit}>
+        {@render caption()}
+      </section>{/if}
   </main>
   <footer class="row wrap">{@render foot()}</footer>
 </div>
@@ -34,8 +37,18 @@
     background: var(--surface);
   }
 
+  /* At 1920 × 1080, the smallest type has 24.6 px. */
   .wall {
-    font-size: max(1rem, min(1.6vw, 2.9dvh));
+    --type: max(1rem, min(1.6vw, 2.9dvh));
+    --t-s: calc(0.8 * var(--type));
+    --t-xs: var(--t-s);
+    --t-m: var(--t-s);
+    --t-l: var(--type);
+    font-size: var(--type);
+  }
+
+  .wall :global(dialog) {
+    font-size: var(--t-m);
   }
 
   header,
@@ -81,6 +94,47 @@
     font-size: max(1rem, 0.6em);
     background: var(--paper);
     border-top: 1px solid var(--line);
+  }
+
+  /* Nobody scrolls a wall. The picture gets the height that the caption leaves. */
+  @media (--not-phone) {
+    .wall {
+      height: 100dvh;
+
+      main {
+        min-height: 0;
+      }
+
+      .picture {
+        grid-template-rows: minmax(0, 1fr);
+        min-height: 0;
+      }
+
+      section {
+        flex: none;
+        max-height: var(--caption-max, 36dvh);
+        padding-block: 0.55em;
+        overflow: hidden;
+        font-size: max(var(--t-s), var(--fit, 1) * 1em);
+      }
+
+      footer {
+        column-gap: 0;
+        font-size: var(--t-s);
+        line-height: 1.2;
+      }
+
+      footer > :global(:is(.quiet, .tool)) {
+        padding-inline: 0.5em;
+        font-weight: var(--regular);
+        color: var(--ink-soft);
+      }
+    }
+
+    /* Without a cluster, the caption may take more. */
+    .wall:not(:has(:global(:is(.stage, .scene)))) {
+      --caption-max: 50dvh;
+    }
   }
 
   /* Here is room for tools to look like the buttons beside them. */

@@ -7,8 +7,10 @@
   /** The buttons and keys of a video player. */
   interface Props {
     readonly lookBack: LookBack;
+    /** For a wall: one button, and all the keys. */
+    readonly isBrief?: boolean;
   }
-  const { lookBack }: Props = $props();
+  const { lookBack, isBrief = false }: Props = $props();
   const past = $derived(lookBack.picture !== null);
   const speed = $derived(lookBack.rate < 1 ? `1/${1 / lookBack.rate}` : `${lookBack.rate}×`);
   const isPlaying = $derived(lookBack.isPlaying || !past);
@@ -55,27 +57,39 @@
   </button>
 {/snippet}
 
-<div class="controls" class:past>
-  {@render stepper(-1, 'milestones', 'Earlier important event', 'Shift ←')}
-  {@render stepper(-1, 'events', 'Earlier event', '←')}
-  <button class="tool play" type="button" title="Space" onclick={() => lookBack.toggle()}>
-    <Icon name={isPlaying ? 'pause' : 'play'} />{isPlaying ? pause : 'Play'}
+{#if isBrief}
+  <button
+    class="quiet"
+    type="button"
+    title="Space"
+    aria-label={isPlaying ? pause : 'Play'}
+    onclick={() => lookBack.toggle()}
+  >
+    <Icon name={isPlaying ? 'pause' : 'play'} size={24} />
   </button>
-  {@render stepper(1, 'events', 'Later event', '→')}
-  {@render stepper(1, 'milestones', 'Later important event', 'Shift →')}
-  <label class="number">
-    <span>Speed {speed}</span>
-    <input
-      type="range"
-      max={playbackRates.length - 1}
-      value={playbackRates.indexOf(lookBack.rate)}
-      aria-valuetext={speed}
-      oninput={({ currentTarget }) =>
-        lookBack.setRate(playbackRates[currentTarget.valueAsNumber] ?? 1)}
-      onpointerup={({ currentTarget }) => currentTarget.blur()}
-    />
-  </label>
-</div>
+{:else}
+  <div class="controls" class:past>
+    {@render stepper(-1, 'milestones', 'Earlier important event', 'Shift ←')}
+    {@render stepper(-1, 'events', 'Earlier event', '←')}
+    <button class="tool play" type="button" title="Space" onclick={() => lookBack.toggle()}>
+      <Icon name={isPlaying ? 'pause' : 'play'} />{isPlaying ? pause : 'Play'}
+    </button>
+    {@render stepper(1, 'events', 'Later event', '→')}
+    {@render stepper(1, 'milestones', 'Later important event', 'Shift →')}
+    <label class="number">
+      <span>Speed {speed}</span>
+      <input
+        type="range"
+        max={playbackRates.length - 1}
+        value={playbackRates.indexOf(lookBack.rate)}
+        aria-valuetext={speed}
+        oninput={({ currentTarget }) =>
+          lookBack.setRate(playbackRates[currentTarget.valueAsNumber] ?? 1)}
+        onpointerup={({ currentTarget }) => currentTarget.blur()}
+      />
+    </label>
+  </div>
+{/if}
 
 <style>
   .controls {

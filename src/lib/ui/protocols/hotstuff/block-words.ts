@@ -86,7 +86,7 @@ function standingWords(block: TreeBlock, drawn: DrawnTree): string {
 }
 
 /** Whether it reports the block as committed, or has committed a descendant. */
-function hasCommitted(
+export function hasCommitted(
   { tree }: TreeSource,
   { digest }: BlockSummary,
   { blocks }: Pick<DrawnTree, 'blocks'>,

@@ -93,9 +93,9 @@ export const listAt = (places: readonly number[], { names }: Pick<DrawnTree, 'na
 const isHeard = ({ seat }: TreeSource): boolean =>
   !seat.stale && (seat.condition === 'running' || seat.condition === 'frozen');
 
-/** A reachable replica in the highest view that enough have reached, or the leader of the next one if it is there. */
+/** An honest, reachable replica in the highest view that enough have reached, or the leader of the next one if it is there. */
 function foremostOf(witnesses: readonly TreeSource[]): TreeSource | null {
-  const heard = witnesses.filter(isHeard);
+  const heard = witnesses.filter((one) => isHeard(one) && !one.seat.liar);
   const candidates = heard.length > 0 ? heard : witnesses;
   const usual = usualOf(candidates, witnesses);
   if (!usual) return null;

@@ -52,7 +52,8 @@
     border: 1.5px dashed var(--unknown);
   }
 
-  .late {
+  .late,
+  .misled {
     color: var(--ink-soft);
     border-color: var(--line-strong);
   }

@@ -7,8 +7,18 @@ import type { SeatView, SeatProgress } from '#lib/ui/model/seat.ts';
 
 export type SlotPhase = 'prePrepare' | 'prepare' | 'commit';
 
-/** `none`: nothing received. `late`: no longer needed. `implied`: the primary's pre-prepare counts as its prepare. */
-export type VoteState = 'none' | 'early' | 'late' | 'counted' | 'implied' | 'conflicting';
+/**
+ * `none`: nothing received. `late`: no longer needed. `implied`: the primary's pre-prepare counts as its prepare.
+ * `misled`: it conflicts, but the primary is known to lie and its sender is not.
+ */
+export type VoteState =
+  | 'none'
+  | 'early'
+  | 'late'
+  | 'counted'
+  | 'implied'
+  | 'conflicting'
+  | 'misled';
 
 export const markWords: Readonly<Record<VoteState, string>> = {
   none: 'nothing yet',
@@ -17,6 +27,7 @@ export const markWords: Readonly<Record<VoteState, string>> = {
   counted: 'counted',
   implied: 'PP counts',
   conflicting: 'conflicting',
+  misled: 'was told otherwise',
 };
 
 export interface MatrixRow {
@@ -48,9 +59,14 @@ export function matrixOf(
   const { voters } = summary.configuration;
   const primary = slot.view % Math.max(1, voters.length);
   const seatOf = new Map(seats.map((seat) => [seat.id, seat]));
+  const isPrimaryLiar = seats.some(({ id, liar }) => liar && id === voters[primary]);
   const rows = voters.map((id, place): MatrixRow => {
     const seat = seatOf.get(id);
-    const prepare = markOf(slot.prepares, place);
+    const voteIn = (votes: VotesSummary): VoteState => {
+      const mark = markOf(votes, place);
+      return mark === 'conflicting' && isPrimaryLiar && !seat?.liar ? 'misled' : mark;
+    };
+    const prepare = voteIn(slot.prepares);
     const leads = place === primary;
     return {
       id,
@@ -60,7 +76,7 @@ export function matrixOf(
       marks: {
         prePrepare: leads && slot.prePrepared ? 'counted' : 'none',
         prepare: leads && slot.prePrepared && prepare === 'none' ? 'implied' : prepare,
-        commit: markOf(slot.commits, place),
+        commit: voteIn(slot.commits),
       },
     };
   });

@@ -13,15 +13,18 @@
     readonly to: Point;
     readonly nodeRadius: number;
     readonly clock: StageClock;
+    /** Without letters, for a wall. */
+    readonly isBare?: boolean;
+    /** Default: that of its term. */
+    readonly colour?: string | undefined;
   }
-  const { flight, from, to, nodeRadius, clock }: Props = $props();
+  const { flight, from, to, nodeRadius, clock, isBare = false, colour }: Props = $props();
 
   // A flight itself never changes, only the picture around it.
   const { message, startedAt, durationMs, lost = false } = $derived(flight);
   const room = roomProtocol();
-  const letters = $derived(
-    room.screen.terms.letters.find((meaning) => meaning.message === message.name)?.letters ?? '',
-  );
+  const meanings = $derived(isBare ? [] : room.screen.terms.letters);
+  const letters = $derived(meanings.find((one) => one.message === message.name)?.letters ?? '');
   const x0 = $derived(from.x);
   const y0 = $derived(from.y);
   const x1 = $derived(to.x);
@@ -32,7 +35,7 @@
   const path = $derived(letters === '' ? line : lane(line, 9 * small));
   const radius = $derived((message.shape === 'request' ? (message.heavy ? 8 : 5) : 6.5) * small);
   const arm = $derived(radius * 0.5);
-  const fill = $derived(eraColour(message.term, room.screen.terms.firstEra));
+  const fill = $derived(colour ?? eraColour(message.term, room.screen.terms.firstEra));
   const half = $derived((letters.length > 1 ? 11 : 8) * small);
 </script>
 

@@ -18,12 +18,10 @@
     readonly seats: readonly SeatView[];
     readonly flights: readonly FlightView[];
     readonly quorum: number;
-    /** Missing if nodes cannot be opened, as on a projector. */
+    /** Missing if nodes cannot be opened, as in a lesson. */
     readonly onOpen?: ((seat: ReplicaId) => void) | undefined;
-    /** Larger text, readable from the back of a room. */
-    readonly large?: boolean;
   }
-  const { seats, flights, quorum, onOpen, large = false }: Props = $props();
+  const { seats, flights, quorum, onOpen }: Props = $props();
 
   /** More dots would tell nothing new and slow down a phone. */
   const dotsMax = 120;
@@ -32,11 +30,7 @@
   let height = $state(0);
   /** Five nodes need this many pixels to show their names. A lower ring shrinks as a whole, while its text is readable. */
   const heightForNames = 240;
-  const scale = $derived(
-    large
-      ? Math.max(1.2, Math.min(2.2, width / 640))
-      : Math.max(0.75, Math.min(1, height / heightForNames)),
-  );
+  const scale = $derived(Math.max(0.75, Math.min(1, height / heightForNames)));
   const layout = $derived(ringLayout(seats.length, width / scale, height / scale));
   const placeOf = $derived(new Map(seats.map((seat, i) => [seat.id, layout.places[i]])));
   const nameOf = $derived(new Map(seats.map((seat) => [seat.id, seat.name])));
@@ -108,7 +102,7 @@
       </div>
     {/if}
   </div>
-  <p class="caption number small soft" class:large>
+  <p class="caption number small soft">
     <Explained text={said} />
     {#if cuts}<span class="cut">{cuts}.</span>{/if}
     {#if devices}<span class="devices">{devices}</span>{/if}
@@ -145,10 +139,6 @@
 
   .caption {
     padding: 0 var(--s3) var(--s2);
-  }
-
-  .caption.large {
-    font-size: clamp(1rem, 1.8vw, 1.9rem);
   }
 
   .devices {

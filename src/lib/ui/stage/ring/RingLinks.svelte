@@ -1,13 +1,14 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/contract/ids.ts';
-  import { along, between, heading, type RingPosition, type RingLayout } from './geometry.ts';
+  import { along, between, heading, type Point, type RingLayout } from './geometry.ts';
   import type { LinkMark } from './links.ts';
 
   /** The links: a thin line for each while they are few, and marks for declared faults. */
   interface Props {
-    readonly layout: RingLayout;
+    /** Without `labels`, it keeps no room for names, and draws no ellipse. */
+    readonly layout: RingLayout | { places: readonly Point[]; nodeRadius: number; labels?: never };
     readonly marks: readonly LinkMark[];
-    readonly placeOf: ReadonlyMap<ReplicaId, RingPosition | undefined>;
+    readonly placeOf: ReadonlyMap<ReplicaId, Point | undefined>;
   }
   const { layout, marks, placeOf }: Props = $props();
 
@@ -37,7 +38,7 @@
 </script>
 
 <g aria-hidden="true">
-  {#if layout.labels !== 'below'}
+  {#if layout.labels === 'beside' || layout.labels === 'inside'}
     <ellipse class="hair" cx={layout.centre.x} cy={layout.centre.y} rx={layout.rx} ry={layout.ry} />
   {/if}
   {#each chords as chord (chord.id)}

@@ -19,12 +19,18 @@ import {
   write,
 } from '../helpers/room.ts';
 import { drawMs } from '../helpers/screen.ts';
+import { expectReadableWall } from '../helpers/wall.ts';
 
 test('a facilitator without a seat shows the room, and no controls', async ({ context }) => {
   const room = await openLobby(context, 4);
   const wall = at(room.tabs, 0);
   const voter = at(room.tabs, 1);
   await press(wall.page.getByRole('radio', { name: /Be a screen/ }));
+  await expect(wall.page.getByRole('heading', { name: '3 people have come' })).toBeVisible();
+  await expect(wall.page.getByText(`/#/r/${room.code}`)).toBeVisible();
+  await expect(wall.page.locator('input, table')).toHaveCount(0);
+  await expectReadableWall(wall.page);
+  await press(lever(wall.page, 'Settings'));
   await expect(wall.page.getByRole('heading', { level: 1 })).toContainText('3 seats');
   await press(wall.page.getByRole('button', { name: /^Start (?!without)/ }));
   await waitForLeader(room.tabs);

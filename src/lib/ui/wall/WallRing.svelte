@@ -112,7 +112,7 @@
         style:top="{y + radius}em"
         style:width="{labelWidth}em"
       >
-        <bdi class="ellipsis" class:large={labelWidth > 7} translate="no">{seat.name}</bdi>
+        <bdi class="name ellipsis" class:large={labelWidth > 7} translate="no">{seat.name}</bdi>
         {#if text}<span class="tone-{tone}">{text}</span>{/if}
       </div>
     {/each}
@@ -181,7 +181,7 @@
     }
   }
 
-  bdi {
+  .name {
     font-weight: var(--bold);
     line-height: 1.15;
   }

@@ -120,13 +120,20 @@
     min-width: 0;
   }
 
-  @media (--narrow) {
-    .parts {
-      flex-direction: column;
+  /* A phone has room for the ring only. */
+  @media (--phone) {
+    .stage {
+      min-height: min(26em, 100dvh);
+      padding: 0;
     }
 
-    section {
-      min-height: 20em;
+    section:first-child {
+      min-width: 100%;
+    }
+
+    section + section,
+    .stage:not(.past) > :global(section) {
+      display: none;
     }
   }
 </style>

@@ -7,7 +7,7 @@ import { wordCell, type WallCell, type WallTableOf } from '#lib/ui/protocols/wal
 const doings: Readonly<Record<ZabDetail['phase'], string>> = {
   election: 'elects',
   discovery: 'compares logs',
-  synchronization: 'copies the log',
+  synchronisation: 'copies the log',
   broadcast: 'is ready',
 };
 

@@ -16,6 +16,8 @@
 
   /** More never fit. */
   const namesMax = 40;
+  /** What people must type. The rest only lets a page check who founded the room. */
+  const address = $derived(url.replace(/\?f=.*/, ''));
   const newest = $derived(names.slice(-namesMax).toReversed());
   const count = $derived(names.length === 1 ? '1 person has' : `${names.length} people have`);
 </script>
@@ -35,7 +37,7 @@
       </ul>
     </div>
     <div class="address">
-      <p class="mono" translate="no">{url}</p>
+      <p class="mono" translate="no">{address}<span class="soft">{url.slice(address.length)}</span></p>
       {#if onOwnMachine(url)}
         <p class="small tone-unknown">
           Other devices cannot open this address. Open Synod at this machine’s network address.
@@ -94,8 +96,14 @@
     text-align: center;
   }
 
+  .address .soft {
+    display: block;
+    font-size: var(--t-s);
+    font-weight: var(--regular);
+  }
+
   .address .mono {
-    font-size: 1.5em;
+    font-size: 1.9em;
     font-weight: var(--bold);
     line-height: 1.2;
     overflow-wrap: anywhere;

@@ -8,6 +8,7 @@
   import { roomProtocol } from '#lib/ui/protocols/protocol-context.ts';
   import { getLookBack } from '#lib/ui/time/context.ts';
   import { outlook, vitalsSentence } from '#lib/ui/status/words.ts';
+  import { partitionOf } from '#lib/ui/wall/layout.ts';
   import { plainHeadline } from '#lib/ui/wall/words.ts';
   import Slide from '#lib/ui/stage/Slide.svelte';
 
@@ -21,6 +22,7 @@
   const lookBack = getLookBack();
   const room = roomProtocol();
   const hope = $derived(outlook(header, room.screen.terms, lyingOf(budget, seats)));
+  const sides = $derived(partitionOf(seats));
   const { instances } = $derived(room.screen);
   const until = $derived(lookBack().picture ? lookBack().position : Infinity);
   const news = $derived(events.filter(({ text }) => !text.includes(room.screen.terms.noop)));
@@ -43,7 +45,9 @@
   {#snippet caption()}
     <p class="event" role="status"><Explained text={headline} /></p>
     <p>
-      <span class="tone-{hope.tone}">{hope.text}</span>
+      {#if sides.length > 1}
+        <span class="tone-unknown">The network is split into {sides.length} sides. A side needs {header.quorum} to go on.</span>
+      {:else}<span class="tone-{hope.tone}">{hope.text}</span>{/if}
       {#if budget && budget.declared.length > budget.f}<span class="tone-fail">
           More faults than {header.protocolTitle} tolerates: errors are now possible.
         </span>{/if}

@@ -65,7 +65,7 @@
     aria-label={isPlaying ? pause : 'Play'}
     onclick={() => lookBack.toggle()}
   >
-    <Icon name={isPlaying ? 'pause' : 'play'} size={24} />
+    <Icon name={isPlaying ? 'pause' : 'play'} />
   </button>
 {:else}
   <div class="controls" class:past>

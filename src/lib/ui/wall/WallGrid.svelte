@@ -8,15 +8,17 @@
     $props();
   const { heads, lines, isBySeat } = $derived(wallGridOf(table, names));
   const headLength = $derived(Math.max(0, ...lines.map(({ head }) => head.length)));
+  /** In em. Few columns have room for larger words. */
+  const size = $derived(Math.min(1.35, 6 / (heads.length + (headLength > 3 ? 1.2 : 0))));
 </script>
 
-<div {@attach fit}>
+<div style:--size={size} {@attach fit}>
   <h2 data-spare={isBySeat ? 1 : undefined}>{table.title}</h2>
   {#if table.facts.length > 0}
     <table class:lined={isBySeat}>
       <thead>
         <tr>
-          <td style:width="{Math.min(isBySeat ? 9.5 : 7, 0.7 * headLength)}em"></td>
+          <td style:width="{Math.min(isBySeat ? 9.5 : 7.5, 0.4 + 0.68 * headLength)}em"></td>
           {#each heads as head, i (i)}
             <th scope="col">
               <span class:ellipsis={!isBySeat} translate={isBySeat ? undefined : 'no'}>{head}</span>
@@ -60,7 +62,7 @@
     align-content: safe center;
     min-height: 0;
     overflow: hidden;
-    font-size: max(1em, var(--fit, 1) * 1.15em);
+    font-size: max(1em, var(--fit, 1) * var(--size) * 1em);
     line-height: 1.15;
   }
 

@@ -113,7 +113,7 @@
         style:width="{labelWidth}em"
       >
         <bdi class="name ellipsis" class:large={labelWidth > 7} translate="no">{seat.name}</bdi>
-        {#if text}<span class="tone-{tone}">{text}</span>{/if}
+        {#if text}<span class="tone-{tone}" class:large={labelWidth > 10}>{text}</span>{/if}
       </div>
     {/each}
   {/if}
@@ -187,7 +187,7 @@
   }
 
   .large {
-    font-size: 1.2em;
+    font-size: 1.25em;
   }
 
   .key {

@@ -81,6 +81,11 @@
     white-space: nowrap;
   }
 
+  section :global(svg) {
+    width: 1.2em;
+    height: 1.2em;
+  }
+
   .line {
     position: relative;
     flex: 1;

@@ -28,7 +28,6 @@ export const wallTable: WallTableOf = ({ seats, knows }) => {
   };
   const told = (seat: SeatView) => {
     const slot = own(seat);
-    if (seat.liar) return wordCell('lies', 'fault');
     return slot?.prePrepared && !slot.missing ? batchCell(slot.batch, 'open') : null;
   };
   const executed = (seat: SeatView) => {

@@ -10,6 +10,7 @@ import { expect, test } from '../helpers/fixtures.ts';
 import { actLabel, answerOf, expectStep, jumpToResult, questionOf } from '../helpers/lessons.ts';
 import { at, joinRoom, lever, openLobby, press, type Room, type Tab } from '../helpers/room.ts';
 import { expectStanding } from '../helpers/screen.ts';
+import { expectReadableWall } from '../helpers/wall.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/size.ts';
 
@@ -90,6 +91,7 @@ async function oneActsOneIsLateOneDoesNothing(room: Room, dan: Page): Promise<vo
   await ben.reload();
   await says(ben, 'Your answer is counted');
   await expect(wall.getByText('1 of 2 have answered.')).toBeVisible();
+  await expectReadableWall(wall, /Ben|Cleo/);
   await expectHidden(ben);
   await expectAccessible(ben);
   await tap(wall, 'Close the vote');
@@ -97,6 +99,7 @@ async function oneActsOneIsLateOneDoesNothing(room: Room, dan: Page): Promise<vo
   await tap(ben, crash);
   await expect(ben.getByRole('columnheader', { name: 'Ben crashed' })).toBeVisible();
   await expectStanding(wall, 'Ben', /crashed/);
+  await expectReadableWall(wall, /term|no-op/);
   await tap(ben, 'Undo');
   await expectStanding(wall, 'Ben', /follower|candidate|leader/);
   await tap(ben, crash);
@@ -105,6 +108,7 @@ async function oneActsOneIsLateOneDoesNothing(room: Room, dan: Page): Promise<vo
   for (const page of [dan, wall]) await says(page, /2 of 4.*A bot did it for 1 player\./s);
   await expect(prediction(wall, right)).toContainText(/1 ×.*✓ right/s);
   await expectStanding(wall, 'Cleo', /crashed/);
+  await expectReadableWall(wall);
   await expectAccessible(wall);
   await tap(wall, 'Next step');
   await tap(wall, 'Let a bot do it');
@@ -116,6 +120,7 @@ async function oneActsOneIsLateOneDoesNothing(room: Room, dan: Page): Promise<vo
   await tap(wall, 'See the verdict');
   for (const { page } of [...room.tabs, { page: dan }]) await says(page, twoAreLeft.verdict);
   await expect(wall.getByText('Right answers so far: Ben 1')).toBeVisible();
+  await expectReadableWall(wall);
 }
 
 async function cardOf(page: Page): Promise<string> {
@@ -146,6 +151,7 @@ async function findingTheLiar(wall: Page, phones: readonly Tab[]): Promise<void>
   await tap(wall, 'Go on');
   await says(wall, new RegExp(`3 ×\\s+${name}\\s+✓ right`));
   await expect(wall.getByLabel('Convictions')).toContainText(`signed by ${name}`);
+  await expectReadableWall(wall);
   await tap(wall, 'See the verdict');
   await says(wall, findTheLiar.verdict);
 }
@@ -157,6 +163,8 @@ async function splitting(wall: Page): Promise<void> {
   await tap(wall, 'Go on');
   for (const [step, { result }] of bothSides.steps.entries()) {
     await expectStep(wall, bothSides, step);
+    await expect(wall.getByText('cut off', { exact: true })).toHaveCount(Math.min(step, 1));
+    await expectReadableWall(wall, /no-op|caught/);
     await tap(wall, 'Let a bot do it');
     if (result) await press(lever(wall, 'Next step').or(lever(wall, 'See the verdict')));
   }
@@ -186,6 +194,7 @@ test('a wall and three phones play three lessons, and take one file home', async
   await test.step('a partition', () => splitting(wall));
 
   await tap(wall, 'Finish');
+  await expectReadableWall(wall);
   const saved = wall.waitForEvent('download');
   await tap(wall, 'Save the workshop');
   await (await saved).saveAs(`${outputDir}/workshop.html`);

@@ -1,7 +1,7 @@
 /** One room runs every protocol of the registry, each in an epoch of its own. A new protocol needs no change here. */
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { isFullSize, size } from '../../setup/size.ts';
-import { expectControlsInSight } from '../helpers/controls.ts';
+import { expectControlsInSight, order } from '../helpers/controls.ts';
 import { epochsOf } from '../helpers/epochs.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { expectConvicted } from '../helpers/forensics.ts';
@@ -18,12 +18,22 @@ import {
   type Tab,
 } from '../helpers/room.ts';
 import { expectSameLogs, vitals } from '../helpers/screen.ts';
+import { expectReadableWall } from '../helpers/wall.ts';
+import { present } from '../../setup/present.ts';
 
 const begin = epochsOf(4);
 
-/** The facilitator has the fullest bar. */
-async function expectControlsOf(tabs: readonly Tab[]): Promise<void> {
-  if (isFullSize) await expectControlsInSight(at(tabs, 0).page);
+/** The facilitator has the fullest bar, and the wall. */
+async function expectScreensOf(tabs: readonly Tab[]): Promise<void> {
+  if (!isFullSize) return;
+  const { page } = at(tabs, 0);
+  const laptop = present(page.viewportSize());
+  await expectControlsInSight(page);
+  await order(page, 'Wall screen');
+  await expect(page.getByRole('region', { name: 'What decides' })).toContainText('Dan');
+  await expectReadableWall(page, /no-op/);
+  await page.setViewportSize(laptop);
+  await press(lever(page, 'Controls'));
 }
 
 async function expectCommits(protocol: ProtocolName): Promise<void> {
@@ -33,7 +43,7 @@ async function expectCommits(protocol: ProtocolName): Promise<void> {
   await write(at(tabs, 3).page, 'protocol', protocol);
   await waitCommitted(tabs, 'protocol', protocol);
   await expectConvicted(tabs, []);
-  await expectControlsOf(tabs);
+  await expectScreensOf(tabs);
 }
 
 /** All inputs are `value`, so no other decision is valid. */
@@ -51,7 +61,7 @@ async function expectDecides(protocol: ProtocolName, value: string, inputs: 'all
       timeout: 3 * patienceMs,
     });
   }
-  await expectControlsOf(tabs);
+  await expectScreensOf(tabs);
 }
 
 /** In the quick suite, the room of main-path.spec.ts commits under these. */

@@ -15,7 +15,7 @@
 {#snippet simulated()}<span class="soft">Simulated in this page</span>{/snippet}
 
 <TimeFrame {header} status={header ? undefined : simulated}>
-  {#if !board.large && board.picture.seats.some(({ mine }) => mine)}
+  {#if board.picture.seats.some(({ mine }) => mine)}
     <p class="soft">Your replica’s own view, live</p>
   {/if}
   <Board {...board} />

@@ -25,7 +25,7 @@
   class:many={poll.answers.length > 3}
   class:alone={isAlone}
 >
-  <p class="soft" data-spare="1">{poll.text}</p>
+  <p class="soft" dir="auto" data-spare="1">{poll.text}</p>
   {#if hasTwoRounds}<p class="heads soft"><span>First vote</span> <span>Second vote</span></p>{/if}
   <ul aria-label="Predictions">
     {#each poll.answers as { text, count, before }, i (i)}
@@ -36,7 +36,7 @@
             {@render bar(count, false)}
           {/if}
           <span class="answer">
-            {text}
+            <bdi>{text}</bdi>
             {#if i === poll.right}<span class="tag tone-ok">✓ right</span>{/if}
             {#if i === chosen}<span class="tag">your answer</span>{/if}
           </span>

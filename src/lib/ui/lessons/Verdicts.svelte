@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Best } from '#lib/lessons/messages.ts';
   import Explained from '#lib/ui/kit/Explained.svelte';
+  import { fit } from '#lib/ui/kit/fit.ts';
   import Scores from './Scores.svelte';
 
   /** The verdicts of a workshop, and its scores. */
@@ -10,15 +11,16 @@
     readonly best: Best | null;
     /** This person's score. */
     readonly own?: number | null;
+    readonly isWall?: boolean;
   }
-  const { past, best, own = null }: Props = $props();
+  const { past, best, own = null, isWall = false }: Props = $props();
 </script>
 
-<div class="verdicts">
+<div class="verdicts" class:large={isWall} {@attach isWall && fit}>
   {#each past as { title, verdict }, i (i)}
-    <div>
+    <div data-spare={past.length + i}>
       <h2>{title}</h2>
-      <Explained text={verdict} />
+      <p data-spare={i}><Explained text={verdict} /></p>
     </div>
   {:else}<p>No lesson has reached its end.</p>{/each}
   {#if best}<Scores {best} {own} />{/if}
@@ -32,6 +34,15 @@
     align-content: center;
     padding: 0.5em var(--edge);
     font-size: 0.9em;
+  }
+
+  .large {
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 28vw), 1fr));
+    gap: 0.5em 1.5em;
+    align-content: safe center;
+    overflow: hidden;
+    font-size: max(var(--t-s), var(--fit, 1) * 1em);
+    line-height: 1.2;
   }
 
   h2 {

@@ -32,7 +32,7 @@
 
 <Slide {isWall} {notes} {foot}>
   {#snippet head()}<h1>What we have seen</h1>{/snippet}
-  <Verdicts {past} best={workshop.isScored ? workshop.best : null} />
+  <Verdicts {past} {isWall} best={workshop.isScored ? workshop.best : null} />
   {#snippet caption()}
     <div class="row wrap">
       {#if past.length > 0}

@@ -16,8 +16,8 @@
 
   /** More never fit. */
   const namesMax = 40;
-  /** What people must type. The rest only lets a page check who founded the room. */
-  const address = $derived(url.replace(/\?f=.*/, ''));
+  /** Without its parameters, which get a line of their own. */
+  const address = $derived(url.replace(/#.*/, (hash) => hash.replace(/\?.*/, '')));
   const newest = $derived(names.slice(-namesMax).toReversed());
   const count = $derived(names.length === 1 ? '1 person has' : `${names.length} people have`);
 </script>
@@ -37,7 +37,9 @@
       </ul>
     </div>
     <div class="address">
-      <p class="mono" translate="no">{address}<span class="soft">{url.slice(address.length)}</span></p>
+      <p class="mono" translate="no">
+        {address}<span class="soft">{url.slice(address.length)}</span>
+      </p>
       {#if onOwnMachine(url)}
         <p class="small tone-unknown">
           Other devices cannot open this address. Open Synod at this machine’s network address.
@@ -98,7 +100,7 @@
 
   .address .soft {
     display: block;
-    font-size: var(--t-s);
+    font-size: var(--t-l);
     font-weight: var(--regular);
   }
 

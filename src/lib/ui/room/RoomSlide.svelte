@@ -70,16 +70,16 @@
 {#snippet notes()}<RoomNotes {header} {actions} />{/snippet}
 
 {#snippet live()}
-{#if isWall}
-  <WallStage
-    {picture}
-    epoch={header.epoch}
-    since={lessonsEndedAt}
-    look={lesson?.look}
-    said={lesson ? (lesson.said ?? []) : null}
-    isFacilitator={header.facilitator}
-  />
-{:else}<LivePicture {header} {picture} look={lesson?.look} />{/if}
+  {#if isWall}
+    <WallStage
+      {picture}
+      epoch={header.epoch}
+      since={lessonsEndedAt}
+      look={lesson?.look}
+      said={lesson ? (lesson.said ?? []) : null}
+      isFacilitator={header.facilitator}
+    />
+  {:else}<LivePicture {header} {picture} look={lesson?.look} />{/if}
 {/snippet}
 
 {#snippet foot()}

@@ -46,7 +46,9 @@
     <p class="event" role="status"><Explained text={headline} /></p>
     <p>
       {#if sides.length > 1}
-        <span class="tone-unknown">The network is split into {sides.length} sides. A side needs {header.quorum} to go on.</span>
+        <span class="tone-unknown">
+          The network is split into {sides.length} sides. A side needs {header.quorum} to go on.
+        </span>
       {:else}<span class="tone-{hope.tone}">{hope.text}</span>{/if}
       {#if budget && budget.declared.length > budget.f}<span class="tone-fail">
           More faults than {header.protocolTitle} tolerates: errors are now possible.

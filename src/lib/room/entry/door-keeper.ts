@@ -3,10 +3,11 @@
  * signaling server each order that changes the door or the deputies, and tells it who has made a link.
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { authorityLimits, type Door, type SignedOrder } from '#signaling/rules/authority.ts';
+import { authorityLimits, packIds, type Door, type SignedOrder } from '#signaling/rules/authority.ts';
 import { signalingLimits, type Applicant } from '#signaling/rules/messages.ts';
 import { createBucket, rates, spendTokens, type Bucket } from '#signaling/rules/rate.ts';
-import { withAdmitted, withEntry, withHall, withRemoved } from '../charter/door.ts';
+import type { HallHost } from '#lib/hall/host.ts';
+import { withAdmitted, withEntry, withGuestsAdmitted, withHall, withRemoved } from '../charter/door.ts';
 import type { Facilitator } from '../charter/facilitator.ts';
 import type { RoomSession } from '../session.ts';
 import { GuestList, type ListedGuest } from './guest-list.ts';
@@ -30,6 +31,7 @@ export class DoorKeeper {
   readonly #session: RoomSession;
   readonly #facilitator: Facilitator;
   readonly #line: DoorLine;
+  readonly #hall: Pick<HallHost, 'guests'>;
   readonly #list: GuestList;
   readonly #waiting = new Map<string, Applicant>();
   readonly #carries: Bucket;
@@ -38,7 +40,8 @@ export class DoorKeeper {
   #lastRemoved: readonly MemberId[] = [];
   readonly #listeners = new Set<() => void>();
 
-  constructor(session: RoomSession, facilitator: Facilitator, line: DoorLine) {
+  constructor(session: RoomSession, facilitator: Facilitator, line: DoorLine, hall: Pick<HallHost, 'guests'>) {
+    this.#hall = hall;
     this.#session = session;
     this.#facilitator = facilitator;
     this.#line = line;
@@ -87,11 +90,15 @@ export class DoorKeeper {
   /** Approves guests who wait, or undoes removals. */
   admit(ids: readonly MemberId[]): Promise<void> {
     const present = this.#session.gossip.members.present().map(({ id }) => id);
-    return this.#change((door) => withAdmitted(door, ids, present));
+    return this.#change((door) => {
+      if (!door.hall) return withAdmitted(door, ids, present);
+      const removed = door.removed.filter((id) => !ids.includes(id));
+      return withGuestsAdmitted({ ...door, removed }, ids);
+    });
   }
 
   remove(id: MemberId): Promise<void> {
-    return this.#change((door, listed) => withRemoved(door, [id], listed));
+    return this.#change((door, listed) => withRemoved(door, [id], listed), [id]);
   }
 
   /** Removes many at once. An open door changes to approval, or their script would be back within seconds. */
@@ -100,14 +107,15 @@ export class DoorKeeper {
     return this.#change((door, listed) => {
       const closed = door.entry === 'open' ? withEntry(door, 'approval', listed) : door;
       return withRemoved(closed, ids, listed);
-    });
+    }, ids);
   }
 
-  /** Opens the hall. Whoever has a place in the running cluster stays a member, and all other guests go there. */
+  /** Opens the hall. Whoever has a place in the running cluster or in a group stays a member; the others go there. */
   openHall(): Promise<void> {
     const { run, charter } = this.#session;
     const bots = new Set(charter?.bots.map(({ id }) => id));
-    const seated = (run?.membership.members ?? []).filter((id) => !bots.has(id));
+    const drawn = charter?.split?.groups.flatMap(({ members }) => members.map(({ id }) => id));
+    const seated = (drawn ?? run?.membership.members ?? []).filter((id) => !bots.has(id));
     return this.#change((door) => (door.hall ? door : withHall(door, seated)));
   }
 
@@ -130,10 +138,18 @@ export class DoorKeeper {
     return this.#change((door) => (door.hall ? withHall(door, change(door.hall.members)) : door));
   }
 
-  #change(change: (door: Door, listed: readonly MemberId[]) => Door): Promise<void> {
+  #change(change: (door: Door, listed: readonly MemberId[]) => Door, removing: readonly MemberId[] = []): Promise<void> {
     this.#list.update();
     const listed = this.guests.map(({ id }) => id);
-    return this.#facilitator.changeDoor((door) => change(door, listed));
+    const inHall = this.#hall.guests.map(({ id }) => id);
+    const removedNow = new Set(removing);
+    return this.#facilitator.changeDoor((door) => {
+      const changed = change(door, listed);
+      if (door.entry !== 'open') return changed;
+      // An open door that closes admits the hall too.
+      const stay = inHall.filter((id) => !removedNow.has(id) && !door.removed.includes(id));
+      return withGuestsAdmitted(changed, stay);
+    });
   }
 
   #hear(event: SignalingEvent): void {
@@ -142,8 +158,10 @@ export class DoorKeeper {
       this.#waiting.clear();
     } else if (event.type === 'waiting') {
       for (const id of event.left) this.#waiting.delete(id);
+      const { hallGuestsMax, waitingPerRoomMax } = signalingLimits;
+      const waitingMax = this.#session.door.hall ? hallGuestsMax : waitingPerRoomMax;
       for (const guest of event.came) {
-        const fits = this.#waiting.size < signalingLimits.waitingPerRoomMax;
+        const fits = this.#waiting.size < waitingMax;
         if (fits) this.#waiting.set(guest.id, guest);
       }
     } else return;
@@ -172,8 +190,10 @@ export class DoorKeeper {
   #reportLinked(): void {
     if (!this.#session.isFacilitator || !this.#line.connected) return;
     const linked = this.guests.filter(({ hasLinked }) => hasLinked).map(({ id }) => id);
-    if (linked.join() === this.#told.linked) return;
-    this.#told.linked = linked.join();
-    this.#line.reportLinked(linked.slice(0, authorityLimits.admittedMax));
+    const guests = packIds(this.#hall.guests.flatMap(({ id, hasSpoken }) => (hasSpoken ? id : [])));
+    const text = [...linked, guests].join();
+    if (text === this.#told.linked) return;
+    this.#told.linked = text;
+    this.#line.reportLinked(linked.slice(0, authorityLimits.admittedMax), guests);
   }
 }

@@ -2,6 +2,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { admissionOf } from '#signaling/rules/authority.ts';
+import { HallGuest } from '#lib/hall/guest.ts';
 import { PlainClock } from '#lib/tab/clock.ts';
 import { linksOutliveMs } from '#lib/tab/lifecycle.ts';
 import type { EnterNews, EnterOptions } from './room-entry.ts';
@@ -16,6 +17,8 @@ const lookMs = 2_000;
 export interface HallVisit {
   readonly code: string;
   readonly founder: MemberId;
+  /** Its times are those of `performance.now()`. */
+  readonly guest: HallGuest;
 }
 
 export interface HallEntryOptions extends Omit<EnterOptions, 'code' | 'rendezvous' | 'group'> {
@@ -27,6 +30,7 @@ export class HallEntry {
   readonly #options: HallEntryOptions;
   readonly #tell: (news: EnterNews) => void;
   readonly #signaling: SignalingClient;
+  readonly #guest: HallGuest;
   readonly #looking = setInterval(() => this.report(), lookMs);
   /** By the wall clock, which goes on while the device sleeps. */
   #seenAt = Date.now();
@@ -36,15 +40,19 @@ export class HallEntry {
   constructor(options: HallEntryOptions, tell: (news: EnterNews) => void) {
     this.#options = options;
     this.#tell = tell;
-    const { id, name, signer } = options.seat;
+    const { seat, wantsSeat } = options;
+    const { id, name, signer, identity } = seat;
+    const clock = new PlainClock();
     this.#signaling = new SignalingClient({
       open: overWebSocket((query) => new WebSocket(options.url + query)),
       member: { id, name, publicKey: bytesToHex(signer.publicKey) },
       signer,
-      clock: new PlainClock(),
+      clock,
       order: () => null,
     });
-    this.#signaling.on((event) => this.#onSignaling(event));
+    const line = this.#signaling;
+    this.#guest = new HallGuest({ line, identity, clock, store: seat, isWatching: !wantsSeat });
+    line.on((event) => this.#onSignaling(event));
   }
 
   /** Enters the hall. A guest who was there before comes back, even if the server does not know the room yet. */
@@ -87,6 +95,7 @@ export class HallEntry {
   vanish(): void {
     this.#isClosed = true;
     clearInterval(this.#looking);
+    this.#guest.close();
     this.#signaling.close();
   }
 
@@ -103,6 +112,8 @@ export class HallEntry {
         void this.#keepRecord(event.founder as MemberId);
         return this.#show(event.founder as MemberId);
       case 'joined':
+        // Its wish is granted. Back in the hall, it must not be first in line again.
+        this.#guest.raiseHand(false);
         return this.#tell({ type: 'moved', to: 'members', founder: event.founder as MemberId });
       case 'keptOut': {
         // A check of the signatures would not help: a server that lies can keep a guest out of the hall anyway.
@@ -123,6 +134,7 @@ export class HallEntry {
   #show(founder: MemberId): void {
     if (this.#isShown) return;
     this.#isShown = true;
-    this.#tell({ type: 'inHall', visit: { code: this.#options.seat.room, founder } });
+    const visit = { code: this.#options.seat.room, founder, guest: this.#guest };
+    this.#tell({ type: 'inHall', visit });
   }
 }

@@ -126,9 +126,9 @@ export class SignalingClient implements Signaling, Relay {
     this.#request({ type: 'order', order });
   }
 
-  /** Facilitators only: tells the server who has made a link. */
-  reportLinked(members: readonly MemberId[]): void {
-    this.#request({ type: 'linked', members: [...members] });
+  /** Facilitators only: tells the server who has made a link, and which `guests` (packed ids) have spoken in the hall. */
+  reportLinked(members: readonly MemberId[], guests: string): void {
+    this.#request({ type: 'linked', members: [...members], ...(guests !== '' && { guests }) });
   }
 
   leave(): void {

@@ -108,8 +108,9 @@
   let isPeopleOpen = $state(false);
   const waiting = $derived(view?.door?.waiting.length ?? 0);
   const flooding = $derived(view?.people.all.filter(({ flood }) => flood).length ?? 0);
+  const hands = $derived(view && !view.hall.isInLesson ? view.hall.hands.length : 0);
   const open = () => (isPeopleOpen = true);
-  setPeopleOpener(() => (isFacilitator ? { open, waiting, flooding } : null));
+  setPeopleOpener(() => (isFacilitator ? { open, waiting, flooding, hands } : null));
 
   function onkeydown(event: KeyboardEvent) {
     if (isFacilitator && keyAction(event, event.target) === 'people') isPeopleOpen = true;
@@ -226,6 +227,7 @@
       startDisabledBecause={view.startDisabledBecause}
       split={view.split}
       bots={view.bots}
+      hall={view.hall}
     >
       <LessonPicker {lessons} members={view.members} />
       {#if isScreen && large.current}{@render toWall()}{/if}

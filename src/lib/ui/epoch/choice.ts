@@ -1,11 +1,15 @@
 /** What an epoch begins with: its protocol, pace, switches and seats. The pickers beside this file choose them. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { PaceChoice } from '#protocols/contract/timing.ts';
-import { type ProtocolName, defaultProtocol, protocols } from '#protocols/registry.ts';
+import { type ProtocolName, defaultProtocol, protocols, seatsEnough } from '#protocols/registry.ts';
 import { rosterProblem } from '#lib/room/epoch/genesis.ts';
 import type { MemberInfo } from '#lib/room/members.ts';
 import { hasLinked } from '#lib/room/entry/guest-list.ts';
 import type { RoomSession } from '#lib/room/session.ts';
+import type { HallStatus } from '#lib/ui/status/hall.ts';
+
+/** The size of a first epoch for which a hall fills the seats. */
+const seatsBesideHall = 5;
 
 /** The facilitator's choices for the next epoch. */
 export interface EpochChoice {
@@ -38,6 +42,16 @@ export function firstSeats(session: RoomSession): readonly MemberInfo[] {
   return first.slice(0, votersMax);
 }
 
+/** The guests of an open hall who get the free seats of the first epoch: raised hands, then the earliest. */
+export function firstGuests(session: RoomSession, hall: HallStatus): readonly MemberId[] {
+  if (!hall.isOpen || session.run) return [];
+  const { protocol = defaultProtocol, switches } = session.charter ?? {};
+  const wanted = Math.max(seatsBesideHall, seatsEnough(protocol, switches));
+  const free = Math.min(wanted, protocols[protocol].votersMax) - firstSeats(session).length;
+  const people = hall.guests.filter(({ isPresent, isWatching }) => isPresent && !isWatching);
+  return [...new Set([...hall.hands, ...people.map(({ id }) => id)])].slice(0, Math.max(0, free));
+}
+
 /** The first epoch, as chosen in the lobby. */
 export function firstChoice(session: RoomSession): EpochChoice {
   const { charter } = session;
@@ -52,8 +66,8 @@ export function firstChoice(session: RoomSession): EpochChoice {
 }
 
 /** Why the first epoch cannot start now, in words; `null` if it can. */
-export function whyNotStart(session: RoomSession): string | null {
+export function whyNotStart(session: RoomSession, hall: HallStatus): string | null {
   const { charter } = session;
-  const seats = firstSeats(session);
+  const seats = [...firstSeats(session), ...firstGuests(session, hall)];
   return rosterProblem(charter?.protocol ?? defaultProtocol, seats.length, charter?.switches);
 }

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { SeatGift } from '#lib/ui/bots/bots.ts';
+  import type { HallStatus } from '#lib/ui/status/hall.ts';
   import type { RoomHeader } from '#lib/ui/status/header.ts';
   import type { LobbyMember } from '#lib/ui/model/members.ts';
   import type { SeatView } from '#lib/ui/model/seat.ts';
@@ -11,6 +12,7 @@
   import Partition from '#lib/ui/controls/Partition.svelte';
   import SeatGifts from '#lib/ui/bots/SeatGifts.svelte';
   import FreezeButton from './FreezeButton.svelte';
+  import HallSwitch from './HallSwitch.svelte';
 
   /** The tools that only a facilitator has: *Freeze*, and the other orders under *Room*. */
   interface Props {
@@ -19,11 +21,12 @@
     /** The voters of the running epoch. */
     readonly seats: readonly SeatView[];
     readonly gifts: readonly SeatGift[];
+    readonly hall: HallStatus;
     readonly actions: Orders;
     /** More buttons for the menu. */
     readonly children?: Snippet | undefined;
   }
-  const { header, members, seats, gifts, actions, children }: Props = $props();
+  const { header, members, seats, gifts, hall, actions, children }: Props = $props();
   const { isByHand } = $derived(header.facilitation);
   let planning = $state(false);
 </script>
@@ -62,6 +65,7 @@
   >
     <Icon name="record" />{header.recorded ? 'Stop recording' : 'Record again'}
   </button>
+  {#if !header.group}<div class="hall"><HallSwitch {hall} onSet={actions.setHall} /></div>{/if}
 </Menu>
 
 {#if planning}
@@ -76,3 +80,10 @@
     }}
   />
 {/if}
+
+<style>
+  .hall {
+    padding: 0 var(--s2) var(--s1);
+    border-top: 1px solid var(--line);
+  }
+</style>

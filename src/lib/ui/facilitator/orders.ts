@@ -8,21 +8,24 @@ import type { PaceChoice } from '#protocols/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { Door } from '#signaling/rules/authority.ts';
 import type { Sides } from '#lib/room/charter/charter.ts';
+import { bringAndLink } from '#lib/room/entry/hall-moves.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
 import type { RoomSession } from '#lib/room/session.ts';
 import { isSharing, type RosterSeat } from '#lib/room/epoch/genesis.ts';
 import type { Drawn } from '#lib/room/epoch/split.ts';
 import { giveSeat, seatOrder, type SeatGift } from '#lib/ui/bots/bots.ts';
+import { hallStatusOf } from '#lib/ui/status/hall.ts';
 import { type Moderating, moderatingOf } from './moderating.ts';
-import { type EpochChoice, firstChoice } from '#lib/ui/epoch/choice.ts';
+import { type Seating, seatingOf } from './seating.ts';
+import { type EpochChoice, firstChoice, firstGuests } from '#lib/ui/epoch/choice.ts';
 
 /** What the person at a screen may ask of the room. Each resolves when the order is written; what fails is said. */
-export interface Orders extends Moderating {
+export interface Orders extends Moderating, Seating {
   chooseProtocol(protocol: ProtocolName): Promise<void>;
   /** One of the protocol's switches, by its name. */
   turnSwitch(name: string, on: boolean): Promise<void>;
   chooseProfile(profile: PaceChoice): Promise<void>;
-  /** Starts the first epoch with everybody who wants a seat, up to the protocol's maximum. */
+  /** Starts the first epoch with everybody who wants a seat, up to the protocol's maximum. A hall fills it up. */
   start(): Promise<void>;
   newEpoch(plan: EpochChoice): Promise<void>;
   /** Sends everybody drawn to the room of its group. */
@@ -74,16 +77,22 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
     return choice;
   };
 
-  const newEpoch = async ({ seats, ...plan }: EpochChoice): Promise<void> => {
-    say('');
+  const startEpoch = async ({ seats, ...plan }: EpochChoice): Promise<string> => {
     if (isSharing(plan.protocol, plan.switches)) await session.gossip.shareKeys.gather(seats);
     const roster = seats.map((id) => rosterSeat(session, id)).filter((seat) => seat !== null);
     const outcome = await facilitator.startEpoch({ ...plan, seats: roster });
-    if (!outcome.ok) say(outcome.error);
+    return outcome.ok ? '' : outcome.error;
+  };
+
+  const newEpoch = async (choice: EpochChoice): Promise<void> => {
+    say('');
+    const problem = await startEpoch(choice);
+    if (problem !== '') say(problem);
   };
 
   return {
     ...moderatingOf(visit),
+    ...seatingOf(visit, startEpoch),
     newEpoch,
     chooseProtocol: (protocol) => beforeStart(facilitator.setProtocol(protocol)),
     turnSwitch: (name, on) => beforeStart(facilitator.turnSwitch(name, on)),
@@ -107,6 +116,8 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
     endPairing: () => pairing.end(),
     async start() {
       await choices;
+      const guests = firstGuests(session, hallStatusOf(visit));
+      if (guests.length > 0) await bringAndLink(visit, guests);
       await newEpoch(firstChoice(session));
     },
     async remove(member) {

@@ -17,7 +17,7 @@
 
   /** Where a guest waits for the start. One sentence says what this device will be; all details are folded. */
   const { view, actions }: { readonly view: LobbyView; readonly actions: LobbyActions } = $props();
-  const { header, members, split, bots, startDisabledBecause } = $derived(view);
+  const { header, members, split, bots, hall, startDisabledBecause } = $derived(view);
 
   const name = $derived(members.find(({ mine }) => mine)?.name);
   const seated = $derived(seatedOf(members));
@@ -50,7 +50,7 @@
   <div class="waiting" role="status">
     <Icon name="clock" />
     <div>
-      <h2>{hereWords(members)}</h2>
+      <h2>{hereWords(members, hall)}</h2>
       {#if header.facilitation.absences.length === 0}
         <p>{header.facilitatorName || 'The facilitator'} starts when all are ready.</p>
       {/if}
@@ -67,7 +67,7 @@
       <LobbyLinkQuality {header} members={devices} onAdopt={actions.chooseProfile} />
     </Fold>
     <Fold title="More" chosen="your seat, {header.protocolTitle}, the invitation">
-      <LobbyStart {header} {members} {actions} {startDisabledBecause} {split} {bots} />
+      <LobbyStart {header} {members} {actions} {startDisabledBecause} {split} {bots} {hall} />
       <Invite code={header.code} url={header.inviteUrl} tabUrl={header.tabUrl} />
       <DeviceCode onCode={actions.askPairing} />
     </Fold>

@@ -1,11 +1,13 @@
 <script lang="ts">
   import type { BotsView } from '#lib/ui/bots/bots.ts';
   import type { SplitView } from './split.ts';
+  import type { HallStatus } from '#lib/ui/status/hall.ts';
   import type { RoomHeader } from '#lib/ui/status/header.ts';
   import type { LobbyMember } from '#lib/ui/model/members.ts';
   import { devicesOf } from './link-quality.ts';
   import type { LobbyActions } from './view.ts';
   import type { Snippet } from 'svelte';
+  import HallSwitch from '#lib/ui/facilitator/HallSwitch.svelte';
   import Icon from '#lib/ui/kit/Icon.svelte';
   import Invite from './Invite.svelte';
   import LobbyGroups from './LobbyGroups.svelte';
@@ -29,10 +31,11 @@
     readonly startDisabledBecause: string | null;
     readonly split: SplitView;
     readonly bots: BotsView;
+    readonly hall: HallStatus;
     /** The button that starts lessons. */
     readonly children: Snippet;
   }
-  const { header, members, actions, startDisabledBecause, split, bots, children }: Props = $props();
+  const { header, members, actions, startDisabledBecause, split, bots, hall, children }: Props = $props();
 
   /** Only people have devices; a bot runs on one of them. */
   const devices = $derived(devicesOf(members));
@@ -52,7 +55,7 @@
 
   <section class="people surface" aria-label="People">
     <div class="row spread">
-      <h1>{hereWords(members)}</h1>
+      <h1>{hereWords(members, hall)}</h1>
       <PeopleButton />
     </div>
     <LobbyMembers {members} />
@@ -62,6 +65,7 @@
         <LobbyLinkQuality {header} members={devices} onAdopt={actions.chooseProfile} />
       {/if}
     {/if}
+    {#if header.facilitator && !header.group}<HallSwitch {hall} onSet={actions.setHall} />{/if}
   </section>
 
   <section class="start surface" aria-label="Start">
@@ -80,7 +84,7 @@
           {@render children()}<span>Guided experiments and whole workshops. Or play freely:</span>
         </div>
       {/if}
-      <LobbyStart {header} {members} {actions} {startDisabledBecause} {split} {bots} />
+      <LobbyStart {header} {members} {actions} {startDisabledBecause} {split} {bots} {hall} />
     {/if}
   </section>
 </main>

@@ -2,6 +2,7 @@
   import { limits } from '#protocols/contract/limits.ts';
   import type { BotsView } from '#lib/ui/bots/bots.ts';
   import type { SplitView } from './split.ts';
+  import type { HallStatus } from '#lib/ui/status/hall.ts';
   import type { RoomHeader } from '#lib/ui/status/header.ts';
   import type { LobbyMember } from '#lib/ui/model/members.ts';
   import { devicesOf, pairsOf, proposedPace } from './link-quality.ts';
@@ -21,12 +22,19 @@
     readonly startDisabledBecause: string | null;
     readonly split: SplitView;
     readonly bots: BotsView;
+    readonly hall: HallStatus;
   }
-  const { header, members, actions, startDisabledBecause, split, bots }: Props = $props();
+  const { header, members, actions, startDisabledBecause, split, bots, hall }: Props = $props();
 
   const willing = $derived(members.filter((one) => one.wantsSeat && one.hasLinked).length);
   const leftOut = $derived(members.filter((one) => one.wantsSeat && !one.hasLinked));
   const seats = $derived(Math.min(willing, limits.votersMax));
+  let isStarting = $state(false);
+  async function start() {
+    isStarting = true;
+    await actions.start();
+    isStarting = false;
+  }
   let splitting = $state(false);
   const me = $derived(members.find((member) => member.mine));
 </script>
@@ -76,14 +84,20 @@
     <button
       class="primary"
       type="button"
-      disabled={startDisabledBecause !== null}
+      disabled={startDisabledBecause !== null || isStarting}
       aria-describedby="start-note"
-      onclick={actions.start}
+      onclick={start}
     >
       Start {leftOut.length > 0 ? `without ${fewNames(leftOut)}` : header.protocolTitle}
     </button>
     {#if startDisabledBecause !== null}
       <p id="start-note" class="number">{startDisabledBecause}</p>
+    {:else if hall.count > 0}
+      <p id="start-note" role="status">
+        {isStarting
+          ? 'Devices from the hall connect to the others…'
+          : 'People from the hall get the free seats, raised hands first.'}
+      </p>
     {:else if leftOut.length > 0}
       <p id="start-note">
         There is no link to {fewNames(leftOut)} yet. People without a link get no seat; they can watch

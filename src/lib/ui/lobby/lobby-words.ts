@@ -1,6 +1,7 @@
 /** Sentences that the lobbies of the facilitator and of the guests share. */
 import { limits } from '#protocols/contract/limits.ts';
 import { list } from '#protocols/contract/words.ts';
+import type { HallStatus } from '#lib/ui/status/hall.ts';
 import type { RoomHeader } from '#lib/ui/status/header.ts';
 import type { LobbyMember } from '#lib/ui/model/members.ts';
 import { count } from '#lib/ui/kit/amounts.ts';
@@ -15,13 +16,18 @@ export function fewNames(members: readonly LobbyMember[]): string {
   return names.length <= 2 ? list(names) : `${names[0]} and ${names.length - 1} others`;
 }
 
-/** `2 here and 2 bots, 4 seats`, or `5 here, 4 seats, 1 watching`. */
-export function hereWords(members: readonly LobbyMember[]): string {
+/** `2 here and 2 bots, 4 seats`, `5 here, 4 seats, 1 watching`, or `301 here, 300 in the hall`. */
+export function hereWords(members: readonly LobbyMember[], hall: HallStatus): string {
   const bots = members.filter(({ bot }) => bot !== '').length;
   const among = bots === 0 ? '' : ` and ${count(bots, 'bot')}`;
+  const here = `${members.length - bots + hall.count} here${among}`;
+  if (hall.count > 0) return `${here}, ${hall.count} in the hall`;
+  // Only facilitators know how many are in the hall.
+  const isFacilitator = members.some(({ mine, facilitator }) => mine && facilitator);
+  if (hall.isOpen && !isFacilitator) return `${here}, besides those in the hall`;
   const seats = seatedOf(members).length;
   const others = members.length > seats ? `, ${members.length - seats} watching` : '';
-  return `${members.length - bots} here${among}, ${count(seats, 'seat')}${others}`;
+  return `${here}, ${count(seats, 'seat')}${others}`;
 }
 
 export function groupWords({ group, facilitator, facilitatorName }: RoomHeader): string {

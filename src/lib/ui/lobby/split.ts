@@ -28,6 +28,9 @@ export interface SplitView {
   readonly left: readonly string[];
 }
 
+const needLinks =
+  'Groups need links between their people, and the hall has none. In a room of up to 64, close the hall first.';
+
 /** Two groups of two. */
 const drawnMin = 4;
 
@@ -50,7 +53,7 @@ export function splitOf(session: RoomSession, signaling: SignalingView): SplitVi
   return {
     drawable: drawable.map(({ id, name }) => ({ id, name })),
     undrawn: names(others.filter((member) => !drawable.includes(member))),
-    disabledBecause: whyNotSplit(signaling, drawable.length),
+    disabledBecause: session.door.hall ? needLinks : whyNotSplit(signaling, drawable.length),
     groups:
       groups?.map((group, i) => ({
         number: i + 1,

@@ -2,6 +2,7 @@
 import type { Orders } from '#lib/ui/facilitator/orders.ts';
 import type { RoomLink } from '#lib/ui/addresses/addresses.ts';
 import type { MoveActions } from '#lib/ui/status/facilitation.ts';
+import type { HallStatus } from '#lib/ui/status/hall.ts';
 import type { RoomHeader } from '#lib/ui/status/header.ts';
 import type { LobbyMember } from '#lib/ui/model/members.ts';
 import type { BotsView } from '#lib/ui/bots/bots.ts';
@@ -14,6 +15,7 @@ export interface LobbyView {
   readonly startDisabledBecause: string | null;
   readonly split: SplitView;
   readonly bots: BotsView;
+  readonly hall: HallStatus;
 }
 
 export interface LobbyActions extends Orders, MoveActions {

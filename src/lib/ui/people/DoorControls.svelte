@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Door } from '#signaling/rules/authority.ts';
-  import type { DoorView } from './door.ts';
+  import type { DoorGuest, DoorView } from './door.ts';
   import type { Orders } from '#lib/ui/facilitator/orders.ts';
   import { count } from '#lib/ui/kit/amounts.ts';
   import Choice from '#lib/ui/kit/Choice.svelte';
@@ -10,11 +10,19 @@
   /** Who may enter, who waits, and the removal of many at once. */
   interface Props {
     readonly door: DoorView;
+    readonly inHall: readonly DoorGuest[];
     readonly actions: Pick<Orders, 'setEntry' | 'admit' | 'remove' | 'removeAll'>;
     /** Whether the hall must not read names. */
     readonly isCovered: boolean;
   }
-  const { door, actions, isCovered }: Props = $props();
+  const { door, inHall, actions, isCovered }: Props = $props();
+
+  /** Earliest first. Somebody who was on both sides counts with the first arrival. */
+  const guests = $derived.by(() => {
+    const all = [...door.guests, ...inHall].sort((a, b) => a.since - b.since);
+    const firsts = new Map(all.toReversed().map((guest) => [guest.id, guest]));
+    return all.filter((guest) => firsts.get(guest.id) === guest);
+  });
 
   const entries = [
     { entry: 'open', title: 'Open', why: 'Anybody with the code or the link can enter.' },
@@ -30,8 +38,8 @@
   /** The id of the last guest who stays; `none`: no guest stays; empty: nothing is chosen. */
   let last = $state('');
   const later = $derived.by(() => {
-    const index = door.guests.findIndex(({ id }) => id === last);
-    return index >= 0 || last === 'none' ? door.guests.slice(index + 1).map(({ id }) => id) : [];
+    const index = guests.findIndex(({ id }) => id === last);
+    return index >= 0 || last === 'none' ? guests.slice(index + 1).map(({ id }) => id) : [];
   });
   const time = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
 
@@ -67,13 +75,13 @@
       Remove {count(door.unlinked.length, 'guest')} without a link
     </button>
   {/if}
-  {#if door.guests.length > 1}
+  {#if guests.length > 1}
     <form class="with-button" onsubmit={removeLater}>
       <label for="door-last">Remove all who came after</label>
       <select id="door-last" bind:value={last}>
         <option value="">Choose a person</option>
         <option value="none">The start of the room</option>
-        {#each door.guests.slice(0, -1) as { id, name, since } (id)}
+        {#each guests.slice(0, -1) as { id, name, since } (id)}
           <option value={id} translate="no">
             {isCovered ? covered(name) : name} ({time.format(since)})
           </option>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { count } from '#lib/ui/kit/amounts.ts';
   import Icon from '#lib/ui/kit/Icon.svelte';
   import { getPeopleOpener } from './context.ts';
 
@@ -14,6 +15,7 @@
     [
       'People',
       people?.waiting && `${people.waiting} waiting`,
+      people?.hands && `${count(people.hands, 'hand')} raised`,
       people?.flooding && `${people.flooding} sent too much`,
     ]
       .filter(Boolean)
@@ -34,8 +36,8 @@
     <Icon name="groups" />People
     {#if people.flooding > 0}
       <b class="count flood">!</b>
-    {:else if people.waiting > 0}
-      <b class="count number">{people.waiting}</b>
+    {:else if people.waiting + people.hands > 0}
+      <b class="count number">{people.waiting + people.hands}</b>
     {/if}
   </button>
 {/if}

@@ -4,8 +4,9 @@
   import Facilitators from './Facilitators.svelte';
   import Icon from '#lib/ui/kit/Icon.svelte';
   import Sheet from '#lib/ui/kit/Sheet.svelte';
-  import { covered, type PeopleSheetView } from './people.ts';
+  import { covered, type PeopleSheetView, type PersonView } from './people.ts';
   import DoorControls from './DoorControls.svelte';
+  import HallPeople from './HallPeople.svelte';
   import PersonRow from './PersonRow.svelte';
   import WrittenList from './WrittenList.svelte';
 
@@ -18,7 +19,20 @@
     readonly onClose: () => void;
   }
   const { view, actions, isOnWall, onClose }: Props = $props();
-  const { all, isBlank, isDrawn, hidden } = $derived(view.people);
+  const { isBlank, isDrawn, hidden } = $derived(view.people);
+  const { hall } = $derived(view);
+  const hasHall = $derived(hall.isOpen || hall.count > 0);
+  /** A member who has gone to the hall is listed there. */
+  const all = $derived.by(() => {
+    const inHall = new Set(hasHall ? hall.guests.map(({ id }) => id) : []);
+    return view.people.all.filter(({ id, state }) => state !== 'absent' || !inHall.has(id));
+  });
+
+  let problem = $state('');
+  function moveOf({ id, state, facilitator, bot }: PersonView) {
+    if (!hall.isOpen || hall.isInLesson || state !== 'here' || facilitator || bot !== '') return null;
+    return { label: 'To the hall', press: async () => (problem = await actions.sendToHall(id)) };
+  }
 
   /** People who had sent too much when the sheet opened come first. Later no row moves, since a finger may be on it. */
   const first = untrack(() => new Set(all.flatMap(({ id, flood }) => (flood ? id : []))));
@@ -53,15 +67,17 @@
       </label>
     {/if}
   </div>
+  {#if hasHall}<HallPeople {hall} {actions} isCovered={isCovered && !isDrawn} />{/if}
   <div class="columns">
     <section class="stack" aria-labelledby="people-everybody">
-      <h3 id="people-everybody">Everybody <span class="soft number">{counts.join(', ')}</span></h3>
+      <h3 id="people-everybody">{hasHall ? 'Outside the hall' : 'Everybody'} <span class="soft number">{counts.join(', ')}</span></h3>
       <p class="small soft">Removal hides the name and all they wrote.</p>
       <ul>
         {#each rows as person (person.id)}
-          <PersonRow {person} {actions} isCovered={isCovered && !isDrawn} />
+          <PersonRow {person} move={moveOf(person)} {actions} isCovered={isCovered && !isDrawn} />
         {/each}
       </ul>
+      {#if problem}<p class="small tone-fail" role="alert">{problem}</p>{/if}
       <button
         type="button"
         disabled={view.bots.fullBecause !== null}
@@ -74,7 +90,7 @@
       {#if view.header.epoch > 0}<WrittenList {hidden} {actions} {isCovered} />{/if}
       {#if view.door}
         <div class:first={isApproving}>
-          <DoorControls door={view.door} {actions} isCovered={isCovered && !isDrawn} />
+          <DoorControls door={view.door} inHall={hall.guests} {actions} isCovered={isCovered && !isDrawn} />
         </div>
       {/if}
       <Facilitators

@@ -1,19 +1,20 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
   import type { Orders } from '#lib/ui/facilitator/orders.ts';
   import { type PersonView, covered } from './people.ts';
   import FloodNote from './FloodNote.svelte';
 
-  /** One member in the sheet *People*. Each button acts at once. */
+  /** One person in the sheet *People*. Each button acts at once. */
   interface Props {
     readonly person: PersonView;
     readonly actions: Orders;
     /** Whether the hall must not read the name. */
     readonly isCovered: boolean;
-    /** More words about this member. */
-    readonly children?: Snippet;
+    /** More words about this person. */
+    readonly remarks?: readonly string[];
+    /** The button that moves this person into the hall or out of it. */
+    readonly move?: { readonly label: string; readonly press: () => void } | null;
   }
-  const { person, actions, isCovered, children }: Props = $props();
+  const { person, actions, isCovered, remarks = [], move = null }: Props = $props();
   const { id, state: standing, mine, facilitator, bot, isRenamed } = $derived(person);
   const isRemoved = $derived(standing === 'removed');
   const name = $derived(
@@ -26,6 +27,7 @@
       bot,
       standing === 'absent' && 'absent',
       isRenamed && !isRemoved && 'renamed',
+      ...remarks,
     ].filter(Boolean),
   );
 
@@ -52,8 +54,8 @@
 
 <li class="listed" class:soft={standing !== 'here'}>
   <div>
-    <bdi>{name}</bdi>
-    <span class="small soft">{tags.join(', ')}{@render children?.()}</span>
+    <bdi translate="no">{name}</bdi>
+    <span class="small soft">{tags.join(', ')}</span>
   </div>
   {#if isRemoved}
     <button
@@ -65,7 +67,14 @@
     </button>
   {:else}
     {#if bot === ''}
-      <button type="button" aria-label="Rename {name}" onclick={draw}>Rename</button>
+      <span class="buttons">
+        {#if move}
+          <button type="button" aria-label="{move.label}: {name}" onclick={move.press}>
+            {move.label}
+          </button>
+        {/if}
+        <button type="button" aria-label="Rename {name}" onclick={draw}>Rename</button>
+      </span>
     {/if}
     {#if !mine && !facilitator}
       <button
@@ -97,6 +106,27 @@
 </li>
 
 <style>
+  .buttons {
+    display: flex;
+    gap: var(--s2);
+  }
+
+  .buttons:last-child {
+    grid-column: 2 / -1;
+    justify-self: end;
+  }
+
+  @media (--narrow) {
+    /* Three buttons leave no room for a name beside them. */
+    li:has(.buttons > :nth-child(2)) > div {
+      grid-column: 1 / -1;
+    }
+
+    .buttons:has(> :nth-child(2)) {
+      grid-column: 2;
+    }
+  }
+
   form {
     display: grid;
     grid-column: 1 / -1;

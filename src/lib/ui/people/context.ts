@@ -7,6 +7,8 @@ interface PeopleOpener {
   readonly waiting: number;
   /** How many members have sent too much. */
   readonly flooding: number;
+  /** Raised hands in the hall, while no lesson gives out the seats. */
+  readonly hands: number;
 }
 
 /** `null` on the screens of guests. */

@@ -8,6 +8,7 @@ import { botWords, type LobbyMember } from '#lib/ui/model/members.ts';
 import { nameTag } from '#lib/ui/model/foreign/tags.ts';
 import { lettersOf } from '#signaling/rules/names.ts';
 import type { RoomHeader } from '#lib/ui/status/header.ts';
+import type { GuestView, HallStatus } from '#lib/ui/status/hall.ts';
 import type { BotsView } from '#lib/ui/bots/bots.ts';
 import type { DoorView } from './door.ts';
 
@@ -54,6 +55,7 @@ export interface PeopleSheetView {
   /** `null` on the screens of guests. */
   readonly door: DoorView | null;
   readonly bots: BotsView;
+  readonly hall: HallStatus;
 }
 
 function floodOf(session: RoomSession, member: MemberId): FloodView | null {
@@ -89,6 +91,26 @@ export function peopleOf(session: RoomSession): PeopleView {
     isBlank: blank,
     hidden,
   };
+}
+
+/** A guest of the hall, for a row of the sheet. */
+export function asPerson({ id, name, isPresent, isRenamed }: GuestView): PersonView {
+  const state = isPresent ? 'here' : 'absent';
+  return { id, name, state, isRenamed, mine: false, facilitator: false, bot: '', flood: null };
+}
+
+/** Without case and accents, which a facilitator may not be able to type. */
+const plain = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+
+/** The guests whose names contain `sought`: raised hands in their order, then who sends too much, the others, the absent. */
+export function foundIn({ guests, hands }: HallStatus, sought: string): readonly GuestView[] {
+  const part = plain(sought.trim());
+  const places = new Map(hands.map((id, place) => [id, place]));
+  const rankOf = ({ id, isPresent, isFlooding }: GuestView): number =>
+    places.get(id) ?? hands.length + (isFlooding ? 0 : isPresent ? 1 : 2);
+  return guests
+    .filter(({ name }) => part === '' || plain(name).includes(part))
+    .sort((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** `Ev…`: enough for a facilitator to find a name or a value while the hall looks at the same screen. */

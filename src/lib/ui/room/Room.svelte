@@ -78,7 +78,7 @@
         <div class="orders">
           <PeopleButton isTool />
           <fieldset disabled={past !== null}>
-            <FacilitatorTools {header} {members} {seats} {gifts} {actions} children={orders} />
+            <FacilitatorTools {header} {members} {seats} {gifts} hall={view.hall} {actions} children={orders} />
           </fieldset>
         </div>
       {/if}

@@ -29,6 +29,7 @@ import { leadershipIn } from '#lib/ui/controls/leadership.ts';
 import { seatsOf } from './picture.ts';
 import { whyNotStart } from '#lib/ui/epoch/choice.ts';
 import { vitalsOf } from '#lib/ui/measure/vitals.ts';
+import { hallStatusOf } from '#lib/ui/status/hall.ts';
 import { headerOf } from '#lib/ui/status/header.ts';
 import { lobbyMembersOf } from '#lib/ui/model/members.ts';
 import { partitionHolds } from '#lib/ui/controls/forecast.ts';
@@ -99,6 +100,7 @@ export class RoomScreen {
       this.session.listen((news) => this.#onSessionNews(this.#tagging.news(news, this.session.id))),
     );
     this.#stop.push(visit.door.onChange(() => this.#redraw.soon()));
+    this.#stop.push(visit.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
     this.#redraw = new Redraw(
       () => flushSync(() => this.#publish()),
       () => !this.#isCalm(this.#picture()),
@@ -282,8 +284,10 @@ export class RoomScreen {
     const header = { ...known, inviteUrl, tabUrl: this.#inviteUrl.replace(/^[^#]*/, '') };
     const forensics = forensicsIn(session, this.#cluster?.proposals);
     const liar = forensics?.liar ?? null;
+    const hall = hallStatusOf(this.#visit);
     const view = {
       header,
+      hall,
       seats,
       flights: this.#cluster?.flights.at(now) ?? [],
       events: this.#book.lines,
@@ -301,7 +305,7 @@ export class RoomScreen {
       inquiry: this.#measured.inquiry,
       forensics,
       vitals: vitalsOf(session, folds, this.#storage),
-      startDisabledBecause: whyNotStart(session),
+      startDisabledBecause: whyNotStart(session, hall),
       door: doorOf(this.#visit),
       split: splitOf(session, this.#signaling),
       ...botsOf(session, seats, mayOrder ? bots : null),

@@ -1,0 +1,49 @@
+<script lang="ts">
+  import type { HallCluster } from '#lib/hall/messages.ts';
+  import Scene from '#lib/ui/scene/Scene.svelte';
+
+  /** A cluster outside lessons, as the lecturer's tab sees it: its seats, and the newest entries of its store. */
+  const { cluster, isWall }: { readonly cluster: HallCluster; readonly isWall: boolean } = $props();
+  const { scene, entries, total } = $derived(cluster);
+</script>
+
+<div class="cluster">
+  {#if scene}<Scene {scene} large={isWall} />{/if}
+  <section aria-labelledby="hall-store">
+    <h2 id="hall-store">What the cluster has agreed on</h2>
+    <ul class="wrap">
+      {#each entries as [key, value], i (i)}
+        <li class="mono" translate="no"><bdi>{key}</bdi> = <bdi>{value}</bdi></li>
+      {:else}<li class="soft">Nothing yet.</li>{/each}
+      {#if total > entries.length}<li class="soft">And {total - entries.length} more.</li>{/if}
+    </ul>
+  </section>
+</div>
+
+<style>
+  .cluster {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.8em;
+    align-content: center;
+    padding: 0.6em var(--edge);
+  }
+
+  h2 {
+    margin-bottom: 0.3em;
+    font-size: 1em;
+  }
+
+  li {
+    max-width: 100%;
+    font-size: 0.85em;
+    overflow-wrap: anywhere;
+  }
+
+  .mono {
+    padding: 0.1em 0.5em;
+    background: var(--raised);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+  }
+</style>

@@ -1,0 +1,200 @@
+<script lang="ts">
+  import { ownAnswer } from '#lib/lessons/public-view.ts';
+  import type { HallVisit } from '#lib/room/entry/hall-entry.ts';
+  import type { SignalingState } from '#lib/room/entry/signaling-client.ts';
+  import Icon from '#lib/ui/kit/Icon.svelte';
+  import Sheet from '#lib/ui/kit/Sheet.svelte';
+  import LessonSlide from '#lib/ui/lessons/LessonSlide.svelte';
+  import Verdicts from '#lib/ui/lessons/Verdicts.svelte';
+  import type { LessonActions, LessonView } from '#lib/ui/lessons/view.ts';
+  import BlankWall from '#lib/ui/people/BlankWall.svelte';
+  import DeviceCode from '#lib/ui/people/DeviceCode.svelte';
+  import Scene from '#lib/ui/scene/Scene.svelte';
+  import Title from '#lib/ui/site/Title.svelte';
+  import Slide from '#lib/ui/stage/Slide.svelte';
+  import HallCluster from './HallCluster.svelte';
+  import HallWelcome from './HallWelcome.svelte';
+  import HallWriting from './HallWriting.svelte';
+  import { roomName } from '#lib/ui/addresses/room-name.ts';
+  import { addVerbatimName } from '#lib/ui/translation/verbatim.ts';
+  import { handWords, peopleWords, troubleWords } from './words.ts';
+
+  /** The screen of a guest in the hall: the wait for the start, a lesson, a cluster that plays freely, or the end. */
+  interface Props {
+    readonly visit: HallVisit;
+    readonly signaling: SignalingState;
+    /** A large screen without an own part. */
+    readonly isWall: boolean;
+    /** This guest may soon be a member. */
+    readonly onHandRaised: () => void;
+    readonly onDeviceCode: (code: string) => void;
+    readonly onLeave: () => void;
+  }
+  const { visit, signaling, isWall, onHandRaised, onDeviceCode, onLeave }: Props = $props();
+  const { guest, code } = $derived(visit);
+
+  let now = $derived(guest.state);
+  $effect(() => guest.onChange(() => (now = guest.state)));
+  const { name, hostName, cluster, isHandRaised } = $derived(now);
+  const { lesson, summary } = $derived(now.view);
+  const lecturer = $derived(hostName || 'The lecturer');
+  $effect.pre(() => [name, hostName].forEach(addVerbatimName));
+  $effect(() => {
+    if (isHandRaised) onHandRaised();
+  });
+
+  /** A connection is often back at once, and the host needs a moment to greet a guest. In ms. */
+  const troubleAfterMs = 2_000;
+  const trouble = $derived(troubleWords(signaling, now));
+  const isTroubled = $derived(trouble !== '');
+  let hasLasted = $state(false);
+  $effect(() => {
+    hasLasted = false;
+    if (!isTroubled) return;
+    const timer = setTimeout(() => (hasLasted = true), troubleAfterMs);
+    return () => clearTimeout(timer);
+  });
+
+  const noRole = { isAudience: true, button: '', secrets: [], testimonies: [], undo: null };
+  const view: LessonView | null = $derived(
+    lesson && { ...lesson, own: { ...noRole, ...ownAnswer(lesson, now.own, now.sent) } },
+  );
+  const actions: LessonActions = {
+    answer(answer) {
+      if (lesson?.question) guest.vote({ turn: lesson.question.turn, answer });
+    },
+    // Only seats have such buttons.
+    press: () => undefined,
+    undo: () => undefined,
+  };
+
+  let sheet = $state<'write' | 'more' | null>(null);
+  const questionTurn = $derived(lesson?.question?.turn);
+  // A sheet must not cover a new question.
+  $effect(() => {
+    if (questionTurn !== undefined) sheet = null;
+  });
+</script>
+
+<Title title="{name || 'You'} in room {code}" />
+
+{#snippet notes()}
+  <div role="status">
+    {#if isTroubled && hasLasted}
+      <p class="note row wash-unknown"><Icon name="warning" />{trouble}</p>
+    {:else if isHandRaised && (lesson || summary || cluster)}
+      <p class="note small soft">{handWords.raised}</p>
+    {/if}
+  </div>
+{/snippet}
+
+{#snippet hand()}
+  <button
+    class:primary={isHandRaised}
+    type="button"
+    title={handWords.lowered}
+    onclick={() => guest.raiseHand(!isHandRaised)}
+  >
+    <Icon name="hand" />{isHandRaised ? 'Lower my hand' : 'Ask for a seat'}
+  </button>
+{/snippet}
+
+{#snippet foot()}
+  {#if !isWall}
+    {#if lesson || summary || cluster}{@render hand()}{/if}
+    {#if lesson || summary}
+      <button class="quiet" type="button" aria-haspopup="dialog" onclick={() => (sheet = 'write')}>
+        Write
+      </button>
+    {/if}
+    <button class="quiet" type="button" aria-haspopup="dialog" onclick={() => (sheet = 'more')}>
+      More
+    </button>
+    <button class="quiet leave" type="button" onclick={onLeave}>Leave</button>
+  {:else}
+    <p class="soft">Room <span class="mono" translate="no">{code}</span></p>
+  {/if}
+{/snippet}
+
+{#snippet live()}
+  {#if lesson?.scene}<div class="live"><Scene scene={lesson.scene} large={isWall} /></div>{/if}
+{/snippet}
+
+{#if isWall && now.isBlank}
+  <BlankWall onShow={null} />
+{:else if view}
+  <LessonSlide
+    {view}
+    {actions}
+    room={{ conductorName: lecturer, isConductor: false, isWall }}
+    live={view.scene ? live : null}
+    {notes}
+    {foot}
+  />
+{:else if summary}
+  <Slide {isWall} {notes} {foot}>
+    {#snippet head()}<h1>What we have seen</h1>{/snippet}
+    <Verdicts past={summary.verdicts} best={summary.best} own={isWall ? null : now.own.score} />
+    {#snippet caption()}<p>This is the end of the workshop. What surprised you?</p>{/snippet}
+  </Slide>
+{:else}
+  <Slide {isWall} {notes} {foot}>
+    {#snippet head()}
+      <div>
+        <h1>{roomName(code, hostName)}</h1>
+        {#if cluster}<p class="soft small number">{peopleWords(now.people)}</p>{/if}
+      </div>
+    {/snippet}
+    {#if cluster}<HallCluster {cluster} {isWall} />{:else}<HallWelcome {now} {isWall} />{/if}
+    {#snippet caption()}
+      {#if isWall}
+        <p>{cluster ? `The cluster runs ${cluster.protocol}.` : `${lecturer} starts soon.`}</p>
+      {:else if cluster}
+        <HallWriting {now} onWrite={(put) => guest.write(put)} />
+      {:else}
+        <div class="hand stack">
+          <p role="status">{isHandRaised ? handWords.raised : handWords.lowered}</p>
+          {@render hand()}
+        </div>
+      {/if}
+    {/snippet}
+  </Slide>
+{/if}
+
+{#if sheet === 'write'}
+  <Sheet title="Write to the cluster" onClose={() => (sheet = null)}>
+    <HallWriting {now} onWrite={(put) => guest.write(put)} />
+  </Sheet>
+{:else if sheet === 'more'}
+  <Sheet title="You are in the hall" onClose={() => (sheet = null)}>
+    <p>{peopleWords(now.people)} They answer the questions, and see what the cluster does.</p>
+    <p>{handWords.lowered}</p>
+    <DeviceCode
+      onCode={(typed) => {
+        sheet = null;
+        onDeviceCode(typed);
+      }}
+    />
+  </Sheet>
+{/if}
+
+<style>
+  .note {
+    padding: var(--s2) var(--edge);
+  }
+
+  .leave {
+    margin-left: auto;
+  }
+
+  .live {
+    display: grid;
+    padding: var(--s2) var(--edge);
+  }
+
+  .hand {
+    width: min(100%, 32em);
+    margin-inline: auto;
+    font-size: var(--t-m);
+  }
+</style>

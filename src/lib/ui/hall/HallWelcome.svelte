@@ -1,0 +1,34 @@
+<script lang="ts">
+  import type { HallGuestState } from '#lib/hall/guest.ts';
+  import { peopleWords } from './words.ts';
+
+  /** Before the start: that this guest is in, and how many are here. */
+  const { now, isWall }: { readonly now: HallGuestState; readonly isWall: boolean } = $props();
+</script>
+
+<div>
+  {#if now.name === ''}
+    <h2>Entering the hall…</h2>
+  {:else if isWall}
+    <h2 class="number">{peopleWords(now.people)}</h2>
+  {:else}
+    <h2><bdi translate="no">{now.name}</bdi>, you are in.</h2>
+    <p class="number">{peopleWords(now.people)}</p>
+    <p class="soft">Keep this page open. The questions appear here.</p>
+  {/if}
+</div>
+
+<style>
+  div {
+    display: grid;
+    gap: 0.6em;
+    place-content: center;
+    padding: 0.6em var(--edge);
+    text-align: center;
+  }
+
+  h2 {
+    font-size: 1.65em;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,60 @@
+/** The sentences of a guest's screen in the hall. */
+import type { HallGuestState } from '#lib/hall/guest.ts';
+import type { HallWriteOutcome, HallWriting } from '#lib/hall/messages.ts';
+import type { SignalingState } from '#lib/room/entry/signaling-client.ts';
+import { resultWords } from '#lib/ui/model/story/result-words.ts';
+
+/** What keeps this guest from the room, and what happens next; empty if nothing does. */
+export function troubleWords(signaling: SignalingState, state: HallGuestState): string {
+  switch (signaling.state) {
+    case 'connected':
+      if (state.isHostHeard) return '';
+      return 'The lecturer’s tab is not connected. This page goes on by itself when it is back.';
+    case 'refused':
+      return signaling.why;
+    case 'waiting':
+      return 'Wait until the lecturer lets you in again.';
+    case 'other version':
+      return 'The room runs another version of Synod.';
+    default:
+      return 'This device is not connected to the room. It tries again by itself.';
+  }
+}
+
+export function peopleWords(people: number): string {
+  return people === 1 ? '1 person is in the hall.' : `${people} people are in the hall.`;
+}
+
+export const handWords = {
+  lowered:
+    'With a seat, this device is one of the computers that must agree. You can then crash it, or cut it off. Your device itself is safe.',
+  raised: 'Your hand is up. When you get a seat, this page changes by itself. Keep it open.',
+} as const;
+
+/** Why nobody in the hall can write now. */
+export const closedWords: Readonly<Record<Exclude<HallWriting, 'open'>, string>> = {
+  'no cluster': 'No cluster runs yet.',
+  lesson: 'Writing pauses while a lesson runs, because it would change the result.',
+  frozen: 'The lecturer has frozen the room.',
+};
+
+const refusalWords = {
+  ...closedWords,
+  quota: 'You wrote a moment ago.',
+  busy: 'Too many others are writing. Try again soon.',
+} as const;
+
+export function outcomeWords(outcome: HallWriteOutcome): string {
+  switch (outcome.type) {
+    case 'waiting':
+      return 'Waiting for the cluster…';
+    case 'answered':
+      return outcome.result.ok
+        ? `Done. The cluster has agreed on it, at place ${outcome.index} of its log.`
+        : `The cluster answered: ${resultWords(outcome.result)}.`;
+    case 'refused':
+      return `Not sent. ${refusalWords[outcome.why]}`;
+    case 'unknown':
+      return 'No answer came. The cluster may have stored it, or may still do so.';
+  }
+}

@@ -88,6 +88,7 @@ const uiFeatures = [
   'learn',
   'results',
   'lessons',
+  'hall',
   'embed',
   'room',
   'exhibits',

@@ -59,12 +59,14 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
   const { session, mesh } = member;
   const facilitator = new Facilitator(session, () => '');
   const noServer = { connected: false, on: () => () => {}, carry() {}, reportLinked() {} };
+  const hall = hallOf(session, facilitator, { ...noServer, relay() {}, onHallFrame: () => () => {} });
   const visit: Visit = {
     code,
     session,
     facilitator,
-    door: new DoorKeeper(session, facilitator, noServer),
-    hall: hallOf(session, facilitator, { ...noServer, relay() {}, onHallFrame: () => () => {} }),
+    door: new DoorKeeper(session, facilitator, noServer, hall),
+    hall,
+    via: 'server',
     group: null,
     home: null,
     bots,

@@ -78,6 +78,8 @@ export interface Visit {
   readonly door: DoorKeeper;
   /** The guests without links. A bot's visit has the hall of its tab. */
   readonly hall: HallHost;
+  /** Only a room at a server of ours can open its hall. */
+  readonly via: Rendezvous['via'];
   /** The group that this room belongs to; `null` for any other room. */
   readonly group: GroupPlace | null;
   /** For a visit in the room of a group: the visit in the big room, which goes on. Otherwise `null`. */
@@ -353,13 +355,14 @@ export class RoomEntry {
     const { session } = member;
     const facilitator = new Facilitator(session, (runner) => this.#connector.codeFor(runner));
     const hall = hallOf(session, facilitator, this.#signaling);
-    const door = new DoorKeeper(session, facilitator, this.#signaling);
+    const door = new DoorKeeper(session, facilitator, this.#signaling, hall);
     const visit: Visit = {
       code,
       session,
       facilitator,
       door,
       hall,
+      via: rendezvous.via,
       group: this.#options.group,
       home: null,
       bots: this.#bots,

@@ -30,10 +30,13 @@
 
   // The link may be for a second device of the founder. Its code works once, so a reload must not send it again.
   $effect(() => {
-    const screen = app.screen;
+    const { screen, place } = app;
     const deviceCode = deviceCodeIn(page.url.hash);
-    if (!screen || deviceCode === null) return;
+    if (deviceCode === null) return;
     untrack(() => {
+      // In the hall, the code only makes this device a member.
+      if (place.at === 'hall') place.visit.guest.askPairing(deviceCode);
+      if (!screen) return;
       screen.orders.askPairing(deviceCode);
       void goto(withoutDeviceCode(page.url.hash), { replaceState: true });
     });

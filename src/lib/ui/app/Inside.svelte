@@ -1,5 +1,9 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { goto } from '$app/navigation';
+  import { page } from '$app/state';
+  import { deviceUrl, withoutDeviceCode } from '#lib/ui/addresses/addresses.ts';
+  import HallPage from '#lib/ui/hall/HallPage.svelte';
   import Title from '#lib/ui/site/Title.svelte';
   import { getApp } from './context.ts';
 
@@ -12,6 +16,11 @@
   const app = getApp();
   const { place, screen, memberCode } = $derived(app);
   const onLeave = () => void goto('#/rooms');
+
+  /** The address keeps the code until this device is a member, and can pair. */
+  function onDeviceCode(code: string): void {
+    void goto(deviceUrl(withoutDeviceCode(page.url.hash), code), { replaceState: true });
+  }
 </script>
 
 {#if place.at === 'room' && screen && memberCode}
@@ -23,8 +32,14 @@
     onWipe={mayWipe ? () => void app.wipe() : null}
   />
 {:else if place.at === 'hall'}
-  <Title title="In the hall of room {place.visit.code}" />
-  <p class="entering" role="status">You are in the hall.</p>
+  <HallPage
+    visit={place.visit}
+    signaling={app.signaling}
+    isWall={watching}
+    onHandRaised={() => untrack(() => void app.loadMembers())}
+    {onDeviceCode}
+    {onLeave}
+  />
 {:else if place.at === 'moving'}
   <Title title="Entering the room" />
   <p class="entering" role="status">

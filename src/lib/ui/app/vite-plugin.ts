@@ -33,6 +33,8 @@ const parts = {
   room: ['src/lib/ui/app/member-code.ts'],
 };
 const wayRoots = [...parts.first, ...parts.app, ...parts.hall, ...parts.room];
+/** `common` is the hall's share of `protocols`: a guest in the hall must not load the protocols for it. */
+const partNames = ['first', 'small', 'common', 'protocols', 'app', 'hall', 'room'];
 
 /** `embed.html` must load neither the router nor the code of rooms, so its share of each part is a file of its own. */
 const embedRoots = ['src/lib/ui/embed/main.ts'];
@@ -48,7 +50,7 @@ export function partsPlugin(): Plugin {
   const modulesOf = new Map<string, Set<string>>();
   let embedded = new Set<string>();
   // A module goes to the first group that wants it.
-  const groups = Object.keys(parts).flatMap((name) => {
+  const groups = partNames.flatMap((name) => {
     const isInPart = (id: string): boolean => modulesOf.get(name)?.has(id) ?? false;
     return [
       { name: `${name}-embedded`, test: (id: string) => isInPart(id) && embedded.has(id) },
@@ -69,6 +71,8 @@ export function partsPlugin(): Plugin {
         const modules = [...reachedFrom(roots, atOnce)].filter((id) => way.has(id));
         modulesOf.set(name, new Set(modules));
       }
+      const inHall = [...(modulesOf.get('protocols') ?? [])].filter((id) => modulesOf.get('hall')?.has(id));
+      modulesOf.set('common', new Set(inHall));
       embedded = reachedFrom(embedRoots, atAnyTime);
     },
     outputOptions: (options) => ({ ...options, codeSplitting: { groups } }),

@@ -59,7 +59,11 @@ async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Ta
   const { session, mesh } = member;
   const facilitator = new Facilitator(session, () => '');
   const noServer = { connected: false, on: () => () => {}, carry() {}, reportLinked() {} };
-  const hall = hallOf(session, facilitator, { ...noServer, relay() {}, onHallFrame: () => () => {} });
+  const hall = hallOf(session, facilitator, {
+    ...noServer,
+    relay() {},
+    onHallFrame: () => () => {},
+  });
   const visit: Visit = {
     code,
     session,

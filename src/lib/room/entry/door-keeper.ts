@@ -3,11 +3,22 @@
  * signaling server each order that changes the door or the deputies, and tells it who has made a link.
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { authorityLimits, packIds, type Door, type SignedOrder } from '#signaling/rules/authority.ts';
+import {
+  authorityLimits,
+  packIds,
+  type Door,
+  type SignedOrder,
+} from '#signaling/rules/authority.ts';
 import { signalingLimits, type Applicant } from '#signaling/rules/messages.ts';
 import { createBucket, rates, spendTokens, type Bucket } from '#signaling/rules/rate.ts';
 import type { HallHost } from '#lib/hall/host.ts';
-import { withAdmitted, withEntry, withGuestsAdmitted, withHall, withRemoved } from '../charter/door.ts';
+import {
+  withAdmitted,
+  withEntry,
+  withGuestsAdmitted,
+  withHall,
+  withRemoved,
+} from '../charter/door.ts';
 import type { Facilitator } from '../charter/facilitator.ts';
 import type { RoomSession } from '../session.ts';
 import { GuestList, type ListedGuest } from './guest-list.ts';
@@ -40,7 +51,12 @@ export class DoorKeeper {
   #lastRemoved: readonly MemberId[] = [];
   readonly #listeners = new Set<() => void>();
 
-  constructor(session: RoomSession, facilitator: Facilitator, line: DoorLine, hall: Pick<HallHost, 'guests'>) {
+  constructor(
+    session: RoomSession,
+    facilitator: Facilitator,
+    line: DoorLine,
+    hall: Pick<HallHost, 'guests'>,
+  ) {
     this.#hall = hall;
     this.#session = session;
     this.#facilitator = facilitator;
@@ -138,7 +154,10 @@ export class DoorKeeper {
     return this.#change((door) => (door.hall ? withHall(door, change(door.hall.members)) : door));
   }
 
-  #change(change: (door: Door, listed: readonly MemberId[]) => Door, removing: readonly MemberId[] = []): Promise<void> {
+  #change(
+    change: (door: Door, listed: readonly MemberId[]) => Door,
+    removing: readonly MemberId[] = [],
+  ): Promise<void> {
     this.#list.update();
     const listed = this.guests.map(({ id }) => id);
     const inHall = this.#hall.guests.map(({ id }) => id);

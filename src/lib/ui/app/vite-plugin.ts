@@ -71,7 +71,9 @@ export function partsPlugin(): Plugin {
         const modules = [...reachedFrom(roots, atOnce)].filter((id) => way.has(id));
         modulesOf.set(name, new Set(modules));
       }
-      const inHall = [...(modulesOf.get('protocols') ?? [])].filter((id) => modulesOf.get('hall')?.has(id));
+      const inHall = [...(modulesOf.get('protocols') ?? [])].filter((id) =>
+        modulesOf.get('hall')?.has(id),
+      );
       modulesOf.set('common', new Set(inHall));
       embedded = reachedFrom(embedRoots, atAnyTime);
     },

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Why } from '#protocols/contract/events.ts';
-  import { lessonNamed } from '#lib/lessons/content/index.ts';
   import Icon from './Icon.svelte';
   import Sheet from './Sheet.svelte';
 
@@ -12,6 +11,13 @@
     readonly onClose: () => void;
   }
   const { title, about, text, lesson, onClose }: Props = $props();
+
+  /** A guest in the hall has not loaded the lessons. The link works without its title. */
+  let lessonTitle = $state('');
+  void import('#lib/lessons/content/index.ts').then(
+    ({ lessonNamed }) => (lessonTitle = lessonNamed(lesson)?.title ?? ''),
+    () => undefined,
+  );
 </script>
 
 <Sheet {title} {onClose}>
@@ -19,9 +25,7 @@
   <p class="answer">{text}</p>
   <!-- In a new tab, so that nobody loses a seat or a simulated run. -->
   <a class="button" href="#/lessons/{lesson}" target="_blank" rel="noopener">
-    <Icon name="open" />Lesson: {lessonNamed(lesson)?.title}<span class="unseen">
-      (in a new tab)
-    </span>
+    <Icon name="open" />Lesson: {lessonTitle}<span class="unseen"> (in a new tab) </span>
   </a>
 </Sheet>
 

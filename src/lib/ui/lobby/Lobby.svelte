@@ -35,7 +35,8 @@
     /** The button that starts lessons. */
     readonly children: Snippet;
   }
-  const { header, members, actions, startDisabledBecause, split, bots, hall, children }: Props = $props();
+  const { header, members, actions, startDisabledBecause, split, bots, hall, children }: Props =
+    $props();
 
   /** Only people have devices; a bot runs on one of them. */
   const devices = $derived(devicesOf(members));

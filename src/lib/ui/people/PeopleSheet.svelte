@@ -30,7 +30,8 @@
 
   let problem = $state('');
   function moveOf({ id, state, facilitator, bot }: PersonView) {
-    if (!hall.isOpen || hall.isInLesson || state !== 'here' || facilitator || bot !== '') return null;
+    if (!hall.isOpen || hall.isInLesson || state !== 'here' || facilitator || bot !== '')
+      return null;
     return { label: 'To the hall', press: async () => (problem = await actions.sendToHall(id)) };
   }
 
@@ -70,7 +71,10 @@
   {#if hasHall}<HallPeople {hall} {actions} isCovered={isCovered && !isDrawn} />{/if}
   <div class="columns">
     <section class="stack" aria-labelledby="people-everybody">
-      <h3 id="people-everybody">{hasHall ? 'Outside the hall' : 'Everybody'} <span class="soft number">{counts.join(', ')}</span></h3>
+      <h3 id="people-everybody">
+        {hasHall ? 'Outside the hall' : 'Everybody'}
+        <span class="soft number">{counts.join(', ')}</span>
+      </h3>
       <p class="small soft">Removal hides the name and all they wrote.</p>
       <ul>
         {#each rows as person (person.id)}
@@ -90,7 +94,12 @@
       {#if view.header.epoch > 0}<WrittenList {hidden} {actions} {isCovered} />{/if}
       {#if view.door}
         <div class:first={isApproving}>
-          <DoorControls door={view.door} inHall={hall.guests} {actions} isCovered={isCovered && !isDrawn} />
+          <DoorControls
+            door={view.door}
+            inHall={hall.guests}
+            {actions}
+            isCovered={isCovered && !isDrawn}
+          />
         </div>
       {/if}
       <Facilitators

@@ -78,7 +78,15 @@
         <div class="orders">
           <PeopleButton isTool />
           <fieldset disabled={past !== null}>
-            <FacilitatorTools {header} {members} {seats} {gifts} hall={view.hall} {actions} children={orders} />
+            <FacilitatorTools
+              {header}
+              {members}
+              {seats}
+              {gifts}
+              hall={view.hall}
+              {actions}
+              children={orders}
+            />
           </fieldset>
         </div>
       {/if}

@@ -63,7 +63,7 @@ const resultSchema = v.strictObject({
   source: text,
   /** In a room: ms since 1970, by the conductor's clock. */
   at: integerSchema,
-  /** The picture of its moment. Only the conductor keeps it after the next step has begun. */
+  /** The picture of its moment. It is not sent after the next step has begun: see past-scenes.ts. */
   scene: v.exactOptional(sceneSchema),
 });
 

@@ -56,35 +56,38 @@ test('a question is asked again, and the files have names only for what was anno
   await expect(cleo.getByText('The same question again')).toBeVisible();
   await expect(wall.getByRole('list', { name: 'Predictions' })).toHaveCount(0);
   await vote(cleo, right);
-  await cleo.close();
-  await wall.reload();
+  await Promise.all([wall.reload(), cleo.reload()]);
+  await expect(wall.getByText(/1 of \d have answered/)).toBeVisible();
   await vote(ben, right);
   await expect(wall.getByText('2 of 2 have answered.')).toBeVisible();
   await tap(wall, 'Close the vote');
   for (const page of [wall, ben])
     await expect(page.getByRole('list', { name: 'Predictions' })).toContainText(wrong);
 
+  for (const button of ['Go on', 'Let a bot do it', 'Next step']) await tap(wall, button);
+
   await tap(wall, 'Results');
   const byQuestion = await savedText(wall, 'Save by question');
   expect(byQuestion).toContain(`"${answerOf(whoTakesOver, 0, 'right')}","",1,""\r\n`);
-  expect(byQuestion).toContain(`"${wrong}","",2,0\r\n`);
-  expect(byQuestion).toContain(`"${right}","",0,2\r\n`);
+  expect(byQuestion).toContain(`"${wrong}","no",2,0\r\n`);
+  expect(byQuestion).toContain(`"${right}","yes",0,2\r\n`);
   const { text } = questionOf(twoAreLeft, 0);
   expect((await savedText(wall, 'Save by person')).split('\r\n')).toEqual([
     `\uFEFF"Name","Right answers","2. ${text}","2. ${text} (asked again)"`,
-    `"Ben",0,"${wrong}","${right}"`,
-    `"Cleo",0,"${wrong}","${right}"`,
+    `"Ben",1,"${wrong}","${right}"`,
+    `"Cleo",1,"${wrong}","${right}"`,
     '',
   ]);
   await (await saved(wall, 'Save the workshop')).saveAs(`${outputDir}/workshop.html`);
-  for (const page of [wall, ben]) await page.close();
+  for (const page of [wall, ben, cleo]) await page.close();
 
   const file = await context.newPage();
   const requests: string[] = [];
   file.on('request', (request) => requests.push(request.url()));
   const address = pathToFileURL(`${outputDir}/workshop.html`).href;
   await file.goto(address);
-  await expect(file.getByRole('row', { name: `${right} 0 (0 %) 2 (100 %)` })).toBeVisible();
+  await expect(file.getByRole('row', { name: `${right} (right) 0 (0 %) 2 (100 %)` })).toBeVisible();
+  await expect(file.getByRole('img', { name: /Ben: crashed/ })).toBeVisible();
   expect(requests).toEqual([address]);
   await expectAccessible(file);
 });

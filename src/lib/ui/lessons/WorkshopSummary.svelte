@@ -25,7 +25,7 @@
     else
       void saving.run(async (progress) => {
         const { saveWorkshop } = await import('#lib/ui/results/save.ts');
-        return saveWorkshop(screen.session, past, progress);
+        return saveWorkshop(screen.session, screen.lessons.pastWithScenes, progress);
       });
   }
 </script>

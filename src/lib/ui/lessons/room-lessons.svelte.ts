@@ -23,6 +23,7 @@ import {
   type Workshop,
 } from '#lib/lessons/messages.ts';
 import { Participant } from '#lib/lessons/participant.ts';
+import { withKnownScenes } from '#lib/lessons/past-scenes.ts';
 import type { PublicView } from '#lib/lessons/public-view.ts';
 import { withNames } from '#lib/lessons/run.ts';
 import { areRolesSecret, withCard } from '#lib/lessons/secret-roles.ts';
@@ -139,6 +140,11 @@ export class RoomLessons implements LessonActions {
     return Boolean(this.#visit.group);
   }
 
+  /** The finished lessons, with names, and with the scenes that this tab has seen. */
+  get pastWithScenes(): readonly LessonRecord[] {
+    return withNames(this.#kept?.workshop.past ?? [], this.#nameOf);
+  }
+
   answer(answer: number): void {
     if (this.view) this.#votes.answer(this.view, answer);
     this.#tick();
@@ -172,8 +178,7 @@ export class RoomLessons implements LessonActions {
     if (news.type === 'lesson' && news.from === this.#visit.session.conductor) {
       this.#progress = news.progress;
       if (news.workshop && !(this.isGroup && news.workshop.run?.item)) {
-        this.#kept = { by: news.from, workshop: news.workshop };
-        this.conducting?.follow(news.workshop);
+        this.#follow(news.from, news.workshop);
         this.#adopt(news.workshop, news.version);
       }
       this.#tick();
@@ -184,6 +189,16 @@ export class RoomLessons implements LessonActions {
     }
     if ('sealed' in news) this.#votes.receive(news.from, news);
     if (news.type === 'charter') this.#tick();
+  }
+
+  /** A facilitator stores it, so that it has the results also after the lessons and a reload. */
+  #follow(by: MemberId, sent: Workshop): void {
+    const workshop = withKnownScenes(sent, this.#kept?.workshop ?? noWorkshop);
+    this.#kept = { by, workshop };
+    if (!this.conducting) return;
+    this.conducting.follow(workshop);
+    const kept = { by, workshop: { ...workshop, agenda: this.conducting.workshop.agenda } };
+    void this.#visit.session.options.seat.put(this.#key, kept as unknown as Json);
   }
 
   /** Only players seal their reports. */
@@ -306,8 +321,10 @@ export class RoomLessons implements LessonActions {
     if (session.isFacilitator) this.#showHall(view, best);
   }
 
-  /** `lesson` is made from the public run, so the hall learns no more than a member without a role. */
-  #showHall(lesson: PublicView | null, best: Best | null): void {
+  /** `view` is made from the public run, so the hall learns no more than a member without a role. */
+  #showHall(view: PublicView | null, best: Best | null): void {
+    const live = this.#visit.hall.isHost && view && !view.scene && this.conducting?.liveScene;
+    const lesson = live ? { ...view, scene: withNames(live, this.#nameOf) } : view;
     const isOver = this.workshop?.run === null;
     const verdicts = this.past.map(({ title, verdict }) => ({ title, verdict }));
     this.#visit.hall.show({ lesson, summary: isOver ? { verdicts, best } : null });

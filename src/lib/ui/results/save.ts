@@ -8,6 +8,7 @@ import { savedRun, type SaveOptions } from '#lib/room/recording/saved-run.ts';
 import type { RoomSession } from '#lib/room/session.ts';
 import { download } from '#lib/ui/kit/download.ts';
 import { byPerson, byQuestion } from './csv.ts';
+import { picturesOf } from './pictures.ts';
 import { workshopPage } from './workshop-page.ts';
 
 /** What a facilitator knows of a workshop. Texts have mentions in the place of names. */
@@ -42,7 +43,9 @@ export async function saveWorkshop(
   const run = session.charter?.recorded
     ? await savedRun(session, { ...progress, anonymous: false })
     : null;
-  const page = workshopPage(records, location.origin + location.pathname, run?.file ?? null);
+  const scenes = records.flatMap(({ results }) => results.flatMap(({ scene }) => scene ?? []));
+  const site = location.origin + location.pathname;
+  const page = workshopPage(records, site, run?.file ?? null, picturesOf(scenes));
   download(new Blob([page], { type: 'text/html' }), `synod-${session.options.code}-workshop.html`);
   return run?.missing ?? [];
 }

@@ -3,7 +3,14 @@
  * nobody what they have answered. Inside it is the recorded run: see saved-run/workshop-file.ts.
  */
 import type { LessonRecord, Poll } from '#lib/lessons/messages.ts';
+import type { Scene } from '#lib/lessons/scene.ts';
 import { runElements } from '#lib/ui/saved-run/workshop-file.ts';
+
+/** The scenes of the records, each as one `figure`, and their styles. */
+export interface Pictures {
+  readonly html: ReadonlyMap<Scene, string>;
+  readonly styles: string;
+}
 
 const escaped = (text: string): string =>
   text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
@@ -12,8 +19,9 @@ const escaped = (text: string): string =>
 const element = (tag: string, text: string): string =>
   text && `<${tag} dir="auto">${escaped(text)}</${tag}>`;
 
-const styles = `body{font:1rem/1.5 system-ui;max-width:46rem;margin:auto;padding:1rem;overflow-wrap:anywhere}
+const styles = `body{font:1rem/1.5 system-ui;max-width:52rem;margin:auto;padding:1rem;overflow-wrap:anywhere}
 main>section>h2{margin-top:2.5em;border-top:1px solid;padding-top:1em}main h3{font-size:1em}
+figure{display:flex;margin:.5em 0 1.5em;padding:.8em;border-radius:.5em;background:var(--surface);overflow-wrap:normal}
 .votes{width:100%;border-collapse:collapse;table-layout:fixed}
 .votes :is(th,td){padding:.3em .8em .3em 0;text-align:start;font-weight:inherit}
 .votes .right{font-weight:bold}.votes .bar{height:.7em;background:#8883}.votes .bar div{height:100%;background:currentColor}`;
@@ -39,16 +47,21 @@ function barsOf({ answers, right, turns }: Poll): string {
   return `<table class="votes"><tr>${head}${rows.join('')}</table>`;
 }
 
-function sectionOf({ title, verdict, polls, results }: LessonRecord, site: string | null): string {
+function sectionOf(
+  { title, verdict, polls, results }: LessonRecord,
+  site: string | null,
+  pictures: Pictures,
+): string {
   const questions = polls.map(
     (poll) =>
       element('p', poll.given) + element('h3', poll.text) + barsOf(poll) + element('p', poll.why),
   );
-  const moments = results.map(({ text, source, at }) => {
+  const moments = results.map(({ text, source, at, scene }) => {
     const link =
       site &&
       `<a target="_blank" rel="opener" href="${escaped(site)}#/moment/${at}">Watch this moment</a>`;
-    return `<li>${element('span', text)} ${element('small', source)} ${link ?? ''}`;
+    const picture = scene && pictures.html.get(scene);
+    return `<li>${element('span', text)} ${element('small', source)} ${link ?? ''}${picture ?? ''}`;
   });
   const happened = moments.length > 0 ? `<h3>What happened</h3><ol>${moments.join('')}</ol>` : '';
   return `<section>${element('h2', title)}${questions.join('')}${happened}<p>${element('b', verdict)}</section>`;
@@ -63,14 +76,15 @@ export function workshopPage(
   records: readonly LessonRecord[],
   site: string,
   run: Uint8Array | null,
+  pictures: Pictures,
 ): string {
   const note = run
     ? 'You can read this file without a network. It also contains the recorded run. If its links no longer work, drop it on the page “Rooms” of any Synod.'
     : 'You can read this file without a network. The room was not recorded.';
   return `<!doctype html><html lang="en"><meta charset="utf-8"><title>Our Synod workshop</title>
 <meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
-<style>${styles}</style>
+<style>${styles}${pictures.styles}</style>
 <main><h1>Our Synod workshop</h1><p>${note}
-${records.map((record) => sectionOf(record, run && site)).join('\n')}</main>
+${records.map((record) => sectionOf(record, run && site, pictures)).join('\n')}</main>
 ${runElements(run)}</html>`;
 }

@@ -37,6 +37,8 @@ export interface HostedRoom {
   nameOf(id: MemberId): string;
   /** Whether big screens show an empty page. */
   isBlank(): boolean;
+  /** Whether a facilitator conducts lessons. */
+  hasLessons(): boolean;
   /** Whether the cluster takes writes, apart from lessons. */
   writing(): Exclude<HallWriting, 'lesson'>;
   /** Sends the put to the cluster. Returns the id that {@link HallHost.settle} will get. */
@@ -76,7 +78,8 @@ export class HallHost {
   readonly #stops: (() => void)[];
   /** `null` unless this tab is the host. */
   #broadcaster: Broadcaster | null = null;
-  #view: HallView = { lesson: null, summary: null };
+  /** `null` until this tab knows the lessons. */
+  #view: HallView | null = null;
   #cluster: HallCluster | null = null;
   /** The order that all guests with the hall key were last checked against. */
   #checked: SignedOrder | null = null;
@@ -163,8 +166,10 @@ export class HallHost {
   }
 
   get #writing(): HallWriting {
-    const { lesson } = this.#view;
-    return lesson && !lesson.record ? 'lesson' : this.#options.room.writing();
+    const { room } = this.#options;
+    const view = this.#view;
+    const isRunning = view ? view.lesson !== null && !view.lesson.record : room.hasLessons();
+    return isRunning ? 'lesson' : room.writing();
   }
 
   #onLine(event: HallLineEvent): void {
@@ -216,8 +221,9 @@ export class HallHost {
         hostName: room.nameOf(identity.id),
         isBlank: room.isBlank(),
         writing: this.#writing,
-        view: this.#view,
-        cluster: this.#cluster,
+        view: this.#view ?? { lesson: null, summary: null },
+        // A lesson may hide the cluster.
+        cluster: this.#writing === 'lesson' ? null : this.#cluster,
         people: people.length,
       },
       rank,

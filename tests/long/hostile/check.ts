@@ -1,6 +1,7 @@
 /**
  * A watcher, a seat and a removed guest send well-formed messages of every row of the table, in a Raft room and in a
- * PBFT room. fuzz.ts sends malformed ones, which end at the schemas; these reach the handlers and the screens.
+ * PBFT room. Guests in its hall do the same with their table (hall.ts).
+ * fuzz.ts sends malformed ones, which end at the schemas; these reach the handlers and the screens.
  */
 import { fileURLToPath } from 'node:url';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
@@ -13,6 +14,7 @@ import { Random } from '../random.ts';
 import type { Report } from '../report.ts';
 import { sleep } from '../tab.ts';
 import type { Standing } from './attacker.ts';
+import { HallAttack } from './hall.ts';
 import { Observer } from './observer.ts';
 import {
   beginAttack,
@@ -66,12 +68,16 @@ async function attackRoom(options: LongOptions, script: string, report: Report):
     );
     const memoryBefore = await honest.tabMemory();
     await beginAttack(room, new Random(seed));
+    const hall = await HallAttack.begin(room, honest.url, new Random(seed));
     report.progress(`${protocol}: the attack has begun`);
     const observer = await Observer.begin(room);
+    const hallEnded = hall.run(60_000 * minutes);
     const mutedEarly = await watch(room, observer, 60_000 * minutes, (line) =>
       report.progress(`${protocol}: ${line}`),
     );
+    await hallEnded;
     const memory = await honest.tabMemory();
+    await hall.judge(protocol, report);
     await judgeTraffic(room, { protocol, mutedEarly }, report);
     await observer.judge(protocol, report);
     judgeMemory(protocol, [memoryBefore, memory], report);

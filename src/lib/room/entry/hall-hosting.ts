@@ -30,6 +30,7 @@ export function hallOf(session: RoomSession, facilitator: Facilitator, line: Hal
       rank: () => rankOf(session),
       nameOf: (id) => moderation.nameOf(id),
       isBlank: () => moderation.rules.blank,
+      hasLessons: () => session.conductor !== null,
       writing: () => (!session.run ? 'no cluster' : session.freeze.frozen ? 'frozen' : 'open'),
       submit: (put, writer) => submit(session, put, writer),
     },

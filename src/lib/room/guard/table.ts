@@ -1,5 +1,6 @@
 /**
- * T3: one row for every message between tabs. guard.ts checks the row before a message is unpacked or handled.
+ * T3: one row for every message between members. guard.ts checks the row before a message is unpacked or handled. The
+ * messages of a hall have theirs in hall/table.ts.
  *
  * To add a message, add its schema to `roomMessageSchema` (messages.ts); the compiler then asks for its row here. Give
  * it at least twice the rate of the fastest honest sender. A message above the rate waits, so bursts are not lost.

@@ -15,6 +15,7 @@ import { RequestLines } from '#lib/ui/model/story/asked.ts';
 import { botsOf } from '#lib/ui/bots/bots.ts';
 import { CommandBook } from '#lib/ui/model/story/commands.ts';
 import type { ClusterFold } from '#lib/ui/model/cluster-fold.ts';
+import { showInHall } from './hall-picture.ts';
 import { HeardCluster } from './heard-cluster.ts';
 import { forensicsIn, isUnsafe } from '#lib/ui/lies/forensics.ts';
 import { EventBook } from '#lib/ui/model/story/event-book.ts';
@@ -108,6 +109,7 @@ export class RoomScreen {
     );
     this.lessons = new RoomLessons(visit, this, (id) => isolated(moderation.nameOf(id)));
     if (this.session.run) this.#begin(this.session.run);
+    this.#stop.push(showInHall(visit, () => this.#filter()(this.#picture())));
     this.#redraw.soon();
   }
 

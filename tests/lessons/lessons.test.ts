@@ -56,7 +56,7 @@ test.each(size({ quick: nonEmpty(shortest), full: lessons }))(
   '$title has another verdict without its fault',
   { timeout: 60_000 },
   async (lesson) => {
-    const { verdict } = await play(withoutFault(lesson), 1);
+    const { verdict } = await play(withoutFault(lesson), 1, 0, heldResultOf);
     expect(verdict).toMatch(/^This run did not go as the lesson expects/);
   },
 );

@@ -9,7 +9,7 @@ import type { Frozen } from '#protocols/contract/summary.ts';
 export const sceneLimits = {
   seatsMax: 10,
   /** Of one seat. */
-  entriesMax: 4,
+  entriesMax: 3,
   factsMax: 3,
   figuresMax: 4,
   /** The scenes of a step before its result. */

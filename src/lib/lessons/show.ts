@@ -93,7 +93,11 @@ export const inMessages = (count: number): string => `${count} messages`;
 
 /** How many have executed `lunch = food` last. */
 export const whoHas = (all: readonly ReportedReplica[], food = 'nothing'): SceneFigure =>
-  countOf(`Have lunch = ${food}`, all.filter((one) => allHave([one], food)).length, all.length);
+  countOf(
+    `Copies with lunch = ${food}`,
+    all.filter((one) => allHave([one], food)).length,
+    all.length,
+  );
 
 /** How long its last command has waited, if it has no answer yet. */
 export const stillWaiting = (of: ReportedReplica, waited: number): readonly SceneFigure[] =>

@@ -22,6 +22,10 @@ const tap = (page: Page, name: string) => press(lever(page, name));
 const prediction = (page: Page, answer: string): Locator =>
   page.getByRole('list', { name: 'Predictions' }).getByRole('listitem').filter({ hasText: answer });
 
+const held = (page: Page): Locator => page.getByRole('region', { name: 'Picture of the result' });
+const expectHeld = (page: Page, words: string | RegExp) =>
+  expect(held(page).getByRole('img')).toHaveAccessibleName(words);
+
 async function byKeyboard(page: Page, name: string): Promise<void> {
   const button = lever(page, name);
   await expect(button).toBeVisible();
@@ -107,7 +111,7 @@ async function oneActsOneIsLateOneDoesNothing(room: Room, dan: Page): Promise<vo
   await joinRoom(dan, room, 'Dan');
   for (const page of [dan, wall]) await says(page, /2 of 4.*A bot did it for 1 player\./s);
   await expect(prediction(wall, right)).toContainText(/1 ×.*✓ right/s);
-  await expectStanding(wall, 'Cleo', /crashed/);
+  for (const page of [dan, wall]) await expectHeld(page, /Cleo: crashed/);
   await expectReadableWall(wall);
   await expectAccessible(wall);
   await tap(wall, 'Next step');
@@ -150,14 +154,37 @@ async function findingTheLiar(wall: Page, phones: readonly Tab[]): Promise<void>
   for (const { page } of phones) await tap(page, name);
   await tap(wall, 'Go on');
   await says(wall, new RegExp(`3 ×\\s+${name}\\s+✓ right`));
-  await expect(wall.getByLabel('Convictions')).toContainText(`signed by ${name}`);
+  await expectHeld(wall, new RegExp(`^${name} told .*${name}: [^.]*caught lying`));
   await expectReadableWall(wall);
   await tap(wall, 'See the verdict');
   await says(wall, findTheLiar.verdict);
 }
 
+/** The smaller side has not heard of soup. Its phone draws the wall's picture, and keeps it while the cluster moves on. */
+async function holdingThePicture(wall: Page, phones: readonly Tab[]): Promise<void> {
+  await expectHeld(wall, /^These sides cannot reach each other.*soup \(committed\)/);
+  const words = present(await held(wall).getByRole('img').getAttribute('aria-label'));
+  const smallerSide = present(words.split(/[:;]/)[1]);
+  const { page: cutOff } = present(phones.find(({ name }) => smallerSide.includes(name)));
+  await expectHeld(cutOff, words);
+  await expectAccessible(cutOff);
+  await tap(cutOff, 'My replica’s view');
+  await expect(held(cutOff)).toContainText('What your replica knew');
+  await expect(held(cutOff)).not.toContainText('soup');
+  await tap(cutOff, 'My replica’s view');
+  await tap(cutOff, 'Controls');
+  await tap(cutOff, 'Crash');
+  await expect(lever(cutOff, 'Restart')).toBeVisible();
+  await tap(cutOff, 'Back to the lesson');
+  for (const page of [wall, cutOff]) await expectHeld(page, words);
+  await tap(wall, 'Show again');
+  await expect(held(cutOff)).toContainText(/Again, \d of/);
+  await tap(cutOff, 'Undo changes from outside the lesson');
+  await expectHeld(cutOff, words);
+}
+
 /** The reports of the smaller side must reach the conductor. */
-async function splitting(wall: Page): Promise<void> {
+async function splitting(wall: Page, phones: readonly Tab[]): Promise<void> {
   await choose(wall, bothSides.title);
   await tap(wall, 'Close the vote');
   await tap(wall, 'Go on');
@@ -166,6 +193,7 @@ async function splitting(wall: Page): Promise<void> {
     await expect(wall.getByText('cut off', { exact: true })).toHaveCount(Math.min(step, 1));
     await expectReadableWall(wall, /no-op|caught/);
     await tap(wall, 'Let a bot do it');
+    if (step === 1) await holdingThePicture(wall, phones);
     if (result) await press(lever(wall, 'Next step').or(lever(wall, 'See the verdict')));
   }
   await says(wall, bothSides.verdict);
@@ -191,7 +219,7 @@ test('a wall and three phones play three lessons, and take one file home', async
   await test.step('one acts, one is late, one does nothing', () =>
     oneActsOneIsLateOneDoesNothing(room, dan));
   await test.step('find the liar', () => findingTheLiar(wall, phones));
-  await test.step('a partition', () => splitting(wall));
+  await test.step('a partition', () => splitting(wall, phones));
 
   await tap(wall, 'Finish');
   await expectReadableWall(wall);

@@ -1,6 +1,7 @@
 import {
   act,
   allHave,
+  copies,
   crash,
   get,
   isUp,
@@ -11,7 +12,7 @@ import {
   type Lesson,
   type LessonStep,
 } from '../lesson.ts';
-import { answerFact } from '../show.ts';
+import { answerFact, countOf } from '../show.ts';
 
 const write: Omit<LessonStep, 'say'> = {
   title: 'Write',
@@ -37,7 +38,12 @@ const read: LessonStep = {
   look: 'logs',
   waits: 'an answer',
   until: ({ A }) => A.answer !== null,
-  show: ({ A }) => ({ facts: [...answerFact(A, 0), ...answerFact(A, 1)] }),
+  show: ({ A, all }) => ({
+    facts: [...answerFact(A, 0), ...answerFact(A, 1)],
+    figures: [
+      countOf('Logs with pizza', all.filter((one) => copies(one, 'pizza') > 0).length, all.length),
+    ],
+  }),
 };
 
 export const powerCut: Lesson = {

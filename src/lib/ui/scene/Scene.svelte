@@ -31,11 +31,11 @@
       </div>
     {/if}
     {#if hasTable || headline || eraWord || figures.length > 0}
-      <div class="details">
+      <div class="details" class:with-logs={scene.logWords}>
         {#if headline}<p class="headline">{headline}</p>{/if}
         {#if hasTable}<SceneSeats {scene} />{/if}
         {#if figures.length > 0}
-          <div class="figures" class:alone={!hasTable}>
+          <div class="figures" class:alone={!scene.logWords && (!hasTable || seats.length <= 5)}>
             {#each figures as { label, value, share }, i (i)}
               <span>{label}</span>
               <b class:wide={share === null}>{value}</b>
@@ -164,17 +164,21 @@
     .parts .sides {
       display: flex;
       height: 100%;
-      max-width: 34em;
+      max-width: 36em;
     }
 
     .details {
-      flex: 1.35;
+      flex: 1;
       max-width: 46em;
     }
 
+    .with-logs {
+      flex: 1.35;
+    }
+
     .alone {
-      row-gap: 0.7em;
-      font-size: 1.25em;
+      row-gap: 0.4em;
+      font-size: 1.15em;
     }
   }
 </style>

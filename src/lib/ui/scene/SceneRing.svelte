@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Scene } from '#lib/lessons/scene.ts';
-  import { columnsOf, type PlacedSeat } from './layout.ts';
+  import { columnsOf, roundMax, type PlacedSeat } from './layout.ts';
   import SceneDisc from './SceneDisc.svelte';
   import SceneName from './SceneName.svelte';
   import { stateWords } from './words.ts';
@@ -18,6 +18,13 @@
       return a && b ? { a, b, text } : [];
     }),
   );
+  /** A flat ring has no room for words on its arrows. They stand under the end that has only one arrow. */
+  const isFlat = $derived(side.length > roundMax);
+  const arrowWords = (one: PlacedSeat): string => {
+    const [arrow, another] = arrows.filter(({ a, b }) => a === one || b === one);
+    if (!isFlat || !arrow || another) return '';
+    return `${arrow.a === one ? 'gave' : 'got'} ${arrow.text}`;
+  };
   const along = (a: PlacedSeat, b: PlacedSeat, share: number) => ({
     x: `${a.x + (b.x - a.x) * share}%`,
     y: `${a.y + (b.y - a.y) * share}%`,
@@ -30,28 +37,38 @@
 
 <div class="ring" class:many={side.length > 5} style:--columns={columnsOf(side.length)}>
   <svg>
-    <marker id={head} viewBox="0 0 4 4" refX="2" refY="2" markerWidth="5" orient="auto">
+    <marker
+      id={head}
+      viewBox="0 0 4 4"
+      refX="2"
+      refY="2"
+      markerWidth="6"
+      markerHeight="6"
+      orient="auto"
+    >
       <path d="M0 0 4 2 0 4Z" />
     </marker>
     {#each links as [a, b], i (i)}<line class:cut={isCut(a, b)} {...line(a, b)} />{/each}
     {#each arrows as { a, b }, i (i)}
       <line class="arrow" {...line(a, b)} />
-      <line class="arrow" {...line(a, b, 0.3)} marker-end="url(#{head})" />
+      <line class="arrow" {...line(a, b, 0.36)} marker-end="url(#{head})" />
     {/each}
   </svg>
-  {#each side as { seat, place, x, y } (place)}
+  {#each side as one (one.place)}
+    {@const { seat, x, y } = one}
     <div class="seat" style:left="{x}%" style:top="{y}%">
       <SceneDisc {seat} />
       <SceneName {seat} />
       <span class="state" class:liar={seat.liar}>{stateWords(seat)}</span>
+      <span class="state">{arrowWords(one)}</span>
     </div>
   {/each}
   {#each links.filter(([a, b]) => isCut(a, b)) as [a, b], i (i)}
     {@const { x, y } = along(a, b, 0.5)}
     <span class="tag cut" style:left={x} style:top={y}>cut</span>
   {/each}
-  {#each arrows as { a, b, text }, i (i)}
-    {@const { x, y } = along(a, b, 0.6)}
+  {#each isFlat ? [] : arrows as { a, b, text }, i (i)}
+    {@const { x, y } = along(a, b, 0.64)}
     <span class="tag" style:left={x} style:top={y}>{text}</span>
   {/each}
 </div>

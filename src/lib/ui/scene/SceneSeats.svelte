@@ -21,6 +21,17 @@
   } as const;
 </script>
 
+{#if logWords}
+  <p class="key">
+    <b>{logWords.place ? `Their logs, by ${logWords.place}` : 'Their logs'}</b>
+    {#if entries.some(({ isCommitted }) => isCommitted)}
+      <span class="entry final"><Icon name="check" />{logWords.final}</span>
+    {/if}
+    {#if entries.some(({ isCommitted }) => !isCommitted)}
+      <span class="entry">not {logWords.final}</span>
+    {/if}
+  </p>
+{/if}
 <div class="seats" class:logs={logWords} class:many={scene.seats.length > 5}>
   {#each sidesOf(scene) as side, i (i)}
     {#if i > 0}<p class="apart">cut off</p>{/if}
@@ -56,22 +67,11 @@
 {#each scene.cuts as ends, i (i)}
   <p class="cut">Cut: the link between {ends.map((end) => scene.seats[end]?.name).join(' and ')}</p>
 {/each}
-{#if logWords}
-  <p class="key">
-    <span>{logWords.place ? `The log of each, by ${logWords.place}` : 'The log of each'}</span>
-    {#if entries.some(({ isCommitted }) => isCommitted)}
-      <span class="entry final"><Icon name="check" />{logWords.final}</span>
-    {/if}
-    {#if entries.some(({ isCommitted }) => !isCommitted)}
-      <span class="entry">not {logWords.final}</span>
-    {/if}
-  </p>
-{/if}
 
 <style>
   .seats {
     display: grid;
-    gap: 0.3em;
+    gap: 0.15em;
   }
 
   .seat {
@@ -81,6 +81,11 @@
     gap: 0.3em;
     align-items: center;
     min-width: 0;
+  }
+
+  .seat + .seat {
+    padding-top: 0.15em;
+    border-top: 1px solid var(--line);
   }
 
   .disc {
@@ -110,6 +115,10 @@
 
   .key {
     color: var(--ink-soft);
+
+    b {
+      margin-right: auto;
+    }
   }
 
   .entry,
@@ -187,8 +196,17 @@
       display: none;
     }
 
-    .who {
-      flex-basis: 5.5em;
+    .seats {
+      gap: 0.3em;
+    }
+
+    .seat + .seat {
+      padding: 0;
+      border: 0;
+    }
+
+    .seats:not(.logs, .many) {
+      font-size: 1.15em;
     }
 
     .logs:not(.many) {
@@ -219,10 +237,6 @@
     /* Up to nine copies: two columns of rows. */
     .many {
       grid-template-columns: 1fr 1fr;
-
-      .who {
-        flex-basis: 4em;
-      }
 
       .entry {
         min-width: 0;

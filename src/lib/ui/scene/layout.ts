@@ -11,7 +11,7 @@ export interface PlacedSeat {
 }
 
 /** A larger ring is flat, with two rows: a round one would have no room for the names. */
-const roundMax = 6;
+export const roundMax = 6;
 
 /** How many names stand side by side in a ring of `count` seats. */
 export function columnsOf(count: number): number {

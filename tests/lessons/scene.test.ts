@@ -20,6 +20,8 @@ describe('in a partition, after a read on the smaller side', () => {
   let run: LessonRun;
   beforeAll(async () => {
     const played = await SimulatedLesson.open(bothSides, 1);
+    playTo(played, ({ step }) => step === 2);
+    played.tick();
     playTo(played, ({ phase, step }) => phase === 'result' && step === 2);
     held = heldResultOf(played);
     played.timeline.act(played.timeline.now + 1, [{ type: 'crash', machine: 2 }]);

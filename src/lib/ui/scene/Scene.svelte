@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Scene } from '#lib/lessons/scene.ts';
-  import { columnsOf, sidesOf } from './layout.ts';
+  import { namesAcross, sidesOf } from './layout.ts';
   import SceneRing from './SceneRing.svelte';
   import SceneSeats from './SceneSeats.svelte';
   import { sceneSentences } from './words.ts';
@@ -24,7 +24,7 @@
       <div class="sides">
         {#each sides as side, i (i)}
           {#if i > 0}<p class="apart"><span>cut off</span></p>{/if}
-          <div class="side" class:split={sides.length > 1} style:flex={columnsOf(side.length)}>
+          <div class="side" class:split={sides.length > 1} style:flex={namesAcross(side.length)}>
             <SceneRing {scene} {side} />
           </div>
         {/each}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Scene } from '#lib/lessons/scene.ts';
-  import { columnsOf, roundMax, type PlacedSeat } from './layout.ts';
+  import { namesAcross, roundMax, type PlacedSeat } from './layout.ts';
   import SceneDisc from './SceneDisc.svelte';
   import SceneName from './SceneName.svelte';
   import { stateWords } from './words.ts';
@@ -35,7 +35,7 @@
   };
 </script>
 
-<div class="ring" class:many={side.length > 5} style:--columns={columnsOf(side.length)}>
+<div class="ring" class:many={side.length > 5} style:--columns={namesAcross(side.length)}>
   <svg>
     <marker
       id={head}

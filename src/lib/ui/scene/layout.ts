@@ -14,7 +14,7 @@ export interface PlacedSeat {
 export const roundMax = 6;
 
 /** How many names stand side by side in a ring of `count` seats. */
-export function columnsOf(count: number): number {
+export function namesAcross(count: number): number {
   if (count > roundMax) return Math.ceil(count / 2);
   return count <= 2 ? 1 : Math.min(count, 4) - 1;
 }
@@ -34,7 +34,7 @@ export function ringOf(count: number): readonly (readonly [number, number])[] {
     const ys = stretched(angles.map((angle) => -Math.cos(angle)));
     return stretched(angles.map(Math.sin)).map((x, i) => [x, ys[i] ?? 0]);
   }
-  const top = columnsOf(count);
+  const top = namesAcross(count);
   const gap = 1 / (top - 1);
   const inset = (1 - (count - top - 1) * gap) / 2;
   return places.map((i) => {
@@ -49,7 +49,7 @@ export function sidesOf({ seats }: Scene): readonly (readonly PlacedSeat[])[] {
   return [...new Set(seats.map(({ side }) => side))].map((side) => {
     const members = all.filter(({ seat }) => seat.side === side);
     const ring = ringOf(members.length);
-    const width = 100 / columnsOf(members.length);
+    const width = 100 / namesAcross(members.length);
     return members.map((member, i) => {
       const [x = 0, y = 0] = ring[i] ?? [];
       return { ...member, x: Math.round(width / 2 + x * (100 - width)), y: Math.round(100 * y) };

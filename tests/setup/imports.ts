@@ -89,6 +89,7 @@ const uiFeatures = [
   'results',
   'lessons',
   'hall',
+  'agenda',
   'embed',
   'room',
   'exhibits',

@@ -20,7 +20,7 @@ export const budgets = {
     depthMax: 600,
   },
 
-  /** A link to a run: its letters, and its script after unpacking. */
+  /** A link to a run or an agenda: its letters, and its text after unpacking. Also the file of an agenda. */
   link: { lettersMax: 100_000, bytesMax: 4_194_304 },
 
   /** A script, before it plays. */

@@ -21,6 +21,9 @@ export const pagesByRoute: Readonly<Record<string, readonly SitePage[]>> = {
   '.': [{ address: '/', title: /^Consensus between browsers/, text: 'a replica to crash it' }],
   '[...unknown]': [missing('page', '/no/such/page')],
   about: [{ address: '/about', title: /^About/ }],
+  'agenda/[...code]': [{ address: '/agenda/damaged', title: /^This agenda cannot be opened/ }],
+  agendas: [{ address: '/agendas', title: /^Your agendas/ }],
+  'agendas/[id]': [{ address: '/agendas/unknown', title: /^This browser has no such agenda/ }],
   'alone/[protocol]': [
     { address: '/alone/raft', title: /^Raft, 5 replicas/, isTool: true },
     missing('protocol', '/alone/unknown'),

@@ -18,10 +18,12 @@ class Notes {
     return this.#refused.get(key) ?? this.#ask((storage) => storage.getItem(key));
   }
 
-  set(key: string, value: string): void {
+  /** Returns whether the browser has taken it. */
+  set(key: string, value: string): boolean {
     this.#refused.delete(key);
     const taken = this.#ask((storage) => (storage.setItem(key, value), true));
     if (!taken) this.#refused.set(key, value);
+    return taken ?? false;
   }
 
   drop(key: string): void {

@@ -178,7 +178,8 @@ export function taskAt({ tasks = [] }: Scenario, { moments }: RunOfPictures, now
   return task && { ...task, number: done + 1, since };
 }
 
-const mistakesOf = ({ bugs }: AnyHarness): readonly Scenario[] =>
+/** The first script of each planted bug. */
+export const mistakesOf = ({ bugs }: AnyHarness): readonly Scenario[] =>
   bugs.flatMap(({ name, title, scripts: [script] }) =>
     script ? { ...scenarioOf({ ...script, title, bug: name }), name } : [],
   );

@@ -51,5 +51,6 @@
     meeting={app?.rendezvous ?? null}
     problem={app?.problem ?? ''}
     busy={app?.busy ?? waiting}
+    hasAgenda={/[?&]agenda\b/.test(page.url.hash)}
   />
 {/if}

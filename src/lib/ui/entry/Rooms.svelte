@@ -22,8 +22,10 @@
     readonly problem: string;
     /** Whether a try is under way. */
     readonly busy: boolean;
+    /** Whether the person comes from an agenda, which the new room has ready. */
+    readonly hasAgenda?: boolean;
   }
-  const { actions, offers, meeting, problem, busy }: Props = $props();
+  const { actions, offers, meeting, problem, busy, hasAgenda = false }: Props = $props();
 
   /** The saved run that is shown instead. */
   let saved = $state.raw<SavedRoom | null>(null);
@@ -51,7 +53,7 @@
         <Card
           icon="groups"
           title="Start a room"
-          text="You choose the protocol and the pace. Guests scan a code, and bots fill the free seats."
+          text={hasAgenda ? 'Your agenda will be ready in the room. Guests scan a code, and then you press “Your agenda”.' : 'You choose the protocol and the pace. Guests scan a code, and bots fill the free seats.'}
         >
           <NameForm id="starter" button="Start a room" {busy} onName={actions.start} />
         </Card>
@@ -85,7 +87,8 @@
             <li><a href="#/preflight">Check this device</a> in the network of the hall.</li>
             <li>Start a room, and show its QR code on the projector.</li>
             <li>
-              Press <strong>Lessons</strong> in the room. Choose a whole workshop, or
+              Press <strong>Lessons</strong> in the room. Choose a whole workshop,
+              <a href="#/agendas">your own agenda</a>, or
               <a href="#/learn">one of the lessons</a>. Everybody guesses on their phone, and then
               tries it.
             </li>

@@ -31,6 +31,11 @@
 
 <ShortPath {progress} {next} />
 
+<p class="teachers surface row wrap spread">
+  <span><strong>For teachers:</strong> put lessons, scenarios and your own questions into one hour.</span>
+  <a class="button" href="#/agendas">Make an agenda</a>
+</p>
+
 {#each courseParts as { title, chapters } (title)}
   <h2>{title}</h2>
   <ol>
@@ -39,6 +44,11 @@
 {/each}
 
 <style>
+  .teachers {
+    margin-top: var(--s3);
+    padding: var(--s2) var(--s4);
+  }
+
   .standing {
     gap: var(--s3);
     margin-bottom: var(--s4);

@@ -19,7 +19,7 @@ export function titleOf(item: AgendaItem): string {
 
 /** For a wall, where an own question must not be read before its time. */
 export const publicTitleOf = (item: AgendaItem): string =>
-  'text' in item ? `your ${item.type}` : titleOf(item);
+  'text' in item ? `Your ${item.type}` : titleOf(item);
 
 export const minutesOf = (item: AgendaItem): number =>
   item.minutes ?? lessonIn(item)?.minutes ?? usualMinutes[item.type];
@@ -27,15 +27,21 @@ export const minutesOf = (item: AgendaItem): number =>
 export const totalMinutes = ({ items }: Agenda): number =>
   items.reduce((sum, item) => sum + minutesOf(item), 0);
 
-/** Why `item` cannot be played, as a sentence; empty if it can. A scenario is only looked up when it is loaded. */
-export const problemOf = (item: AgendaItem): string =>
-  item.type === 'lesson' && !lessonIn(item)
-    ? `This version of Synod has no lesson “${item.id}”.`
-    : faultOf(item);
+/**
+ * A sentence if this version does not have the lesson or the scenario of `item`; else empty.
+ *
+ * @throws if the code of the scenario does not load
+ */
+export async function unknownIn(item: AgendaItem): Promise<string> {
+  if (item.type === 'lesson') return lessonIn(item) ? '' : `This version of Synod has no lesson “${item.id}”.`;
+  if (item.type !== 'scenario') return '';
+  const { isScenario } = await import('./scenario-stops.ts');
+  return (await isScenario(item.protocol, item.name)) ? '' : `This version of Synod has no scenario “${item.name}”.`;
+}
 
-/** The same for the first such item, with its number. */
+/** Why the agenda is not finished, as a sentence; empty if it is. */
 export function agendaProblem({ items }: Agenda): string {
-  const problems = items.map(problemOf);
+  const problems = items.map(faultOf);
   const index = problems.findIndex(Boolean);
   if (items.length === 0) return 'The agenda has no items yet.';
   return index < 0 ? '' : `Item ${index + 1}: ${problems[index]}`;
@@ -49,7 +55,7 @@ export type LessonChoice =
 /**
  * What a room plays for `choice`, and its place if it has one.
  *
- * @throws a sentence if the item is unfinished or unknown
+ * @throws a sentence if the item is unfinished
  */
 export async function chosen(
   choice: LessonChoice,
@@ -64,9 +70,11 @@ export async function chosen(
 }
 
 /** @param title that of its agenda */
-export async function playable(item: AgendaItem, title: string): Promise<Lesson | PlayedItem> {
-  const problem = problemOf(item);
-  if (problem !== '') throw new Error(problem);
+async function playable(item: AgendaItem, title: string): Promise<Lesson | PlayedItem> {
+  if (faultOf(item) !== '') throw new Error(faultOf(item));
+  const unknown = await unknownIn(item);
+  // One such item must not stop the hour.
+  if (unknown !== '') return { type: 'sentence', title: 'A missing item', text: unknown };
   switch (item.type) {
     case 'lesson': {
       const lesson = lessonIn(item) as Lesson;

@@ -3,7 +3,7 @@ import type { Scenario, Stop, Version } from '#protocols/checking/scenario.ts';
 import { pauses } from '#lib/budget/time.ts';
 import { agendaLimits, type PlayedItem } from '#lib/lessons/agenda.ts';
 import { lessonLimits } from '#lib/lessons/messages.ts';
-import { scenarioNamed } from '#lib/ui/alone/scenarios.ts';
+import { scenarioNamed, UnknownScenario } from '#lib/ui/alone/scenarios.ts';
 import { Timeline } from '#lib/ui/alone/timeline.ts';
 import { protocolOf } from '#lib/ui/alone/words.ts';
 
@@ -35,6 +35,17 @@ export async function stopsOf(scenario: Scenario): Promise<readonly ScenarioStop
     all.push(...stops.map((stop) => ({ ...stop, text: rules + stop.text, version })));
   }
   return all.slice(0, lessonLimits.stepsMax);
+}
+
+/** @throws if the code of the protocol does not load */
+export async function isScenario(protocol: string, name: string): Promise<boolean> {
+  try {
+    await scenarioNamed(protocol, name);
+    return true;
+  } catch (error) {
+    if (error instanceof UnknownScenario) return false;
+    throw error;
+  }
 }
 
 /** @throws UnknownScenario */

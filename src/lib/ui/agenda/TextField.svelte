@@ -1,0 +1,45 @@
+<script lang="ts">
+  /** A text in any language. Near its limit, the field says so. */
+  interface Props {
+    readonly label: string;
+    readonly value: string;
+    /** In UTF-16 units. */
+    readonly lengthMax: number;
+    /** Without it, the text is one line. */
+    readonly rows?: number;
+    readonly onChange: (value: string) => void;
+  }
+  const { label, value, lengthMax, rows, onChange }: Props = $props();
+  const id = $props.id();
+  const field = $derived({
+    id,
+    value,
+    dir: 'auto',
+    maxlength: lengthMax,
+    oninput: ({ currentTarget }: { currentTarget: { value: string } }) =>
+      onChange(currentTarget.value.slice(0, lengthMax)),
+  } as const);
+</script>
+
+<div class="stack tight">
+  <label for={id}>{label}</label>
+  {#if rows}<textarea {...field} {rows}></textarea>{:else}<input {...field} autocomplete="off" />{/if}
+  {#if value.length >= lengthMax}
+    <p class="small tone-unknown" role="alert">{`This field is full: it takes ${lengthMax} characters.`}</p>
+  {/if}
+</div>
+
+<style>
+  textarea {
+    width: 100%;
+    padding: var(--s2) var(--s3);
+    color: inherit;
+    font: inherit;
+    /* Anything smaller makes an iPhone zoom in. */
+    font-size: 16px;
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius);
+    resize: vertical;
+  }
+</style>

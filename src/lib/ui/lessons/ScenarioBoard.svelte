@@ -1,0 +1,34 @@
+<script lang="ts">
+  import Board from '#lib/ui/stage/Board.svelte';
+  import { setLookBack } from '#lib/ui/time/context.ts';
+  import type { ScenarioPlayer } from './scenario-player.svelte.ts';
+
+  /** The simulated cluster of a scenario at one of its stops, from 0. It closes the player when it goes. */
+  const { player, stop, large }: { player: ScenarioPlayer; stop: number; large: boolean } = $props();
+  const { world } = $derived(player);
+  const index = $derived(stop);
+  setLookBack(() => world.lookBack);
+  $effect(() => player.show(index));
+  $effect(() => () => world.close());
+</script>
+
+<div>
+  <Board picture={world.picture} {large} />
+  <p class="soft">Simulated in this page</p>
+</div>
+
+<style>
+  div {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    margin: var(--s2);
+    font-size: 1rem;
+  }
+
+  p {
+    padding-inline: var(--s2);
+    font-size: max(var(--t-s), 1em);
+  }
+</style>

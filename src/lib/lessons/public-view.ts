@@ -14,6 +14,7 @@ import {
   pollSchema,
   progressSchema,
   recordSchema,
+  type LessonRecord,
   type OwnVotes,
 } from './messages.ts';
 import { replaySchema, sceneSchema } from './scene.ts';
@@ -91,12 +92,31 @@ export const hallViewSchema = v.strictObject({
   lesson: v.nullable(publicViewSchema),
   summary: v.nullable(
     v.strictObject({
-      verdicts: list(v.strictObject({ title: text, verdict: text }), lessonLimits.pastMax),
+      verdicts: list(
+        v.strictObject({ title: text, verdict: text, isOwnText: v.optional(v.boolean()) }),
+        lessonLimits.pastMax,
+      ),
       best: v.nullable(bestSchema),
     }),
   ),
 });
 export type HallView = Frozen<v.InferOutput<typeof hallViewSchema>>;
+
+/** So that the verdicts of a full agenda, in any script, fit into one frame to the hall. */
+const ownCharactersMax = 160;
+
+function beginningOf(own: string): string {
+  const characters = Array.from(own);
+  return characters.length > ownCharactersMax
+    ? `${characters.slice(0, ownCharactersMax).join('')}…`
+    : own;
+}
+
+/** What the end of a workshop shows of `record`. An own question is its own title. */
+export const shownVerdict = ({ title, verdict, polls, isOwnText }: LessonRecord) =>
+  isOwnText
+    ? { title: beginningOf(polls[0]?.text ?? title), verdict: beginningOf(verdict), isOwnText }
+    : { title, verdict };
 
 /** One person's answer to the question or the poll on the screen. */
 export interface OwnAnswer {

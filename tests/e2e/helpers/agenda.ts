@@ -7,7 +7,12 @@ import { lever, press } from './room.ts';
 export type Planned = { readonly note?: string } & (
   | { readonly lesson: string }
   | { readonly scenario: string }
-  | { readonly question: string; readonly answers: readonly string[]; readonly right?: number; readonly why?: string }
+  | {
+      readonly question: string;
+      readonly answers: readonly string[];
+      readonly right?: number;
+      readonly why?: string;
+    }
   | { readonly sentence: string }
 );
 
@@ -19,7 +24,11 @@ async function choose(page: Page, button: string, title: string): Promise<void> 
   await page.getByRole('searchbox').fill(title);
   await press(lever(page, `Add ${title}`));
   await press(lever(page, 'Done'));
-  await press(agendaItems(page).last().getByRole('button', { name: /^Edit item/ }));
+  await press(
+    agendaItems(page)
+      .last()
+      .getByRole('button', { name: /^Edit item/ }),
+  );
 }
 
 async function add(page: Page, item: Planned): Promise<void> {
@@ -44,7 +53,11 @@ async function add(page: Page, item: Planned): Promise<void> {
 }
 
 /** Leaves `page` in the editor. */
-export async function makeAgenda(page: Page, title: string, items: readonly Planned[]): Promise<void> {
+export async function makeAgenda(
+  page: Page,
+  title: string,
+  items: readonly Planned[],
+): Promise<void> {
   await page.goto('/#/agendas');
   await press(lever(page, 'New agenda'));
   await page.getByLabel('Title').fill(title);

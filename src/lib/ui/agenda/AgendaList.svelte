@@ -22,11 +22,23 @@
 <div class="parts">
   <section class="surface stack">
     <h2>Make one</h2>
-    <button class="primary" type="button" onclick={() => editCopy({ agenda: { version: agendaVersion, title: '', items: [] }, isForeign: false })}>
+    <button
+      class="primary"
+      type="button"
+      onclick={() =>
+        editCopy({ agenda: { version: agendaVersion, title: '', items: [] }, isForeign: false })}
+    >
       New agenda
     </button>
     {#each agendas as [minutes, agenda] (minutes)}
-      <button type="button" onclick={() => editCopy({ agenda: { ...agenda, title: `My workshop of ${minutes} minutes` }, isForeign: false })}>
+      <button
+        type="button"
+        onclick={() =>
+          editCopy({
+            agenda: { ...agenda, title: `My workshop of ${minutes} minutes` },
+            isForeign: false,
+          })}
+      >
         {`Begin with the workshop of ${minutes} minutes`}
       </button>
     {/each}
@@ -47,8 +59,19 @@
               {`${count(agenda.items.length, 'item')}, ${totalMinutes(agenda)} min · changed ${lastSeenWords(changedAt, Date.now())}${isForeign ? ' · from a link or a file' : ''}`}
             </span>
           </div>
-          <button type="button" aria-describedby="agenda-{id}" onclick={() => editCopy({ agenda, isForeign })}>Copy</button>
-          <ConfirmButton label="Delete" confirm="Really delete" describedBy="agenda-{id}" onConfirm={() => drop(id)} />
+          <button
+            type="button"
+            aria-describedby="agenda-{id}"
+            onclick={() => editCopy({ agenda, isForeign })}
+          >
+            Copy
+          </button>
+          <ConfirmButton
+            label="Delete"
+            confirm="Really delete"
+            describedBy="agenda-{id}"
+            onConfirm={() => drop(id)}
+          />
         </li>
       {/each}
     </ul>

@@ -25,7 +25,12 @@
 
 <Sheet title="Add {kind}s" {onClose} wide>
   <div class="search with-button">
-    <input type="search" aria-label="Search" placeholder="Search, such as Paxos or partition" bind:value={query} />
+    <input
+      type="search"
+      aria-label="Search"
+      placeholder="Search, such as Paxos or partition"
+      bind:value={query}
+    />
     <button class="primary" type="button" onclick={onClose}>Done</button>
     <p class="small soft" role="status">{said}</p>
   </div>
@@ -40,10 +45,17 @@
           <li class="with-button">
             <div>
               <strong>{titleOf(item)}</strong>
-              {#if times > 0}<span class="small tone-ok">{times > 1 ? `✓ added ${times} times` : '✓ added'}</span>{/if}
+              {#if times > 0}<span class="small tone-ok">
+                  {times > 1 ? `✓ added ${times} times` : '✓ added'}
+                </span>{/if}
               <Facts {facts} minutes={minutesOf(item)} />
             </div>
-            <button type="button" aria-label="Add {titleOf(item)}" disabled={!onAdd} onclick={() => onAdd?.(item)}>
+            <button
+              type="button"
+              aria-label="Add {titleOf(item)}"
+              disabled={!onAdd}
+              onclick={() => onAdd?.(item)}
+            >
               Add
             </button>
           </li>

@@ -44,13 +44,20 @@
 <div class="editor">
   <div class="items stack loose">
     {#if draft.isForeign}<ForeignNote />{/if}
-    <TextField label="Title" value={draft.title} lengthMax={agendaLimits.titleMax} onChange={(title) => draft.rename(title)} />
+    <TextField
+      label="Title"
+      value={draft.title}
+      lengthMax={agendaLimits.titleMax}
+      onChange={(title) => draft.rename(title)}
+    />
     <div class="row wrap spread">
       <h2>{`${count(agenda.items.length, 'item')}, ${count(totalMinutes(agenda), 'minute')}`}</h2>
       {#if draft.isSaved}
         <p class="small soft">Saved in this browser at every change</p>
       {:else}
-        <p class="small tone-fail" role="alert">This browser refuses to store the agenda. Save it as a file.</p>
+        <p class="small tone-fail" role="alert">
+          This browser refuses to store the agenda. Save it as a file.
+        </p>
       {/if}
     </div>
     <ol class="stack" aria-label="Items" bind:this={list}>
@@ -59,21 +66,40 @@
       {/each}
     </ol>
     <div class="add">
-      <button type="button" aria-haspopup="dialog" {disabled} onclick={() => choose('lesson')}>Add lessons</button>
-      <button type="button" aria-haspopup="dialog" {disabled} onclick={() => choose('scenario')}>Add scenarios</button>
-      <button type="button" {disabled} onclick={() => write({ type: 'question', text: '', answers: ['', ''], right: null, why: '' })}>
+      <button type="button" aria-haspopup="dialog" {disabled} onclick={() => choose('lesson')}>
+        Add lessons
+      </button>
+      <button type="button" aria-haspopup="dialog" {disabled} onclick={() => choose('scenario')}>
+        Add scenarios
+      </button>
+      <button
+        type="button"
+        {disabled}
+        onclick={() =>
+          write({ type: 'question', text: '', answers: ['', ''], right: null, why: '' })}
+      >
         Add a question
       </button>
-      <button type="button" {disabled} onclick={() => write({ type: 'sentence', text: '' })}>Add a sentence</button>
+      <button type="button" {disabled} onclick={() => write({ type: 'sentence', text: '' })}>
+        Add a sentence
+      </button>
     </div>
     <p class="small soft">
       {#if disabled}{`An agenda has at most ${agendaLimits.itemsMax} items.`}{/if}
-      In a lesson, people guess and then cause a fault themselves. A scenario is simulated, and people watch it. Questions and sentences are your own, in any language. Leave about ten minutes for joining and for the end.
+      In a lesson, people guess and then cause a fault themselves. A scenario is simulated, and people
+      watch it. Questions and sentences are your own, in any language. Leave about ten minutes for joining
+      and for the end.
     </p>
-    <div class="said row spread" class:surface={draft.removed.length > 0} class:floating={draft.removed.length > 0}>
+    <div
+      class="said row spread"
+      class:surface={draft.removed.length > 0}
+      class:floating={draft.removed.length > 0}
+    >
       <p class="small ellipsis" role="status">{adding ? '' : draft.said}</p>
       {#if draft.removed.length > 0}
-        <button type="button" {disabled} bind:this={undoButton} onclick={undo}>Undo the removal</button>
+        <button type="button" {disabled} bind:this={undoButton} onclick={undo}>
+          Undo the removal
+        </button>
       {/if}
     </div>
   </div>
@@ -81,7 +107,13 @@
 </div>
 
 {#if adding}
-  <Catalog kind={adding} items={agenda.items} said={draft.said} onAdd={disabled ? null : (item) => draft.add(item)} onClose={() => (adding = null)} />
+  <Catalog
+    kind={adding}
+    items={agenda.items}
+    said={draft.said}
+    onAdd={disabled ? null : (item) => draft.add(item)}
+    onClose={() => (adding = null)}
+  />
 {/if}
 
 <style>

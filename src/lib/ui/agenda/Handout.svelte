@@ -2,7 +2,13 @@
   import type { Agenda } from '#lib/lessons/agenda.ts';
   import { count } from '#lib/ui/kit/amounts.ts';
   import Choice from '#lib/ui/kit/Choice.svelte';
-  import { agendaTitle, lessonIn, minutesOf, titleOf, totalMinutes } from '#lib/ui/lessons/agenda-items.ts';
+  import {
+    agendaTitle,
+    lessonIn,
+    minutesOf,
+    titleOf,
+    totalMinutes,
+  } from '#lib/ui/lessons/agenda-items.ts';
   import Title from '#lib/ui/site/Title.svelte';
   import Facts from './Facts.svelte';
   import { factsOf, kindWords } from './facts.ts';
@@ -18,7 +24,8 @@
   }
   const { agenda, isForStudents = false, onClose }: Props = $props();
   let hasAnswers = $state(false);
-  const startOf = (index: number) => totalMinutes({ ...agenda, items: agenda.items.slice(0, index) });
+  const startOf = (index: number) =>
+    totalMinutes({ ...agenda, items: agenda.items.slice(0, index) });
 </script>
 
 <Title title="Handout" />
@@ -27,13 +34,20 @@
   {#snippet tools()}
     <button type="button" onclick={onClose}>Back</button>
     {#if !isForStudents}
-      <Choice label="Handout" options={['For students', 'For the lecturer']} chosen={Number(hasAnswers)} onChoose={(index) => (hasAnswers = index === 1)} />
+      <Choice
+        label="Handout"
+        options={['For students', 'For the lecturer']}
+        chosen={Number(hasAnswers)}
+        onChoose={(index) => (hasAnswers = index === 1)}
+      />
     {/if}
   {/snippet}
   <h1 dir="auto">{agendaTitle(agenda)}</h1>
   <p class="soft">
     {`${count(agenda.items.length, 'item')}, ${count(totalMinutes(agenda), 'minute')}.`}
-    {hasAnswers ? 'For the lecturer: with answers and private notes.' : 'Guess first, and mark your answer.'}
+    {hasAnswers
+      ? 'For the lecturer: with answers and private notes.'
+      : 'Guess first, and mark your answer.'}
     {#if agenda.items.some(lessonIn)}In a lesson, L, A, B and so on are computers. L leads at first.{/if}
   </p>
   {#each agenda.items as item, index (index)}
@@ -64,7 +78,9 @@
       {:else if facts && !hasAnswers}
         <p class="lines small soft">What happened?</p>
       {/if}
-      {#if hasAnswers && item.note}<p><strong>Your note:</strong> <bdi dir="auto">{item.note}</bdi></p>{/if}
+      {#if hasAnswers && item.note}<p>
+          <strong>Your note:</strong> <bdi dir="auto">{item.note}</bdi>
+        </p>{/if}
     </section>
   {/each}
 </Paper>

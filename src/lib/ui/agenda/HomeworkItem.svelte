@@ -32,21 +32,35 @@
     if (lesson) return openLesson(lesson);
     return item.type === 'scenario' ? ScenarioPlayer.open(item.protocol, item.name) : null;
   }
-  const opening = open().catch(() => 'This item did not load. Check your network, and reload this page.');
+  const opening = open().catch(
+    () => 'This item did not load. Check your network, and reload this page.',
+  );
 </script>
 
 {#await opening}
   <p class="entering" role="status">Loading…</p>
 {:then opened}
   {#if typeof opened === 'string'}
-    <HomeworkSlide {homework} title={titleOf(item)} remark="cannot be played" next="Skip" onBack={() => homework.go(-1)} onNext={() => homework.go(1)}>
+    <HomeworkSlide
+      {homework}
+      title={titleOf(item)}
+      remark="cannot be played"
+      next="Skip"
+      onBack={() => homework.go(-1)}
+      onNext={() => homework.go(1)}
+    >
       <p class="problem" role="alert">{opened}</p>
       {#snippet caption()}<p>Your answers are kept. You can go on with the next item.</p>{/snippet}
     </HomeworkSlide>
   {:else if opened instanceof SimulatedLesson}
     <HomeworkLesson {homework} played={opened} {next} />
   {:else if opened && item.type === 'scenario'}
-    <HomeworkScenario {homework} player={opened} href="#/scenarios/{item.protocol}/{item.name}" {next} />
+    <HomeworkScenario
+      {homework}
+      player={opened}
+      href="#/scenarios/{item.protocol}/{item.name}"
+      {next}
+    />
   {:else if 'text' in item}
     <HomeworkText {homework} {item} {next} />
   {/if}

@@ -3,6 +3,7 @@
   import { markDone } from '#lib/ui/learn/progress.ts';
   import { LessonAlone } from '#lib/ui/lessons/alone.svelte.ts';
   import LessonSlide from '#lib/ui/lessons/LessonSlide.svelte';
+  import LivePicture from '#lib/ui/lessons/LivePicture.svelte';
   import type { SimulatedLesson } from '#lib/ui/lessons/simulated.ts';
   import StepButtons from '#lib/ui/lessons/StepButtons.svelte';
   import type { LessonActions } from '#lib/ui/lessons/view.ts';
@@ -11,13 +12,17 @@
   import type { Homework } from './homework.svelte.ts';
 
   /** A lesson as homework: it notes the step and the answers. */
-  const { homework, played, next }: { homework: Homework; played: SimulatedLesson; next: string } = $props();
+  const { homework, played, next }: { homework: Homework; played: SimulatedLesson; next: string } =
+    $props();
   const alone = new LessonAlone(untrack(() => played));
   setLookBack(() => alone.lookBack);
   setRoomProtocol(() => alone.picture.header.protocol);
   $effect(() => () => alone.lookBack.close());
 
-  const place = untrack(() => ({ index: homework.standing.index, count: homework.agenda.items.length }));
+  const place = untrack(() => ({
+    index: homework.standing.index,
+    count: homework.agenda.items.length,
+  }));
   const view = $derived({ ...alone.view, place });
   const { step, phase, question } = $derived(view);
 
@@ -59,9 +64,18 @@
   const onNext = () => (view.record ? homework.go(1) : alone.next());
 </script>
 
-<LessonSlide {view} {actions} room={null} picture={alone.picture}>
+{#snippet live()}<LivePicture
+    header={null}
+    picture={alone.picture}
+    look={view.look}
+    large={false}
+  />{/snippet}
+
+<LessonSlide {view} {actions} room={null} {live}>
   {#snippet foot()}
-    <button class="quiet" type="button" onclick={() => homework.change({ isOpen: false })}>Overview</button>
+    <button class="quiet" type="button" onclick={() => homework.change({ isOpen: false })}>
+      Overview
+    </button>
     <StepButtons {view} isAlone after={next} {onBack} {onNext} />
   {/snippet}
 </LessonSlide>

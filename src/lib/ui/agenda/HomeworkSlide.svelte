@@ -28,9 +28,19 @@
     </div>
   {/snippet}
   {#snippet foot()}
-    <button class="quiet" type="button" onclick={() => homework.change({ isOpen: false })}>Overview</button>
-    <button class="back" type="button" disabled={index === 0 && step === 0} onclick={onBack}>Back</button>
-    <button class:primary={next !== 'Skip'} type="button" onclick={({ detail }) => detail < 2 && onNext()}>{next}</button>
+    <button class="quiet" type="button" onclick={() => homework.change({ isOpen: false })}>
+      Overview
+    </button>
+    <button class="back" type="button" disabled={index === 0 && step === 0} onclick={onBack}>
+      Back
+    </button>
+    <button
+      class:primary={next !== 'Skip'}
+      type="button"
+      onclick={({ detail }) => detail < 2 && onNext()}
+    >
+      {next}
+    </button>
   {/snippet}
 </Slide>
 

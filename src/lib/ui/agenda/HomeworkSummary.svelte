@@ -20,7 +20,11 @@
     const head = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Homework</title>
 <meta name="viewport" content="width=device-width">
 <body style="font:1rem/1.5 system-ui;max-width:46rem;margin:auto;padding:1rem;overflow-wrap:anywhere">`;
-    saveAs(new Blob([head, summary.innerHTML], { type: 'text/html' }), `${agenda.title} ${name}`, 'homework.html');
+    saveAs(
+      new Blob([head, summary.innerHTML], { type: 'text/html' }),
+      `${agenda.title} ${name}`,
+      'homework.html',
+    );
   }
 </script>
 
@@ -30,26 +34,39 @@
     <button type="button" onclick={save}>Save the summary</button>
   {/snippet}
   <div class="name">
-    <TextField label="Your name, if you hand this in" value={name} lengthMax={agendaLimits.titleMax} onChange={(typed) => homework.change({ name: typed })} />
+    <TextField
+      label="Your name, if you hand this in"
+      value={name}
+      lengthMax={agendaLimits.titleMax}
+      onChange={(typed) => homework.change({ name: typed })}
+    />
   </div>
   <div class="stack loose" bind:this={summary}>
     <h1>Summary: <bdi>{agendaTitle(agenda)}</bdi></h1>
     {#if name !== ''}<p dir="auto" translate="no">{name}</p>{/if}
     <p>
-      <strong>{`${done.length} of ${agenda.items.length} items done. ${right.length} of ${judged.length} answers right.`}</strong>
+      <strong>
+        {`${done.length} of ${agenda.items.length} items done. ${right.length} of ${judged.length} answers right.`}
+      </strong>
       Wrong guesses are normal. This browser made the summary, and nobody has checked it.
     </p>
     {#each agenda.items as item, index (index)}
       <section>
-        <p class="small soft">{`${index + 1}. ${kindWords[item.type]} · ${done.includes(index) ? 'done' : 'not done'}`}</p>
+        <p class="small soft">
+          {`${index + 1}. ${kindWords[item.type]} · ${done.includes(index) ? 'done' : 'not done'}`}
+        </p>
         <h2 dir="auto">{titleOf(item)}</h2>
-        {#each answers.filter((one) => one.index === index).toSorted((a, b) => a.step - b.step) as { step, question, chosen, outcome } (step)}
+        {#each answers
+          .filter((one) => one.index === index)
+          .toSorted((a, b) => a.step - b.step) as { step, question, chosen, outcome } (step)}
           {#if item.type === 'lesson'}<p>{question}</p>{/if}
           <p>
             <strong>Your answer:</strong> <bdi>{chosen}</bdi>
             {#if outcome?.isRight}<span class="tone-ok">✓ right</span>{/if}
           </p>
-          {#if outcome?.right && !outcome.isRight}<p><strong>The right answer:</strong> <bdi>{outcome.right}</bdi></p>{/if}
+          {#if outcome?.right && !outcome.isRight}<p>
+              <strong>The right answer:</strong> <bdi>{outcome.right}</bdi>
+            </p>{/if}
           {#if outcome?.why}<p class="soft" dir="auto">{outcome.why}</p>{/if}
         {/each}
       </section>

@@ -16,7 +16,13 @@
 
   function answer({ text, answers, right, why }: OwnQuestion, chosen: number) {
     const outcome = { right: answers[right ?? -1] ?? null, isRight: chosen === right, why };
-    homework.keep({ step: 0, question: text, answer: chosen, chosen: answers[chosen] ?? '', outcome });
+    homework.keep({
+      step: 0,
+      question: text,
+      answer: chosen,
+      chosen: answers[chosen] ?? '',
+      outcome,
+    });
   }
 
   function onNext() {
@@ -39,7 +45,12 @@
       <div class="stack">
         <div class="stack" role="group" aria-label="Answers">
           {#each item.answers as text, i (i)}
-            <button type="button" class:chosen={given?.answer === i} aria-disabled={!isOpen} onclick={() => answer(item, i)}>
+            <button
+              type="button"
+              class:chosen={given?.answer === i}
+              aria-disabled={!isOpen}
+              onclick={() => answer(item, i)}
+            >
               <span dir="auto">{text}</span>
               {#if given && i === item.right}<small class="tone-ok">✓ right</small>{/if}
               {#if given?.answer === i}<small>your answer</small>{/if}

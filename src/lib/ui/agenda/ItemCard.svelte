@@ -51,39 +51,89 @@
 <li class="surface stack" data-key={row.key}>
   <div class="head">
     <div>
-      <p class="small soft">{`${number}. ${kindWords[item.type]} · ${minutesOf(item)} min${item.note ? ' · with a note' : ''}`}</p>
+      <p class="small soft">
+        {`${number}. ${kindWords[item.type]} · ${minutesOf(item)} min${item.note ? ' · with a note' : ''}`}
+      </p>
       <h3 dir="auto">{titleOf(item)}</h3>
     </div>
     <div class="row tight">
-      <button class="icon quiet up" type="button" aria-label="Move item {number} up" aria-disabled={index === 0} {onkeydown} onclick={() => move(-1)}>
+      <button
+        class="icon quiet up"
+        type="button"
+        aria-label="Move item {number} up"
+        aria-disabled={index === 0}
+        {onkeydown}
+        onclick={() => move(-1)}
+      >
         <Icon name="down" />
       </button>
-      <button class="icon quiet" type="button" aria-label="Move item {number} down" aria-disabled={number === draft.rows.length} {onkeydown} onclick={() => move(1)}>
+      <button
+        class="icon quiet"
+        type="button"
+        aria-label="Move item {number} down"
+        aria-disabled={number === draft.rows.length}
+        {onkeydown}
+        onclick={() => move(1)}
+      >
         <Icon name="down" />
       </button>
-      <button class="compact" type="button" aria-label="Edit item {number}" aria-expanded={isOpen} {onkeydown} onclick={() => (isOpen = !isOpen)}>
+      <button
+        class="compact"
+        type="button"
+        aria-label="Edit item {number}"
+        aria-expanded={isOpen}
+        {onkeydown}
+        onclick={() => (isOpen = !isOpen)}
+      >
         Edit
       </button>
-      <button class="quiet compact" type="button" aria-label="Remove item {number}" {onkeydown} onclick={onRemove}>
+      <button
+        class="quiet compact"
+        type="button"
+        aria-label="Remove item {number}"
+        {onkeydown}
+        onclick={onRemove}
+      >
         Remove
       </button>
     </div>
   </div>
   {#if facts}<div><Facts {facts} /></div>{/if}
   <ItemProblem {item} />
-  {#if warning !== ''}<p class="row small tone-unknown"><Icon name="warning" size={16} />{warning}</p>{/if}
+  {#if warning !== ''}<p class="row small tone-unknown">
+      <Icon name="warning" size={16} />{warning}
+    </p>{/if}
   {#if fault !== '' && !isOpen}<p class="small tone-fail">{fault}</p>{/if}
   {#if isOpen}
     {#if item.type === 'question'}
       <QuestionFields {item} onChange={change} />
     {:else if item.type === 'sentence'}
-      <TextField label="Sentence for all screens" value={item.text} lengthMax={agendaLimits.textMax} rows={2} onChange={(text) => change({ ...item, text })} />
+      <TextField
+        label="Sentence for all screens"
+        value={item.text}
+        lengthMax={agendaLimits.textMax}
+        rows={2}
+        onChange={(text) => change({ ...item, text })}
+      />
     {/if}
     <div class="extras">
-      <TextField label="Private note" value={item.note ?? ''} lengthMax={agendaLimits.noteMax} rows={2} onChange={(note) => change({ ...item, note })} />
+      <TextField
+        label="Private note"
+        value={item.note ?? ''}
+        lengthMax={agendaLimits.noteMax}
+        rows={2}
+        onChange={(note) => change({ ...item, note })}
+      />
       <label class="stack tight">
         Minutes
-        <input type="number" min="0" max={agendaLimits.minutesMax} value={item.minutes} placeholder={String(minutesOf(item))} oninput={({ currentTarget }) => setMinutes(currentTarget)} />
+        <input
+          type="number"
+          min="0"
+          max={agendaLimits.minutesMax}
+          value={item.minutes}
+          placeholder={String(minutesOf(item))}
+          oninput={({ currentTarget }) => setMinutes(currentTarget)}
+        />
       </label>
     </div>
   {/if}

@@ -16,7 +16,9 @@
   const opened = $derived({ agenda, isForeign: true });
   const label = $derived.by(() => {
     if (!isBegun) return 'Play it alone';
-    return standing.index < agenda.items.length ? `Continue at item ${standing.index + 1}` : 'See your summary';
+    return standing.index < agenda.items.length
+      ? `Continue at item ${standing.index + 1}`
+      : 'See your summary';
   });
 </script>
 
@@ -26,11 +28,18 @@
     <ForeignNote />
     <p>
       {`${count(agenda.items.length, 'item')}, about ${count(totalMinutes(agenda), 'minute')}.`}
-      This browser keeps your place and your answers, and sends them to nobody. At the end you get a summary to save or print.
+      This browser keeps your place and your answers, and sends them to nobody. At the end you get a summary
+      to save or print.
     </p>
     <div class="row wrap">
-      <button class="primary" type="button" onclick={() => homework.change({ isOpen: true })}>{label}</button>
-      {#if isBegun}<ConfirmButton label="Begin again" confirm="Forget my answers" onConfirm={() => homework.restart()} />{/if}
+      <button class="primary" type="button" onclick={() => homework.change({ isOpen: true })}>
+        {label}
+      </button>
+      {#if isBegun}<ConfirmButton
+          label="Begin again"
+          confirm="Forget my answers"
+          onConfirm={() => homework.restart()}
+        />{/if}
       <button type="button" onclick={onHandout}>Handout</button>
     </div>
     <ol aria-label="Items">

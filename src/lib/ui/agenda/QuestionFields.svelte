@@ -16,7 +16,13 @@
   }
 </script>
 
-<TextField label="Question" value={item.text} lengthMax={textMax} rows={2} onChange={(text) => change({ text })} />
+<TextField
+  label="Question"
+  value={item.text}
+  lengthMax={textMax}
+  rows={2}
+  onChange={(text) => change({ text })}
+/>
 <div class="stack tight" role="radiogroup" aria-label="Answers">
   {#each answers as answer, i (i)}
     <div class="answer">
@@ -27,7 +33,13 @@
         onChange={(text) => change({ answers: answers.with(i, text) })}
       />
       <label class="checkable">
-        <input type="radio" {name} aria-label="Right: number {i + 1}" checked={right === i} onchange={() => change({ right: i })} />
+        <input
+          type="radio"
+          {name}
+          aria-label="Right: number {i + 1}"
+          checked={right === i}
+          onchange={() => change({ right: i })}
+        />
         Right
       </label>
       <button
@@ -42,16 +54,31 @@
     </div>
   {/each}
   <div class="row wrap spread">
-    <button type="button" disabled={answers.length >= answersMax} onclick={() => change({ answers: [...answers, ''] })}>
+    <button
+      type="button"
+      disabled={answers.length >= answersMax}
+      onclick={() => change({ answers: [...answers, ''] })}
+    >
       Add an answer
     </button>
     <label class="checkable">
-      <input type="radio" {name} checked={right === null} onchange={() => change({ right: null })} />
+      <input
+        type="radio"
+        {name}
+        checked={right === null}
+        onchange={() => change({ right: null })}
+      />
       No answer is right: it is a poll
     </label>
   </div>
 </div>
-<TextField label="Why (optional, shown after the vote)" value={item.why} lengthMax={textMax} rows={2} onChange={(why) => change({ why })} />
+<TextField
+  label="Why (optional, shown after the vote)"
+  value={item.why}
+  lengthMax={textMax}
+  rows={2}
+  onChange={(why) => change({ why })}
+/>
 
 <style>
   .answer {

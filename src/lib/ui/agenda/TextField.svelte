@@ -23,9 +23,14 @@
 
 <div class="stack tight">
   <label for={id}>{label}</label>
-  {#if rows}<textarea {...field} {rows}></textarea>{:else}<input {...field} autocomplete="off" />{/if}
+  {#if rows}<textarea {...field} {rows}></textarea>{:else}<input
+      {...field}
+      autocomplete="off"
+    />{/if}
   {#if value.length >= lengthMax}
-    <p class="small tone-unknown" role="alert">{`This field is full: it takes ${lengthMax} characters.`}</p>
+    <p class="small tone-unknown" role="alert">
+      {`This field is full: it takes ${lengthMax} characters.`}
+    </p>
   {/if}
 </div>
 

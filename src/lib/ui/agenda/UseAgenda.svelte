@@ -21,7 +21,9 @@
   {#if hash}
     <CopyField text={sharedLink(location.href, hash)} {label} />
   {:else}
-    <p class="tone-fail">The agenda is too long for a link. Save it as a file, or shorten its texts.</p>
+    <p class="tone-fail">
+      The agenda is too long for a link. Save it as a file, or shorten its texts.
+    </p>
   {/if}
 {/snippet}
 
@@ -44,10 +46,14 @@
 {#if isSharing}
   {@const forStudents = agendaLink(withoutNotes(agenda))}
   <Sheet title="Links and homework" onClose={() => (isSharing = false)}>
-    <p>A link contains the whole agenda, and no server keeps it. After a change, copy a new link.</p>
+    <p>
+      A link contains the whole agenda, and no server keeps it. After a change, copy a new link.
+    </p>
     <h3>Homework</h3>
     <p class="soft">
-      Students play all items alone, and can save or print a summary. This link has none of your private notes. It does contain the right answers, and a student can read them out of it: so it is no exam.
+      Students play all items alone, and can save or print a summary. This link has none of your
+      private notes. It does contain the right answers, and a student can read them out of it: so it
+      is no exam.
     </p>
     {@render link(forStudents, 'Link for students')}
     {#if forStudents}<p><a href={forStudents} target="_blank">Try it in a new tab</a></p>{/if}

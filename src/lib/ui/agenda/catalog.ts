@@ -1,7 +1,8 @@
 /** All that a lecturer can add to an agenda, in groups. */
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { agendaLimits, type AgendaItem } from '#lib/lessons/agenda.ts';
-import { chapters, lessons } from '#lib/lessons/content/index.ts';
+import { chapters } from '#lib/lessons/chapters.ts';
+import { lessons } from '#lib/lessons/content/index.ts';
 import { titleOf } from '#lib/ui/lessons/agenda-items.ts';
 import { factsOf, type ItemFacts } from './facts.ts';
 
@@ -22,7 +23,9 @@ const entryOf = (item: AgendaItem, more: Partial<ItemFacts> = {}): CatalogEntry 
 
 export const lessonGroups: readonly CatalogGroup[] = chapters.map((title, number) => ({
   title,
-  entries: lessons.filter(({ chapter }) => chapter === number).map(({ id }) => entryOf({ type: 'lesson', id })),
+  entries: lessons
+    .filter(({ chapter }) => chapter === number)
+    .map(({ id }) => entryOf({ type: 'lesson', id })),
 }));
 
 /** As on the page *Scenarios*: those of each protocol, and its classic mistakes. */

@@ -16,9 +16,16 @@ export interface ItemFacts {
   readonly isAloneOnly: boolean;
 }
 
-export const kindWords = { lesson: 'Lesson', scenario: 'Scenario', question: 'Question', sentence: 'Sentence' } as const;
+export const kindWords = {
+  lesson: 'Lesson',
+  scenario: 'Scenario',
+  question: 'Question',
+  sentence: 'Sentence',
+} as const;
 
-const protocolsIn = ({ steps }: Lesson) => [...new Set(steps.flatMap(({ cluster }) => cluster?.protocol ?? []))];
+const protocolsIn = ({ steps }: Lesson) => [
+  ...new Set(steps.flatMap(({ cluster }) => cluster?.protocol ?? [])),
+];
 
 /** `null` for an own text, and for what this version does not have. */
 export function factsOf(item: AgendaItem): ItemFacts | null {
@@ -26,7 +33,9 @@ export function factsOf(item: AgendaItem): ItemFacts | null {
   if (lesson) {
     return {
       goal: lesson.goal,
-      protocols: protocolsIn(lesson).map((name) => protocolNamed(name).title).join(', '),
+      protocols: protocolsIn(lesson)
+        .map((name) => protocolNamed(name).title)
+        .join(', '),
       assumes: lesson.assumes.flatMap((id) => lessonNamed(id) ?? []),
       isAloneOnly: !isForRooms(lesson),
     };

@@ -15,7 +15,9 @@ const answerSchema = v.object({
   answer: number,
   chosen: v.string(),
   /** `null` until the person has seen the result. `right` is `null` if no answer was right. */
-  outcome: v.nullable(v.object({ right: v.nullable(v.string()), isRight: v.boolean(), why: v.string() })),
+  outcome: v.nullable(
+    v.object({ right: v.nullable(v.string()), isRight: v.boolean(), why: v.string() }),
+  ),
 });
 export type HomeworkAnswer = v.InferOutput<typeof answerSchema>;
 
@@ -32,7 +34,14 @@ const standingSchema = v.object({
 });
 type HomeworkStanding = v.InferOutput<typeof standingSchema>;
 
-const notBegun: HomeworkStanding = { isOpen: false, index: 0, step: 0, answers: [], done: [], name: '' };
+const notBegun: HomeworkStanding = {
+  isOpen: false,
+  index: 0,
+  step: 0,
+  answers: [],
+  done: [],
+  name: '',
+};
 
 export class Homework {
   readonly agenda: Agenda;
@@ -42,7 +51,10 @@ export class Homework {
   constructor(agenda: Agenda) {
     this.agenda = agenda;
     this.#note = `synod-homework/${sha256Hex(JSON.stringify(withoutNotes(agenda))).slice(0, 16)}`;
-    const kept = v.safeParse(v.pipe(v.string(), v.parseJson(), standingSchema), browserNotes.get(this.#note));
+    const kept = v.safeParse(
+      v.pipe(v.string(), v.parseJson(), standingSchema),
+      browserNotes.get(this.#note),
+    );
     if (kept.success) this.standing = kept.output;
   }
 
@@ -79,7 +91,9 @@ export class Homework {
 
   /** To the question at `step` of the open item. */
   answerAt(step: number): HomeworkAnswer | undefined {
-    return this.standing.answers.find((one) => one.index === this.standing.index && one.step === step);
+    return this.standing.answers.find(
+      (one) => one.index === this.standing.index && one.step === step,
+    );
   }
 
   /** Once the person has seen the result of a question, their answer stays. */

@@ -53,7 +53,9 @@
         <Card
           icon="groups"
           title="Start a room"
-          text={hasAgenda ? 'Your agenda will be ready in the room. Guests scan a code, and then you press “Your agenda”.' : 'You choose the protocol and the pace. Guests scan a code, and bots fill the free seats.'}
+          text={hasAgenda
+            ? 'Your agenda will be ready in the room. Guests scan a code, and then you press “Your agenda”.'
+            : 'You choose the protocol and the pace. Guests scan a code, and bots fill the free seats.'}
         >
           <NameForm id="starter" button="Start a room" {busy} onName={actions.start} />
         </Card>

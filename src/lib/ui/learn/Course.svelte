@@ -32,7 +32,9 @@
 <ShortPath {progress} {next} />
 
 <p class="teachers surface row wrap spread">
-  <span><strong>For teachers:</strong> put lessons, scenarios and your own questions into one hour.</span>
+  <span>
+    <strong>For teachers:</strong> put lessons, scenarios and your own questions into one hour.
+  </span>
   <a class="button" href="#/agendas">Make an agenda</a>
 </p>
 

@@ -1,6 +1,12 @@
 <script lang="ts">
   import { count } from '#lib/ui/kit/amounts.ts';
-  import { agendaProblem, agendaTitle, minutesOf, publicTitleOf, totalMinutes } from './agenda-items.ts';
+  import {
+    agendaProblem,
+    agendaTitle,
+    minutesOf,
+    publicTitleOf,
+    totalMinutes,
+  } from './agenda-items.ts';
   import ForeignNote from './ForeignNote.svelte';
   import type { OpenedAgenda } from './kept-agendas.ts';
 
@@ -32,9 +38,16 @@
     <li class="listed" aria-current={index === running ? 'step' : undefined}>
       <div>
         <bdi>{index + 1}. {publicTitleOf(item)}</bdi>
-        <span class="small soft">{minutesOf(item)} min{index === running ? ' · runs now' : ''}</span>
+        <span class="small soft">
+          {minutesOf(item)} min{index === running ? ' · runs now' : ''}
+        </span>
       </div>
-      <button type="button" aria-label="Start here: item {index + 1}" disabled={problem !== ''} onclick={() => onStart(index)}>
+      <button
+        type="button"
+        aria-label="Start here: item {index + 1}"
+        disabled={problem !== ''}
+        onclick={() => onStart(index)}
+      >
         Start here
       </button>
     </li>

@@ -4,7 +4,8 @@
 
 <p class="row small wash-unknown">
   <Icon name="person" size={16} />
-  This agenda comes from a link or a file. Somebody else wrote its title, questions and sentences, not Synod.
+  This agenda comes from a link or a file. Somebody else wrote its title, questions and sentences, not
+  Synod.
 </p>
 
 <style>

@@ -57,9 +57,9 @@
             disabled={phase === 'voted'}
             onclick={() => actions.answer(answer)}
           >
-            {text}{#if own.chosen === answer}<Icon name="lock" />{/if}
+            <bdi dir="auto">{text}</bdi>{#if own.chosen === answer}<Icon name="lock" />{/if}
           </button>
-        {:else}<p>{text}</p>{/if}
+        {:else}<p dir="auto">{text}</p>{/if}
       {/each}
     </div>
     <p class="soft note">

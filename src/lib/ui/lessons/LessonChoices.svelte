@@ -37,7 +37,8 @@
   const offered = $derived.by(() => {
     const built = [...agendas.values()].map((agenda) => ({ agenda, isForeign: false }));
     const all: readonly OpenedAgenda[] = lessons.isGroup ? built : [...kept, ...built];
-    const started = lessons.agenda && (all.find(isStarted) ?? { agenda: lessons.agenda, isForeign: false });
+    const started =
+      lessons.agenda && (all.find(isStarted) ?? { agenda: lessons.agenda, isForeign: false });
     return started ? [started, ...all.filter((one) => one !== started)] : all;
   });
 
@@ -103,7 +104,12 @@
               {`${isStarted(opened) ? 'started · ' : ''}${count(agenda.items.length, 'item')}, ${totalMinutes(agenda)} min`}
             </span>
           </button>
-          <button class="quiet" type="button" aria-describedby="{id}-{i}" onclick={() => (shown = opened)}>
+          <button
+            class="quiet"
+            type="button"
+            aria-describedby="{id}-{i}"
+            onclick={() => (shown = opened)}
+          >
             Items
           </button>
         </li>
@@ -121,9 +127,12 @@
     {/if}
     <h3>One lesson</h3>
     <p class="soft">
-      Each lesson starts a new, empty cluster. Bots fill free seats, and everybody answers the questions.
+      Each lesson starts a new, empty cluster. Bots fill free seats, and everybody answers the
+      questions.
     </p>
-    <LessonList onChoose={(lesson) => (hasCards(lesson) ? (dealing = lesson) : start({ lesson: lesson.id }))} />
+    <LessonList
+      onChoose={(lesson) => (hasCards(lesson) ? (dealing = lesson) : start({ lesson: lesson.id }))}
+    />
   {/if}
 {/if}
 

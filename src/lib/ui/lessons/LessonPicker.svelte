@@ -20,7 +20,12 @@
 </script>
 
 {#if ready}
-  <button class="primary" type="button" aria-haspopup="dialog" onclick={() => (sheet = { first: ready })}>
+  <button
+    class="primary"
+    type="button"
+    aria-haspopup="dialog"
+    onclick={() => (sheet = { first: ready })}
+  >
     <Icon name="play" />Your agenda
   </button>
 {/if}

@@ -6,6 +6,8 @@
   import Icon from '#lib/ui/kit/Icon.svelte';
   import HeldScene from '#lib/ui/scene/HeldScene.svelte';
   import Slide from '#lib/ui/stage/Slide.svelte';
+  import ItemBody from './ItemBody.svelte';
+  import ItemCaption from './ItemCaption.svelte';
   import LessonCaption from './LessonCaption.svelte';
   import LessonSteps from './LessonSteps.svelte';
   import Scores from './Scores.svelte';
@@ -26,13 +28,15 @@
     } | null;
     /** Draws the running cluster; `null` until that of this step runs. The hall has a lighter picture than members. */
     readonly live: Snippet | null;
+    /** Draws the scenario of an agenda. Other screens show only its captions. */
+    readonly scenario?: Snippet<[route: string]> | undefined;
     readonly corner?: Snippet;
     readonly notes?: Snippet;
     /** Below the results, after the verdict. */
     readonly ending?: Snippet;
     readonly foot: Snippet;
   }
-  const { view, actions, room, live, corner, notes, ending, foot }: Props = $props();
+  const { view, actions, room, live, scenario, corner, notes, ending, foot }: Props = $props();
   const { question, record, progress } = $derived(view);
   const isWall = $derived(room?.isWall ?? false);
   const own = $derived(isWall ? null : view.own);
@@ -52,7 +56,9 @@
 
 <Slide {isWall} {notes} {foot}>
   {#snippet head()}<LessonSteps {view} />{@render corner?.()}{/snippet}
-  {#if view.scene && view.phase === 'result'}
+  {#if view.item && !question}
+    <ItemBody {view} {isWall} {scenario} />
+  {:else if view.scene && view.phase === 'result'}
     {#key view.turn}
       <HeldScene
         scene={view.scene}
@@ -82,7 +88,7 @@
       {/if}
       {#if question}
         <p class="given"><Explained text={question.given} /></p>
-        <h2>{question.text}</h2>
+        <h2 dir="auto">{question.text}</h2>
         {#if room}
           <p class="soft number">
             {progress.answered} of {progress.voters} have answered.
@@ -109,12 +115,17 @@
       {/if}
     </div>
   {/if}
-  {#snippet caption()}<LessonCaption
-      {view}
-      own={own && isCardDue ? { ...own, button: 'Show my card' } : own}
-      actions={isCardDue ? toCard : actions}
-      {room}
-    />{/snippet}
+  {#snippet caption()}
+    {#if view.item && !question}<ItemCaption
+        {view}
+        chosen={own?.chosen ?? null}
+      />{:else}<LessonCaption
+        {view}
+        own={own && isCardDue ? { ...own, button: 'Show my card' } : own}
+        actions={isCardDue ? toCard : actions}
+        {room}
+      />{/if}
+  {/snippet}
 </Slide>
 
 <style>

@@ -5,6 +5,9 @@
   /** The title of a lesson, its chapter, and how far it is. */
   const { view }: { view: LessonView } = $props();
   const { title, chapter, steps, step, record, place, item } = $derived(view);
+  const hasSteps = $derived(!item || steps.length > 1);
+  /** The last stop of a scenario is a step like the others. */
+  const isDone = $derived(record !== null && !item);
 </script>
 
 <div>
@@ -12,17 +15,17 @@
   <p class="soft">
     {#if place}{item ? 'Item' : 'Lesson'} {place.index + 1} of {place.count}{:else}{chapter > 0
         ? `Chapter ${chapter}: `
-        : ''}{chapters[chapter]}{/if} ·
-    {record ? 'done' : `step ${step + 1} of ${steps.length}`}
+        : ''}{chapters[chapter]}{/if}
+    {#if hasSteps}· {isDone ? 'done' : `step ${step + 1} of ${steps.length}`}{/if}
   </p>
 </div>
-<ol aria-label="Steps">
-  {#each steps as name, i (i)}
-    <li class:reached={i <= step} aria-current={i === step && !record ? 'step' : undefined}>
-      {name}
-    </li>
-  {/each}
-</ol>
+{#if hasSteps}<ol aria-label="Steps">
+    {#each steps as name, i (i)}
+      <li class:reached={i <= step} aria-current={i === step && !isDone ? 'step' : undefined}>
+        {name}
+      </li>
+    {/each}
+  </ol>{/if}
 
 <style>
   p {

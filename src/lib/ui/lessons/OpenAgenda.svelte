@@ -37,7 +37,11 @@
   </form>
   <label class="stack tight">
     The file of an agenda
-    <input type="file" accept=".json,application/json" onchange={({ currentTarget }) => choose(currentTarget)} />
+    <input
+      type="file"
+      accept=".json,application/json"
+      onchange={({ currentTarget }) => choose(currentTarget)}
+    />
   </label>
   {#if problem !== ''}<p class="tone-fail" role="alert">{problem}</p>{/if}
 </div>

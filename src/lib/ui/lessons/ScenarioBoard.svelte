@@ -4,7 +4,8 @@
   import type { ScenarioPlayer } from './scenario-player.svelte.ts';
 
   /** The simulated cluster of a scenario at one of its stops, from 0. It closes the player when it goes. */
-  const { player, stop, large }: { player: ScenarioPlayer; stop: number; large: boolean } = $props();
+  const { player, stop, large }: { player: ScenarioPlayer; stop: number; large: boolean } =
+    $props();
   const { world } = $derived(player);
   const index = $derived(stop);
   setLookBack(() => world.lookBack);

@@ -1,12 +1,13 @@
 <script lang="ts">
   import type { Best } from '#lib/lessons/messages.ts';
+  import type { HallView } from '#lib/lessons/public-view.ts';
   import Explained from '#lib/ui/kit/Explained.svelte';
   import { fit } from '#lib/ui/kit/fit.ts';
   import Scores from './Scores.svelte';
 
   /** The verdicts of a workshop, and its scores. */
   interface Props {
-    readonly past: readonly { readonly title: string; readonly verdict: string }[];
+    readonly past: NonNullable<HallView['summary']>['verdicts'];
     /** `null` unless the room keeps a score. */
     readonly best: Best | null;
     /** This person's score. */
@@ -17,10 +18,12 @@
 </script>
 
 <div class="verdicts" class:large={isWall} {@attach isWall && fit}>
-  {#each past as { title, verdict }, i (i)}
+  {#each past as { title, verdict, isOwnText }, i (i)}
     <div data-spare={past.length + i}>
-      <h2>{title}</h2>
-      <p data-spare={i}><Explained text={verdict} /></p>
+      <h2 dir="auto">{title}</h2>
+      <p data-spare={i} dir="auto">
+        {#if isOwnText}{verdict}{:else}<Explained text={verdict} />{/if}
+      </p>
     </div>
   {:else}<p>No lesson has reached its end.</p>{/each}
   {#if best}<Scores {best} {own} />{/if}

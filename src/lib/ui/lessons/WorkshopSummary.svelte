@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Workshop } from '#lib/lessons/messages.ts';
+  import { shownVerdict } from '#lib/lessons/public-view.ts';
   import { Saving } from '#lib/ui/saved-run/saving.svelte.ts';
   import type { RoomSession } from '#lib/room/session.ts';
   import type { RoomLessons } from './room-lessons.svelte.ts';
@@ -32,7 +33,11 @@
 
 <Slide {isWall} {notes} {foot}>
   {#snippet head()}<h1>What we have seen</h1>{/snippet}
-  <Verdicts {past} {isWall} best={workshop.isScored ? workshop.best : null} />
+  <Verdicts
+    past={past.map(shownVerdict)}
+    {isWall}
+    best={workshop.isScored ? workshop.best : null}
+  />
   {#snippet caption()}
     <div class="row wrap">
       {#if past.length > 0}

@@ -33,10 +33,13 @@ export const totalMinutes = ({ items }: Agenda): number =>
  * @throws if the code of the scenario does not load
  */
 export async function unknownIn(item: AgendaItem): Promise<string> {
-  if (item.type === 'lesson') return lessonIn(item) ? '' : `This version of Synod has no lesson “${item.id}”.`;
+  if (item.type === 'lesson')
+    return lessonIn(item) ? '' : `This version of Synod has no lesson “${item.id}”.`;
   if (item.type !== 'scenario') return '';
   const { isScenario } = await import('./scenario-stops.ts');
-  return (await isScenario(item.protocol, item.name)) ? '' : `This version of Synod has no scenario “${item.name}”.`;
+  return (await isScenario(item.protocol, item.name))
+    ? ''
+    : `This version of Synod has no scenario “${item.name}”.`;
 }
 
 /** Why the agenda is not finished, as a sentence; empty if it is. */

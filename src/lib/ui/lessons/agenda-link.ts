@@ -50,7 +50,10 @@ function agendaIn(text: string, from: 'link' | 'file'): Agenda {
   const parsed = v.safeParse(agendaSchema, data, { abortEarly: true });
   if (parsed.success) return parsed.output;
   const isNewer = v.is(
-    v.object({ version: v.pipe(v.number(), v.gtValue(agendaVersion)), items: v.array(v.unknown()) }),
+    v.object({
+      version: v.pipe(v.number(), v.gtValue(agendaVersion)),
+      items: v.array(v.unknown()),
+    }),
     data,
   );
   if (isNewer) throw new Error(`The ${from} needs a newer version of Synod. Reload this page.`);

@@ -24,7 +24,7 @@ import {
 } from '#lib/lessons/messages.ts';
 import { Participant } from '#lib/lessons/participant.ts';
 import { withKnownScenes } from '#lib/lessons/past-scenes.ts';
-import type { PublicView } from '#lib/lessons/public-view.ts';
+import { shownVerdict, type PublicView } from '#lib/lessons/public-view.ts';
 import { withNames } from '#lib/lessons/run.ts';
 import { areRolesSecret, withCard } from '#lib/lessons/secret-roles.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
@@ -326,7 +326,7 @@ export class RoomLessons implements LessonActions {
     const live = this.#visit.hall.isHost && view && !view.scene && this.conducting?.liveScene;
     const lesson = live ? { ...view, scene: withNames(live, this.#nameOf) } : view;
     const isOver = this.workshop?.run === null;
-    const verdicts = this.past.map(({ title, verdict }) => ({ title, verdict }));
+    const verdicts = this.past.map(shownVerdict);
     this.#visit.hall.show({ lesson, summary: isOver ? { verdicts, best } : null });
   }
 

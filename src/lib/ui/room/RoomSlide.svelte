@@ -82,6 +82,14 @@
   {:else}<LivePicture {header} {picture} look={lesson?.look} />{/if}
 {/snippet}
 
+{#snippet scenario(route: string)}
+  {#await import('#lib/ui/lessons/RoomScenario.svelte') then { default: RoomScenario }}
+    <RoomScenario {route} stop={lesson?.step ?? 0} large={isWall} />
+  {:catch}
+    <p role="alert">The scenario did not load.</p>
+  {/await}
+{/snippet}
+
 {#snippet foot()}
   <PeopleButton isTool />
   <button class="quiet" type="button" onclick={() => (sheet = { kind: 'legend' })}>Help</button>
@@ -115,6 +123,7 @@
     actions={lessons}
     room={{ conductorName, isConductor, isWall, self, onShowAll }}
     live={header.epoch === lesson.epoch && lesson.epoch > 0 ? live : null}
+    scenario={isWall || header.facilitator ? scenario : undefined}
     {corner}
     {notes}
     {foot}

@@ -20,6 +20,6 @@ export async function forgetMe(): Promise<string> {
   }
   if (left.length === 0) await forgetOfflineCopy();
   return left.length === 0
-    ? 'Your keys, logs and progress are deleted from this browser.'
+    ? 'Your keys, logs, agendas and progress are deleted from this browser.'
     : `Tabs still use ${left.length} of this browser’s seats. Close these tabs, and try again.`;
 }

@@ -8,7 +8,7 @@ import {
   hallKeyId,
   headOf,
   hostKeyIn,
-  newHello,
+  newGuestHello,
   openWelcome,
   sealBroadcast,
   welcomeFor,
@@ -48,7 +48,7 @@ export class HallAttacker {
   readonly #identity: HallIdentity;
   readonly #room: { readonly code: string; readonly host: MemberId };
   readonly #drawer: Drawer;
-  #hello = newHello();
+  #hello = newGuestHello();
   #seal: PairSeal | null = null;
   #count = 2 ** 31;
 
@@ -76,14 +76,14 @@ export class HallAttacker {
 
   /** The status of an honest guest. */
   sayStatus(): void {
-    this.say({ type: 'status', state: 0, vote: null, isHandRaised: false, isWatching: false });
+    this.say({ type: 'status', state: 0, vote: null, hand: null, isWatching: false });
   }
 
   /** Throws for a row that it cannot draw. */
   async frameOf(row: HallRow): Promise<Frame> {
     const { publicKey, secretKey } = this.#identity;
     const ticket = this.ticket ?? { key: publicKey, since: 0 };
-    if (row === 'hello') return (this.#hello = newHello());
+    if (row === 'hello') return (this.#hello = newGuestHello());
     if (row === 'sealed') return this.#sealed(new Uint8Array(900).fill(0x5b));
     if (row === 'welcome') {
       const handshake = { hello: this.#hello, secret: publicKey, room: this.#room.code };

@@ -5,7 +5,7 @@ import { openDoor, signDelegation, signOrder } from '#signaling/rules/authority.
 import type { Door, SignedOrder } from '#signaling/rules/authority.ts';
 import { wholeHall } from '#signaling/rules/messages.ts';
 import { HallGuest } from '#lib/hall/guest.ts';
-import { HallHost, type HallNews } from '#lib/hall/host.ts';
+import { HallHost, type HallHostNews } from '#lib/hall/host.ts';
 import type { HallLine, HallLineEvent, HallStore } from '#lib/hall/line.ts';
 import type { HallPut } from '#lib/hall/messages.ts';
 import { textSignerOf } from '#lib/room/charter/charter.ts';
@@ -28,7 +28,7 @@ interface Socket {
 export interface BenchHost {
   readonly id: MemberId;
   readonly hall: HallHost;
-  readonly news: HallNews[];
+  readonly news: HallHostNews[];
   /** The id of a put's answer is its index. */
   readonly puts: (HallPut & { readonly writer: MemberId })[];
   rank: number | null;

@@ -104,6 +104,18 @@ describe('honest guests', () => {
     ]);
   });
 
+  test('a hand that the host has lowered stays down, although the guest was away', async () => {
+    const { bench, host, ana } = await hallWithAna();
+    ana.raiseHand(true);
+    await bench.until(() => host.hall.guests[0]?.handSince);
+    ana.close();
+    host.hall.lowerHand(ana.identity.id);
+    const back = bench.guest('Ana', ana.identity);
+    await bench.until(() => back.state.name === 'Ana');
+    expect(back.state.isHandRaised).toBe(false);
+    expect(host.hall.guests).toMatchObject([{ handSince: null }]);
+  });
+
   test('a guest who missed a state asks for it, and gets its new name', async () => {
     const { bench, host, ana } = await hallWithAna();
     const before = bench.log.length;
@@ -229,13 +241,11 @@ describe('a hostile guest', () => {
   test('who floods is muted and marked, and the others go on', async () => {
     const { bench, host, ana } = await hallWithAna();
     const { eve, id } = await attackerIn(bench);
-    for (let i = 0; i < 500; i++) eve.say({ type: 'claim', name: 'Ana' });
+    for (let i = 0; i < 500; i++) eve.say({ type: 'pair', code });
     ana.vote({ turn: 1, answer: 0 });
     await bench.until(() => host.hall.guests.some((one) => one.id === id && one.isFlooding));
     await bench.until(() => votesOf(host).length > 0);
-    expect(host.news.filter(({ type }) => type === 'claim')).toHaveLength(
-      guestRows.claim.rate.burst,
-    );
+    expect(host.news.filter(({ type }) => type === 'pair')).toHaveLength(guestRows.pair.rate.burst);
   });
 
   test('who is removed reads nothing more, although the server keeps it', async () => {

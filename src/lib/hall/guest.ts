@@ -3,6 +3,7 @@
  * script can be a guest too.
  */
 import * as v from 'valibot';
+import { integerSchema } from '#protocols/contract/client.ts';
 import { isSame } from '#protocols/kit/same.ts';
 import { delegationSchema, type RoomName } from '#signaling/rules/authority.ts';
 import { voteSchema, type HallView, type OwnVotes, type Vote } from '#lib/lessons/public-view.ts';
@@ -11,7 +12,6 @@ import { HostLine } from './host-line.ts';
 import type { HallIdentity, HallLine, HallLineEvent, HallStore } from './line.ts';
 import {
   hallPutSchema,
-  type FromGuest,
   type HallCluster,
   type HallOwn,
   type HallPut,
@@ -79,7 +79,7 @@ const firstState: HallGuestState = {
 
 const keptSchema = v.strictObject({
   sent: v.nullable(voteSchema),
-  isHandRaised: v.boolean(),
+  hand: v.nullable(integerSchema),
   delegation: v.nullable(delegationSchema),
 });
 
@@ -104,8 +104,10 @@ export class HallGuest {
   #timer: TimerHandle | null = null;
   #status = { isDue: true, sentAt: -Infinity, paidUntil: -Infinity };
   #wroteAt = -Infinity;
-  /** A `claim` or a `pair` that waits for a host. */
-  #request: FromGuest | null = null;
+  /** As in `status`. */
+  #hand: number | null = null;
+  /** It waits for a host. */
+  #pairingCode: string | null = null;
   #stored = '';
 
   constructor(options: HallGuestOptions) {
@@ -134,7 +136,8 @@ export class HallGuest {
   }
 
   raiseHand(isHandRaised: boolean): void {
-    this.#change({ isHandRaised });
+    this.#hand = isHandRaised ? (this.#hand ?? Date.now()) : null;
+    this.#change({});
     this.#sendStatus();
   }
 
@@ -154,15 +157,9 @@ export class HallGuest {
     return true;
   }
 
-  /** Asks for the name and the score that this person had on another device. */
-  claim(name: string): void {
-    this.#request = { type: 'claim', name };
-    this.#look();
-  }
-
   /** Sends the code on the founder's screen. If it is right, an order makes this device a member. */
   askPairing(code: string): void {
-    this.#request = { type: 'pair', code };
+    this.#pairingCode = code;
     this.#look();
   }
 
@@ -209,9 +206,10 @@ export class HallGuest {
     const kept = v.safeParse(keptSchema, record?.value);
     this.#room = room;
     if (!kept.success) return;
-    const { sent, isHandRaised, delegation } = kept.output;
+    const { sent, hand, delegation } = kept.output;
+    this.#hand ??= hand;
     if (delegation) host.hearOf(delegation);
-    this.#change({ sent: this.#state.sent ?? sent, isHandRaised });
+    this.#change({ sent: this.#state.sent ?? sent });
     this.#sendStatus();
   }
 
@@ -228,7 +226,8 @@ export class HallGuest {
     this.#change({ people, view: lesson ? { ...view, lesson } : view });
   }
 
-  #onOwn({ name, votes, write, writeInMs }: HallOwn): void {
+  #onOwn({ name, votes, loweredHand, write, writeInMs }: HallOwn): void {
+    if (loweredHand === this.#hand) this.#hand = null;
     const { own, writes, writeAt } = this.#state;
     const now = this.#options.clock.now();
     this.#change({
@@ -252,7 +251,8 @@ export class HallGuest {
     this.#timer = clock.setTimeout(() => this.#look(), lookMs);
     host.look();
     this.#sendStatusIfDue(host, clock.now());
-    if (this.#request && !this.#status.isDue && host.send(this.#request)) this.#request = null;
+    const code = this.#pairingCode;
+    if (code && !this.#status.isDue && host.send({ type: 'pair', code })) this.#pairingCode = null;
     const [last, ...earlier] = this.#state.writes;
     const isLost = last && this.#isWriting && clock.now() - this.#wroteAt > writeMsMax;
     this.#change(isLost ? { writes: [{ ...last, outcome: { type: 'unknown' } }, ...earlier] } : {});
@@ -260,13 +260,13 @@ export class HallGuest {
 
   #sendStatusIfDue(host: HostLine, now: number): void {
     const { isDue, sentAt, paidUntil } = this.#status;
-    const { own, isHandRaised } = this.#state;
+    const { own } = this.#state;
     const vote = this.#openVote;
     const isWaiting = this.#isWriting || (vote !== null && !isSame(vote, own.vote));
     if (!isDue && now - sentAt < (isWaiting ? askAgainMs : refreshMs)) return;
     if (paidUntil - now > statusRate.burst * statusRate.everyMs) return;
     const { isWatching = false } = this.#options;
-    if (!host.send({ type: 'status', state: host.stateCount, vote, isHandRaised, isWatching }))
+    if (!host.send({ type: 'status', state: host.stateCount, vote, hand: this.#hand, isWatching }))
       return;
     const paid = Math.max(paidUntil, now) + statusRate.everyMs;
     this.#status = { isDue: false, sentAt: now, paidUntil: paid };
@@ -274,7 +274,7 @@ export class HallGuest {
 
   #change(news: Partial<HallGuestState>): void {
     const isHostHeard = this.#options.line.connected && (this.#host?.isHostHeard ?? false);
-    const state = { ...this.#state, ...news, isHostHeard };
+    const state = { ...this.#state, ...news, isHostHeard, isHandRaised: this.#hand !== null };
     if (isSame(state, this.#state)) return;
     this.#state = state;
     this.#store();
@@ -283,8 +283,8 @@ export class HallGuest {
 
   /** Not before the earlier record is read. */
   #store(): void {
-    const { sent, isHandRaised } = this.#state;
-    const kept = { sent, isHandRaised, delegation: this.#host?.delegation ?? null };
+    const { sent } = this.#state;
+    const kept = { sent, hand: this.#hand, delegation: this.#host?.delegation ?? null };
     const text = JSON.stringify(kept);
     if (!this.#room || text === this.#stored) return;
     this.#stored = text;

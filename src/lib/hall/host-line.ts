@@ -22,7 +22,7 @@ import {
   hallKeyId,
   headOf,
   hostKeyIn,
-  newHello,
+  newGuestHello,
   openBroadcast,
   openWelcome,
   type BroadcastHead,
@@ -130,7 +130,7 @@ export class HostLine {
     if (this.#hello) this.#patienceMs = Math.min(answerMsMax, 2 * this.#patienceMs);
     this.#hello = null;
     if (!to) return;
-    const frame = newHello();
+    const frame = newGuestHello();
     this.#hello = { to, frame, at: now };
     line.relay(to, frame);
   }

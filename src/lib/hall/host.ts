@@ -54,14 +54,15 @@ export interface HallHostOptions {
   readonly room: HostedRoom;
 }
 
-export type HallNews =
+export type HallHostNews =
   /** {@link HallHost.guests} or {@link HallHost.isHost} has changed. At most a few times a second. */
   | { readonly type: 'changed' }
   /** A guest has made its line to this host, or has made it again. */
   | { readonly type: 'welcomed'; readonly from: MemberId }
   /** It comes again until {@link HallHost.tell} confirms it. Nobody has checked its turn. */
   | { readonly type: 'vote'; readonly from: MemberId; readonly vote: Vote }
-  | (Extract<FromGuest, { type: 'claim' | 'pair' }> & { readonly from: MemberId });
+  /** A device has sent this code, to become a deputy. */
+  | { readonly type: 'pair'; readonly from: MemberId; readonly code: string };
 
 const lookMs = 250;
 /** A guest who lacks the newest state gets it at most this often, in ms: a small frame must not cause many large ones. */
@@ -74,7 +75,7 @@ export class HallHost {
   readonly #agree: Agree;
   readonly #visitors: Visitors;
   readonly #writes: HallWrites;
-  readonly #listeners = new Set<(news: HallNews) => void>();
+  readonly #listeners = new Set<(news: HallHostNews) => void>();
   readonly #stops: (() => void)[];
   /** `null` unless this tab is the host. */
   #broadcaster: Broadcaster | null = null;
@@ -131,7 +132,7 @@ export class HallHost {
   }
 
   /** Returns a function that stops listening. */
-  listen(listener: (news: HallNews) => void): () => void {
+  listen(listener: (news: HallHostNews) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
@@ -152,6 +153,15 @@ export class HallHost {
     const visitor = this.#visitors.get(id);
     if (!visitor || isSame(visitor.votes, votes)) return;
     visitor.votes = votes;
+    this.#tellSoon(visitor);
+  }
+
+  /** Lowers a guest's hand, also on its screen. The guest can raise it again. */
+  lowerHand(id: MemberId): void {
+    const visitor = this.#visitors.get(id);
+    if (!visitor) return;
+    visitor.loweredHand = visitor.hand;
+    this.#visitors.update(visitor, { handSince: null });
     this.#tellSoon(visitor);
   }
 
@@ -249,6 +259,7 @@ export class HallHost {
     this.#keyHolders.clear();
     for (const visitor of this.#visitors.all()) {
       visitor.seal = null;
+      visitor.votes = null;
       visitor.isWelcomed = false;
     }
   }
@@ -310,7 +321,9 @@ export class HallHost {
   }
 
   #onStatus(visitor: Visitor, status: Extract<FromGuest, { type: 'status' }>): void {
-    const { state, vote, isHandRaised, isWatching } = status;
+    const { state, vote, hand, isWatching } = status;
+    const isHandRaised = hand !== null && hand !== visitor.loweredHand;
+    visitor.hand = hand;
     const { id: from, handSince } = visitor.person;
     this.#visitors.update(visitor, {
       hasSpoken: true,
@@ -335,15 +348,21 @@ export class HallHost {
     const { clock, line, room } = this.#options;
     for (const visitor of [...this.#due].slice(0, ownsPerTask)) {
       this.#due.delete(visitor);
-      const { person, seal, votes } = visitor;
+      const { person, seal, votes, loweredHand } = visitor;
       const name = (visitor.toldName = room.nameOf(person.id));
-      const own: HallOwn = { type: 'own', name, votes, ...this.#writes.ownOf(person.id) };
+      const own: HallOwn = {
+        type: 'own',
+        name,
+        votes,
+        loweredHand,
+        ...this.#writes.ownOf(person.id),
+      };
       if (seal) line.relay(person.id, seal.seal(bytesOfJson(own)));
     }
     if (this.#due.size > 0) clock.setTimeout(() => this.#tellDue(), 1);
   }
 
-  #emit(news: HallNews): void {
+  #emit(news: HallHostNews): void {
     for (const listener of this.#listeners) listener(news);
   }
 }

@@ -5,7 +5,6 @@ import { wellFormed } from '#protocols/contract/commands.ts';
 import { textSchema, type Frozen } from '#protocols/contract/summary.ts';
 import { delegationSchema } from '#signaling/rules/authority.ts';
 import { codeSchema } from '#signaling/rules/messages.ts';
-import { nameSchema } from '#signaling/rules/names.ts';
 import { progressSchema } from '#lib/lessons/messages.ts';
 import { hallViewSchema, ownVotesSchema, voteSchema } from '#lib/lessons/public-view.ts';
 import { sceneSchema } from '#lib/lessons/scene.ts';
@@ -40,13 +39,12 @@ export const fromGuestSchema = v.variant('type', [
     /** The number of the newest state that it has from this host; 0: none. */
     state: integerSchema,
     vote: v.nullable(voteSchema),
-    isHandRaised: v.boolean(),
+    /** A number that is new each time the guest raises its hand; `null`: the hand is down. */
+    hand: v.nullable(integerSchema),
     /** A screen that only watches is no person, and has no vote. */
     isWatching: v.boolean(),
   }),
   v.strictObject({ type: v.literal('write'), id: integerSchema, put: hallPutSchema }),
-  /** "I was here under this name, on another device." */
-  v.strictObject({ type: v.literal('claim'), name: nameSchema }),
   /** The code on the founder's screen. A device must be a member to become a deputy. */
   v.strictObject({ type: v.literal('pair'), code: codeSchema }),
 ]);
@@ -79,6 +77,8 @@ export const ownSchema = v.strictObject({
   name: shownName,
   /** `null`: this host has not been told them yet. */
   votes: v.nullable(ownVotesSchema),
+  /** The last `hand` that the host has lowered. */
+  loweredHand: v.nullable(integerSchema),
   /** The guest's last write. */
   write: v.nullable(v.strictObject({ id: integerSchema, outcome: outcomeSchema })),
   /** Until the guest may write again. */

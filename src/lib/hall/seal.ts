@@ -95,7 +95,7 @@ export const newHallKey = (): Uint8Array => randomBytes(keyBytes);
 const keyIdOf = (key: Uint8Array): Uint8Array => sha256(key).subarray(0, keyIdBytes);
 export const hallKeyId = (key: Uint8Array): string => bytesToHex(keyIdOf(key));
 
-export const newHello = (): Frame =>
+export const newGuestHello = (): Frame =>
   frameOf(Uint8Array.of(frameKinds.hello), randomBytes(nonceBytes));
 
 export const isHello = (frame: Uint8Array): boolean =>

@@ -17,7 +17,6 @@ export const guestRows: Readonly<Record<FromGuest['type'] | 'hello' | 'sealed', 
   sealed: { kB: 1, rate: { burst: 40, perSecond: 2 } },
   status: { kB: 0.2, rate: { burst: 30, perSecond: 2 } },
   write: { kB: 0.8, rate: { burst: 10, perSecond: 1 } },
-  claim: { kB: 0.6, rate: { burst: 3, perSecond: 0.1 } },
   // A code has 30^6 values, and lives for two minutes.
   pair: { kB: 0.1, rate: { burst: 3, perSecond: 0.1 } },
 };

@@ -51,6 +51,9 @@ export class Visitor {
   /** Whether it has sent something under `seal`. */
   isWelcomed = false;
   votes: OwnVotes | null = null;
+  /** The `hand` of its last status, and the last one that this tab has lowered. */
+  hand: number | null = null;
+  loweredHand: number | null = null;
   /** The name that it was told last. */
   toldName = '';
   /** When it last got a state of its own, by the host's clock. */

@@ -4,13 +4,13 @@
  */
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { managedNonce } from '@noble/ciphers/utils.js';
-import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { deflateSync, inflateSync } from 'fflate';
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { pairSecret } from '#lib/host/crypto/pair-secret.ts';
 import { agendaSchema, type Agenda } from '#lib/lessons/agenda.ts';
 import { ballotsSchema, type StoredBallots } from '#lib/lessons/ballots.ts';
 import {
@@ -135,11 +135,8 @@ export class LessonSeals {
     const known = this.#shared.get(other);
     if (known) return known;
     const publicKey = other === this.#own.id ? this.#own.publicKey : this.#keyOf(other);
-    if (!publicKey) return null;
-    const secret = x25519.getSharedSecret(
-      ed25519.utils.toMontgomerySecret(this.#own.secretKey),
-      ed25519.utils.toMontgomery(publicKey),
-    );
+    const secret = publicKey && pairSecret(this.#own.secretKey, publicKey);
+    if (!secret) return null;
     const key = hkdf(sha256, secret, undefined, utf8ToBytes('synod/lesson/1'), 32);
     this.#shared.set(other, key);
     return key;

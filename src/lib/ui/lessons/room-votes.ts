@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { Json } from '#protocols/contract/replica.ts';
 import { isSame } from '#protocols/kit/same.ts';
-import type { HallNews } from '#lib/hall/host.ts';
+import type { HallHostNews } from '#lib/hall/host.ts';
 import { ballotsSchema } from '#lib/lessons/ballots.ts';
 import {
   ownVotesSchema,
@@ -140,7 +140,7 @@ export class RoomVotes {
     if (isSame(this.counter.ownOf(from).vote, vote)) this.#untold.add(from);
   }
 
-  #onHallNews(news: HallNews): void {
+  #onHallNews(news: HallHostNews): void {
     const { session, hall } = this.#visit;
     if (session.conductor !== session.id) return;
     if (news.type === 'vote') this.#onVote(news.from, news.vote);

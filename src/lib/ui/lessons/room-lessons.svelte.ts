@@ -323,11 +323,13 @@ export class RoomLessons implements LessonActions {
 
   /** `view` is made from the public run, so the hall learns no more than a member without a role. */
   #showHall(view: PublicView | null, best: Best | null): void {
-    const live = this.#visit.hall.isHost && view && !view.scene && this.conducting?.liveScene;
+    const { hall, session } = this.#visit;
+    const live =
+      hall.isHost && !session.isSecret && view && !view.scene && this.conducting?.liveScene;
     const lesson = live ? { ...view, scene: withNames(live, this.#nameOf) } : view;
     const isOver = this.workshop?.run === null;
     const verdicts = this.past.map(shownVerdict);
-    this.#visit.hall.show({ lesson, summary: isOver ? { verdicts, best } : null });
+    hall.show({ lesson, summary: isOver ? { verdicts, best } : null });
   }
 
   /** `null` for a player who cannot read its card yet. */

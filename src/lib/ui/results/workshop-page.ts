@@ -19,7 +19,7 @@ const escaped = (text: string): string =>
 const element = (tag: string, text: string): string =>
   text && `<${tag} dir="auto">${escaped(text)}</${tag}>`;
 
-const styles = `body{font:1rem/1.5 system-ui;max-width:52rem;margin:auto;padding:1rem;overflow-wrap:anywhere}
+const styles = `body{background:Canvas;color:CanvasText;font:1rem/1.5 system-ui;max-width:52rem;margin:auto;padding:1rem;overflow-wrap:anywhere}
 main>section>h2{margin-top:2.5em;border-top:1px solid;padding-top:1em}main h3{font-size:1em}
 figure{display:flex;margin:.5em 0 1.5em;padding:.8em;border-radius:.5em;background:var(--surface);overflow-wrap:normal}
 .votes{width:100%;border-collapse:collapse;table-layout:fixed}

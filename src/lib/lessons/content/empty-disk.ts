@@ -73,7 +73,7 @@ export const emptyDisk: Lesson = {
       waits: 'an answer',
       until: answeredOrStuck,
       settles: true,
-      show: ({ A, B, seconds }) => ({
+      show: ({ B, seconds }) => ({
         headline: '{A} needs 2 answers, one of them from the primary.',
         figures: stillWaiting(B, seconds),
       }),

@@ -90,6 +90,6 @@
 
   .large .row,
   .large button {
-    font-size: min(24px, 1em);
+    font-size: var(--t-s);
   }
 </style>

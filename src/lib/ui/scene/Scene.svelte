@@ -9,7 +9,7 @@
   interface Props {
     /** With names. */
     readonly scene: Scene;
-    /** For a wall: no text is smaller than the text around it. */
+    /** For a wall: no text is smaller than the wall’s smallest type. */
     readonly large?: boolean;
   }
   const { scene, large = false }: Props = $props();
@@ -65,7 +65,7 @@
   }
 
   .large {
-    font-size: max(0.85em, min(24px, 1em));
+    font-size: max(var(--t-s), 0.82em);
   }
 
   .parts {
@@ -170,6 +170,10 @@
     .details {
       flex: 1;
       max-width: 46em;
+    }
+
+    .headline {
+      font-size: 1.35em;
     }
 
     .with-logs {

@@ -8,7 +8,7 @@ import {
   createRoom,
   hasRoomsVersion,
   knownMaxWith,
-  placeOf,
+  personWith,
   processOf,
   type RoomOutput,
   type Present,
@@ -106,7 +106,7 @@ function mergePerson(room: Room, theirs: Present, where: 'present' | 'hall'): Ro
   const { member, connection } = theirs;
   const places = room[where];
   if (places.get(member.id)?.connection === connection) return [];
-  const ours = placeOf(room, member.id);
+  const ours = personWith(room, member.id);
   if (ours && isLater(ours, theirs)) return [{ to: connection, close: 'replaced' }];
   // Each side may have filled up on its own. A person who no longer fits has to reconnect.
   if (!places.has(member.id) && places.size >= placesMax[where]) return [];

@@ -38,10 +38,14 @@ export class SocketOutbox {
   #hallBytes = 0;
   readonly #bySender = new Map<string, number>();
 
-  /** @param stream the connection under `socket` */
+  /**
+   * @param stream the connection under `socket`
+   * @param sent called with the size of each message that is not dropped
+   */
   constructor(
     private readonly socket: WebSocket,
     private readonly stream: Duplex,
+    private readonly sent: (bytes: number) => void = () => undefined,
   ) {}
 
   get waitingBytes(): number {
@@ -86,6 +90,7 @@ export class SocketOutbox {
   #write(data: string | Buffer, changed: (bytes: number) => void): void {
     if (this.socket.readyState !== this.socket.OPEN) return;
     const bytes = Buffer.byteLength(data) + overheadBytes;
+    this.sent(bytes - overheadBytes);
     this.#waitingBytes += bytes;
     changed(bytes);
     // What one turn sends to a socket goes out in one write: a write costs more than all else about a small frame.

@@ -146,7 +146,8 @@ function makeRoom(directory: RoomDirectory, event: Entering, now: number): Room 
   const { code, founder, type } = event;
   const unused = roomsWith(directory, code).filter((room) => room.rebuilt && isUnused(room));
   if (unused.length >= roomsPerCodeMax) for (const room of unused) dropRoom(directory, room);
-  const [rebuilt, hasHall] = [type === 'resume', directory.hasHalls];
+  const rebuilt = type === 'resume';
+  const hasHall = directory.hasHalls;
   return addRoom(directory, createRoom({ code, founder, rebuilt, hasHall, now }));
 }
 

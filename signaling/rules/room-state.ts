@@ -125,7 +125,7 @@ export const personAt = (room: Room, connection: ConnectionId): string | undefin
   room.seats.get(connection) ?? room.hallSeats.get(connection);
 
 /** The member, or the guest in the hall, who has this id. */
-export const placeOf = (room: Room, id: string): Present | undefined =>
+export const personWith = (room: Room, id: string): Present | undefined =>
   room.present.get(id) ?? room.hall.get(id);
 
 export const waitingAt = ({ waiting }: Room, connection: ConnectionId): Entrant | undefined =>
@@ -134,7 +134,7 @@ export const waitingAt = ({ waiting }: Room, connection: ConnectionId): Entrant 
 /** Whom `from` may send something to: members each other, and the facilitators and the hall each other. */
 export function receiverOf(room: Room, from: string, to: string): Present | undefined {
   if (room.hall.has(from)) return isFacilitator(room, to) ? room.present.get(to) : undefined;
-  return isFacilitator(room, from) ? placeOf(room, to) : room.present.get(to);
+  return isFacilitator(room, from) ? personWith(room, to) : room.present.get(to);
 }
 
 /** The connections of members, of the hall, and of waiting guests. */

@@ -22,7 +22,7 @@ import {
   isSettled,
   knownMaxWith,
   personAt,
-  placeOf,
+  personWith,
   waitingAt,
   type ConnectionId,
   type Entrant,
@@ -337,7 +337,7 @@ export function seatInHall(room: Room, person: Present): RoomOutput[] {
 }
 
 function replaceStale(room: Room, { member, connection }: Present): RoomOutput[] {
-  const stale = placeOf(room, member.id)?.connection;
+  const stale = personWith(room, member.id)?.connection;
   if (stale === undefined || stale === connection) return [];
   room.seats.delete(stale);
   room.hallSeats.delete(stale);
@@ -366,7 +366,7 @@ function remember(room: Room, member: PresentMember): void {
   room.known.set(member.id, { name: member.name, holdsName: true });
   if (wasKnown || room.known.size <= knownMaxWith(room.hall.size)) return;
   // Keys that never made a link go first: a script must not free the name of somebody who is asleep.
-  const absent = [...room.known.keys()].filter((id) => !placeOf(room, id));
+  const absent = [...room.known.keys()].filter((id) => !personWith(room, id));
   const forgotten = absent.find((id) => !isSettled(room, id)) ?? absent[0];
   if (forgotten !== undefined) room.known.delete(forgotten);
 }

@@ -15,6 +15,9 @@ export interface ServerCounts {
   readonly waits: LabelledCounts;
   /** WebSockets accepted. */
   connections: number;
+  /** Of all messages, without the headers of WebSocket and TCP. */
+  receivedBytes: number;
+  sentBytes: number;
   relayedBytes: number;
   busMessagesBad: number;
 }
@@ -26,6 +29,8 @@ export function createCounts(): ServerCounts {
     hangUps: new Map(),
     waits: new Map(),
     connections: 0,
+    receivedBytes: 0,
+    sentBytes: 0,
     relayedBytes: 0,
     busMessagesBad: 0,
   };
@@ -65,6 +70,7 @@ function metricsOf(
   { rooms, members, hallGuests, sockets, waitingBytes, bus }: Levels,
 ): Metric[] {
   const { heapUsed, rss } = process.memoryUsage();
+  const { user, system } = process.cpuUsage();
   const gauge = (name: string, help: string, value: number): Metric => ({
     name,
     help,
@@ -88,6 +94,8 @@ function metricsOf(
     counter('synod_refusals_total', 'Errors told to tabs', { reason: counts.refusals }),
     counter('synod_hang_ups_total', 'Connections ended by the server', { reason: counts.hangUps }),
     counter('synod_waits_total', 'Times that a budget slowed a socket', { budget: counts.waits }),
+    counter('synod_received_bytes_total', 'Bytes of all messages heard', counts.receivedBytes),
+    counter('synod_sent_bytes_total', 'Bytes of all messages sent', counts.sentBytes),
     counter(
       'synod_relayed_bytes_total',
       'Bytes relayed for pairs without a direct link, and for halls',
@@ -100,6 +108,7 @@ function metricsOf(
       'Malformed messages of other processes',
       counts.busMessagesBad,
     ),
+    counter('process_cpu_seconds_total', 'Processor time of the process', (user + system) / 1e6),
     gauge('process_resident_memory_bytes', 'Memory of the process', rss),
     gauge('nodejs_heap_size_used_bytes', 'Memory of its JavaScript', heapUsed),
   ];

@@ -31,6 +31,7 @@ export function dispatch(
   guest.heardAt = now;
   // The socket is closing: ignore what was still in flight.
   if (guest.socket.readyState !== guest.socket.OPEN || !Buffer.isBuffer(data)) return;
+  guest.counts.receivedBytes += data.length;
   if (isBinary) return relay(context, guest, data);
   if (!guest.meter.takeMessages(messageCost(data.length))) return slowDown(guest, now);
   const message = parseToServer(data.toString('utf8'));

@@ -31,7 +31,7 @@ import { refuse } from '../rules/room.ts';
 import {
   connectionsOf,
   personAt,
-  placeOf,
+  personWith,
   processOf,
   receiverOf,
   waitingAt,
@@ -163,7 +163,8 @@ export class Rooms {
   #onParcel(parcel: Parcel): void {
     const room = roomAt(this.#options.directory, parcel);
     if (!room) return;
-    const targets = parcel.to === wholeHall ? [...room.hall.values()] : [placeOf(room, parcel.to)];
+    const targets =
+      parcel.to === wholeHall ? [...room.hall.values()] : [personWith(room, parcel.to)];
     const receivers = targets.flatMap(
       (target) => (target && this.#options.guests.get(target.connection)) ?? [],
     );

@@ -198,7 +198,7 @@ function addGuest(
   const guest: Guest = createGuest(socket, {
     id: `${bus.process}.${++counts.connections}`,
     meter: budgets.open(address),
-    outbox: new SocketOutbox(socket, stream),
+    outbox: new SocketOutbox(socket, stream, (bytes) => (counts.sentBytes += bytes)),
     counts,
     onJoined: (joined) => onJoined(context, guest, joined),
     now: context.now(),

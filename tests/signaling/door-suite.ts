@@ -28,12 +28,16 @@ const namesIn = (answer: ToTab): readonly string[] =>
   answer.type === 'joined' ? answer.members.map(({ name }) => name) : [JSON.stringify(answer)];
 
 /** Does `attempt` so often, from as many sockets as that takes. Resolves to the answers. */
-async function repeat(server: LiveServer, times: number, attempt: (tab: Tab) => Promise<ToTab>) {
+async function repeat(
+  server: LiveServer,
+  times: number,
+  attempt: (tab: Tab, i: number) => Promise<ToTab>,
+) {
   const answers: ToTab[] = [];
   while (answers.length < times) {
     const tab = await connect(server);
     const end = Math.min(times, answers.length + rates.entriesPerSocket.burst);
-    while (answers.length < end) answers.push(await attempt(tab));
+    while (answers.length < end) answers.push(await attempt(tab, answers.length));
     tab.socket.terminate();
   }
   return answers;
@@ -158,10 +162,12 @@ function codes(newBus: () => RoomBus): void {
   if (isFullSize) {
     test('[T8] right codes cost nothing, unless the room may be the guesser’s own', async () => {
       const { one, code } = await meet(newBus, timeless);
-      const right = await repeat(one, burst + 1, (tab) => tab.join(code, cy));
+      // One member alone would use up its own budget.
+      const inTurn = (i: number): Identity => (i % 2 === 0 ? cy : dee);
+      const right = await repeat(one, burst + 1, (tab, i) => tab.join(code, inTurn(i)));
       expect(right.filter(({ type }) => type !== 'joined')).toEqual([]);
       await (await connect(one)).resume({ code: old.code, founder: eve.member.id }, eve);
-      const own = await repeat(one, burst + 1, (tab) => tab.join(old.code, dee));
+      const own = await repeat(one, burst + 1, (tab, i) => tab.join(old.code, inTurn(i)));
       expect(own.at(-1)).toEqual(error('too-many-codes'));
     });
   }
@@ -199,8 +205,13 @@ function door(newBus: () => RoomBus): void {
         identity(`Bot ${i}x`),
       );
       await Promise.all(keys.map(async (key) => (await connect(two)).join(code, key)));
-      const names = namesIn(await (await connect(one)).join(code, cy));
-      expect(names).toEqual(expect.arrayContaining(['Ana', 'Ben', 'Cy']));
+      const cysTab = await connect(one);
+      expect(await cysTab.join(code, cy)).toMatchObject({ type: 'inHall' });
+      // A person whom a facilitator knows takes the place of a socket.
+      anasTab.send({ type: 'linked', members: [ben.member.id, dee.member.id] });
+      await anasTab.settle();
+      const names = namesIn(await (await connect(one)).join(code, dee));
+      expect(names).toEqual(expect.arrayContaining(['Ana', 'Ben', 'Dee']));
       expect(names).toHaveLength(signalingLimits.membersPerRoomMax);
     });
   }

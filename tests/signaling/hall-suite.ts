@@ -27,7 +27,8 @@ export function hallSuite(newBus: () => RoomBus): void {
     const { one, two, anasTab, code } = met;
     anasTab.carry(orderOf(code, ana, { hall: [ben] }));
     await anasTab.settle();
-    const [cysTab, deesTab] = [await connect(one), await connect(two)];
+    const cysTab = await connect(one);
+    const deesTab = await connect(two);
     const inHall = { type: 'inHall', code, founder: ana.member.id };
     expect([await cysTab.join(code, cy), await deesTab.join(code, dee)]).toEqual([inHall, inHall]);
     expect(await nextGuests(anasTab, 2)).toEqual([cy.member.id, dee.member.id]);
@@ -80,7 +81,8 @@ export function hallSuite(newBus: () => RoomBus): void {
   test('a restarted server takes a guest back into the hall once a member has brought the order', async () => {
     const restarted = await open(newBus());
     const room = { code: '234567', founder: ana.member.id };
-    const [anasTab, cysTab] = [await connect(restarted), await connect(restarted)];
+    const anasTab = await connect(restarted);
+    const cysTab = await connect(restarted);
     expect(await cysTab.resume(room, cy)).toEqual(error('no-such-room'));
     await anasTab.resume({ ...room, order: orderOf(room.code, ana, { hall: [] }) }, ana);
     expect(await cysTab.resume(room, cy)).toEqual({ type: 'inHall', ...room });

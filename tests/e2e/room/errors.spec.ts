@@ -57,25 +57,24 @@ test('a name that is already taken, and a guest whom the facilitator removes fro
   await expect(heading(ana)).toContainText('1 here');
 });
 
-test('a room that is full', async ({ page, baseURL }) => {
+test('a room that is full sends a newcomer to the hall, until a place is free', async ({
+  page,
+  baseURL,
+}) => {
   const signaling = `${(baseURL ?? '').replace('http', 'ws')}/signal`;
   const tabs = [await Tab.connect(signaling, { version: builtVersion() })];
   const code = codeIn(await at(tabs, 0).create(identity('Host')));
-  const members: string[] = [];
   for (let n = 1; n < signalingLimits.membersPerRoomMax; n++) {
     const tab = await Tab.connect(signaling, { version: builtVersion() });
     const guest = identity(`Guest ${n}`);
     tabs.push(tab);
-    members.push(guest.member.id);
     await tab.join(code, guest);
   }
-  // A guest without a link would have to make room.
-  at(tabs, 0).send({ type: 'linked', members });
   await joinRoom(page, { code, url: '' }, 'Late');
-  await expect(heading(page)).toHaveText('This room is full');
+  await expect(page.getByRole('heading', { name: 'Entering the hall' })).toBeVisible();
   at(tabs, 1).send({ type: 'leave' });
-  await press(page.getByRole('button', { name: 'Try again' }));
-  await giveName(page, 'Late');
+  await at(tabs, 1).settle();
+  await page.reload();
   await expect(page.getByRole('heading', { name: '64 here' })).toBeVisible();
   for (const { socket } of tabs) socket.terminate();
 });

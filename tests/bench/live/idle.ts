@@ -14,7 +14,7 @@ const warmMs = 120_000;
 const measureMs = 12_000;
 
 /** Processor time of all browser processes so far, in seconds. */
-async function usedSeconds(page: Page): Promise<number> {
+export async function usedSeconds(page: Page): Promise<number> {
   const session = await page.context().browser()?.newBrowserCDPSession();
   const { processInfo } = (await session?.send('SystemInfo.getProcessInfo')) ?? {};
   await session?.detach();

@@ -5,6 +5,7 @@ import { protocols, type ProtocolName } from '#protocols/registry.ts';
 import { ServerProcess } from '../../setup/server-process.ts';
 import { firstScreen } from './first-screen.ts';
 import { connect } from './floor.ts';
+import { hall, hallPeopleMin, missedAims } from './hall/main.ts';
 import { home } from './home.ts';
 import { hotstuff } from './hotstuff.ts';
 import { longRun } from './alone.ts';
@@ -25,6 +26,8 @@ platform in the same tabs and the same run. Latencies are medians in ms over int
   --protocol raft  only these protocols; default: all
   --n 3,5          room sizes, if the protocol allows them; default: 3 and 5 for Raft, 4 for the others
   --mesh 31        only measures forming a full mesh of 31 tabs, compared with bare simple-peer
+  --hall 300       only measures a lecture of 300 people, most of them scripted guests in the hall;
+                   up to 300, it fails if an aim is missed
   --idle 5         only measures 5 visible tabs in an idle room
   --past 31        only measures the stage of a saved run of 31 replicas
   --alone 100000   only measures going back in a simulated run of 100,000 events
@@ -37,7 +40,7 @@ platform in the same tabs and the same run. Latencies are medians in ms over int
   --json           one JSON object at the end instead of the table`;
 
 const flags = ['first-screen', 'home', 'recording', 'screens', 'json'] as const;
-const sizes = ['n', 'mesh', 'idle', 'past', 'alone'] as const;
+const sizes = ['n', 'mesh', 'hall', 'idle', 'past', 'alone'] as const;
 
 function optionsOf(args: readonly string[]) {
   const named = parsed(args, ['protocol', 'ms', 'repeat', ...sizes, ...flags], flags);
@@ -87,7 +90,7 @@ async function room(url: string, protocol: Benched, n: number, given: Options): 
 }
 
 interface Result {
-  /** The protocol, `mesh`, `idle` or `past`. */
+  /** The protocol, `mesh`, `hall`, `idle` or `past`. */
   readonly of: string;
   readonly n: number;
   readonly row: Row;
@@ -103,6 +106,18 @@ async function meshes(url: string, given: Options): Promise<Result[]> {
     results.push({ of: 'mesh', n, row: await mesh(url, n, options) });
   }
   return results;
+}
+
+async function halls(url: string, given: Options): Promise<Result[]> {
+  const n = Number(given.hall);
+  if (!Number.isInteger(n) || n < hallPeopleMin) {
+    throw new Error(`--hall needs a number of people, from ${hallPeopleMin}.`);
+  }
+  const said = (line: string): void => {
+    if (!given.json) console.log(line);
+  };
+  const options = { ms: Number(given.ms), repeat: Number(given.repeat), screens: given.screens };
+  return [{ of: 'hall', n, row: await hall(url, n, { ...options, said }) }];
 }
 
 async function screens(
@@ -137,25 +152,32 @@ async function rooms(url: string, given: Options): Promise<Result[]> {
   return results;
 }
 
+function measured(url: string, given: Options): Promise<Result[]> {
+  const screen = (['idle', 'past', 'alone'] as const).find((one) => given[one] !== undefined);
+  if (screen) return screens(url, screen, given);
+  if (given.home) return firstPage(url, given);
+  if (given['first-screen']) return scans(url, given);
+  if (given.hall !== undefined) return halls(url, given);
+  return given.mesh ? meshes(url, given) : rooms(url, given);
+}
+
+function print({ of, n, row }: Result): void {
+  console.log(`\n  ${of}, n = ${n}`);
+  for (const [key, value] of Object.entries(row)) {
+    console.log(`  ${key.padEnd(36)} ${Number(value.toFixed(3))}`);
+  }
+}
+
 async function main(args: readonly string[]): Promise<number> {
   const given = optionsOf(args);
   const server = await ServerProcess.start();
-  const screen = (['idle', 'past', 'alone'] as const).find((one) => given[one] !== undefined);
-  const onePage = given.home ? firstPage : scans;
-  const many = given.home || given['first-screen'] ? onePage : given.mesh ? meshes : rooms;
-  const results = await (screen ? screens(server.url, screen, given) : many(server.url, given));
-  await server.stop();
+  const results = await measured(server.url, given).finally(() => server.stop());
   if (given.json) {
     console.log(JSON.stringify(results.map(({ row, ...what }) => ({ ...what, ...row }))));
-    return 0;
-  }
-  for (const { of, n, row } of results) {
-    console.log(`\n  ${of}, n = ${n}`);
-    for (const [key, value] of Object.entries(row)) {
-      console.log(`  ${key.padEnd(32)} ${Number(value.toFixed(3))}`);
-    }
-  }
-  return 0;
+  } else for (const result of results) print(result);
+  const missed = results.flatMap(({ of, n, row }) => (of === 'hall' ? missedAims(n, row) : []));
+  for (const aim of missed) console.error(`Missed: ${aim}`);
+  return missed.length > 0 ? 1 : 0;
 }
 
 await runCommand(usage, main);

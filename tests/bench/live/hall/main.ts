@@ -1,0 +1,131 @@
+/**
+ * A lecture of `people`: a real wall, five real seats, two real guests in the hall, and scripted guests for the rest.
+ * All come from one address. The seats commit before the hall comes, while it writes, and after it has left.
+ */
+import { leaderOf, load } from '../tabs.ts';
+import { median, type Rounds, type Row } from '../rounds.ts';
+import { guestNames, openLecture, realPeople, type Lecture } from './lecture.ts';
+import { questions, until, type Audience } from './questions.ts';
+import { ScriptedGuest } from './scripts.ts';
+import { withUsage } from './usage.ts';
+
+export interface HallOptions extends Pick<Rounds, 'ms' | 'repeat'> {
+  /** Whether the seats draw their screens. In a real hall, each has a processor of its own for that. */
+  readonly screens: boolean;
+  readonly said: (line: string) => void;
+}
+
+export const hallPeopleMin = realPeople + 1;
+
+/** The most that each figure may be. They are meant for 300 people, so a larger hall only reports them. */
+const aims = {
+  'entry.allInSeconds': 30,
+  'questions.slowestReaches99PercentMs': 1_000,
+  'questions.votesLost': 0,
+  commitsWithToWithout: 1.5,
+} as const;
+const aimedPeople = 300;
+const writeEveryMs = 100;
+
+/** The aims that `row` misses, as sentences. No vote may be lost in a hall of any size. */
+export function missedAims(people: number, row: Row): string[] {
+  const missed = Object.entries(aims)
+    .filter(([, most]) => people <= aimedPeople || most === 0)
+    .filter(([name, most]) => !((row[name] ?? NaN) <= most))
+    .map(([name, most]) => `${name} is ${row[name]}, and the aim is at most ${most}.`);
+  const isIdle = row['withHall.writesAnswered'] === 0;
+  return isIdle ? [...missed, 'The cluster answered no write of the hall.'] : missed;
+}
+
+/** The median commit time of each repetition, in ms, with one command in flight at the leader. */
+async function commitTimes(
+  lecture: Lecture,
+  { ms, repeat, screens }: HallOptions,
+): Promise<number[]> {
+  const show = (isShown: boolean) =>
+    Promise.all(
+      lecture.pages.map((page) => page.evaluate((on) => synod.screen?.show(on), isShown)),
+    );
+  // A hidden screen does not say who leads.
+  await show(true);
+  const leader = await leaderOf(lecture);
+  await show(screens);
+  await load(leader, { inFlight: 1, durationMs: ms, prefix: 'warm' });
+  const times: number[] = [];
+  while (times.length < repeat) {
+    times.push((await load(leader, { inFlight: 1, durationMs: ms, prefix: 'one' })).p50);
+  }
+  return times;
+}
+
+/** All begin in the same moment. A guest is in when the host has answered it. */
+async function enter(lecture: Lecture, scripts: readonly ScriptedGuest[]) {
+  const startedAt = Date.now();
+  for (const script of scripts) script.enter();
+  const phones = await Promise.all(guestNames.map((name) => lecture.enterHall(name)));
+  const phonesAt = Date.now();
+  await until(() => scripts.every(({ inAt }) => inAt !== null));
+  const lastAt = Math.max(phonesAt, ...scripts.map(({ inAt }) => inAt ?? Infinity));
+  return { phones, seconds: (lastAt - startedAt) / 1_000 };
+}
+
+/** Every scripted guest writes as often as its quota allows, while the seats commit. */
+async function commitBesideWrites(
+  lecture: Lecture,
+  { scripts }: Audience,
+  options: HallOptions,
+): Promise<Row> {
+  const writing = setInterval(() => {
+    for (const script of scripts) script.write();
+  }, writeEveryMs);
+  const times = await commitTimes(lecture, options).finally(() => clearInterval(writing));
+  const writesAnswered = scripts.reduce((all, { answered }) => all + answered.size, 0);
+  return { commitMs: median(times), writesAnswered };
+}
+
+async function measure(
+  lecture: Lecture,
+  scripts: readonly ScriptedGuest[],
+  options: HallOptions,
+): Promise<Row> {
+  const row: Record<string, number> = {};
+  const phase = async (title: string, run: () => Promise<Row>): Promise<void> => {
+    Object.assign(row, await withUsage(lecture, title, run));
+    options.said(`hall: ${title} done`);
+  };
+  const without: number[] = [];
+  const commitAlone = async (): Promise<Row> => {
+    const times = await commitTimes(lecture, options);
+    without.push(...times);
+    return { commitMs: median(times) };
+  };
+  let audience: Audience = { scripts, phones: [] };
+
+  await phase('beforeHall', commitAlone);
+  await lecture.wall.evaluate(() => synod.screen?.orders.setHall(true));
+  await phase('entry', async () => {
+    const { phones, seconds } = await enter(lecture, scripts);
+    audience = { scripts, phones };
+    return { allInSeconds: seconds };
+  });
+  await phase('withHall', () => commitBesideWrites(lecture, audience, options));
+  await phase('questions', () => questions(lecture, audience, options.repeat));
+  for (const script of scripts) script.leave();
+  for (const page of audience.phones) await page.close();
+  await lecture.wall.evaluate(() => synod.screen?.lessons.conducting?.leave());
+  await lecture.wall.waitForFunction(() => synod.screen?.session.conductor === null);
+  await phase('afterHall', commitAlone);
+  return { ...row, commitsWithToWithout: (row['withHall.commitMs'] ?? NaN) / median(without) };
+}
+
+export async function hall(url: string, people: number, options: HallOptions): Promise<Row> {
+  const lecture = await openLecture(url);
+  const names = Array.from({ length: people - realPeople }, (_, i) => `Guest ${i + 1}`);
+  const scripts = await Promise.all(names.map((name) => ScriptedGuest.create(lecture.room, name)));
+  try {
+    return await measure(lecture, scripts, options);
+  } finally {
+    for (const script of scripts) script.leave();
+    await lecture.close();
+  }
+}

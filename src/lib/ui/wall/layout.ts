@@ -1,6 +1,6 @@
 /** Where the seats stand on a wall. All lengths are in em, so that the picture grows with its text. */
 import { isGone, type SeatView } from '#lib/ui/model/seat.ts';
-import { columnsOf, ringOf } from '#lib/ui/scene/layout.ts';
+import { namesAcross, ringOf } from '#lib/ui/scene/layout.ts';
 import type { Point } from '#lib/ui/stage/ring/geometry.ts';
 import { linkMarks } from '#lib/ui/stage/ring/links.ts';
 
@@ -42,12 +42,12 @@ const radiusMax = 2.1;
 
 /** How many names stand side by side. */
 export const columnsIn = (sides: readonly (readonly SeatView[])[]): number =>
-  sides.reduce((sum, side) => sum + columnsOf(side.length), 0);
+  sides.reduce((sum, side) => sum + namesAcross(side.length), 0);
 
 /** The height that one seat may take with its name, as a share of the whole height. */
 function heightShareOf(count: number): number {
   const ring = ringOf(count);
-  const across = columnsOf(count) - 1;
+  const across = namesAcross(count) - 1;
   const gaps = ring.flatMap(([x, y]) =>
     ring.flatMap(([x2, y2]) => (y2 > y + 0.01 && Math.abs(x2 - x) * across < 0.95 ? y2 - y : [])),
   );
@@ -78,7 +78,7 @@ export function wallLayoutOf(
   if (labelWidth < labelWidthMin || radius < radiusMin) return crowdLayoutOf(sides, width, height);
   const top = crownHeight + radius;
   const boxes = boxesOf(
-    sides.map((side) => columnsOf(side.length)),
+    sides.map((side) => namesAcross(side.length)),
     width,
   );
   const placed = boxes.map((box, i): WallSide => {

@@ -141,7 +141,10 @@ test('[T6] in the middle of a lesson, two presses rename, blank the wall and dra
   await press(lever(wall, 'Lessons'));
   await press(wall.getByRole('button', { name: twoAreLeft.title }));
   await press(lever(ben, 'No. Pizza has to wait.'));
-  await expect(wall.getByText('Missing: RUDE NAME')).toBeVisible();
+  await press(lever(wall, 'Close the vote'));
+  await press(lever(wall, 'Go on'));
+  const cluster = wall.getByRole('region', { name: 'Cluster' });
+  await expect(cluster).toContainText('RUDE NAME');
   await expect(lever(ben, 'People')).toHaveCount(0);
 
   await press(lever(wall, 'People'));
@@ -151,7 +154,7 @@ test('[T6] in the middle of a lesson, two presses rename, blank the wall and dra
   await press(buttonIn(wall, 'Rename RU…'));
   await press(buttonIn(wall, 'Show the wall'));
   await wall.keyboard.press('Escape');
-  await expect(wall.getByText(/Missing: [A-Z][a-z]+\./)).toBeVisible();
+  await expect(cluster).toContainText('Ben');
   for (const { page } of tabs) await expectNoTrace(page, 'RUDE');
 
   await wall.bringToFront();

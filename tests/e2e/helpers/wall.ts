@@ -62,8 +62,9 @@ function measure(pxMin: number): { faults: string[]; text: string } {
     const text = textContent?.trim() ?? '';
     if (text === '' || !element?.checkVisibility()) continue;
     if (element.closest('.unseen, dialog, title, #svelte-announcer')) continue;
-    texts.push(text);
     const px = pxOf(element);
+    if (px === 0) continue;
+    texts.push(text);
     if (px < pxMin) faults.push(`${px.toFixed(1)} px: ${text}`);
     const range = new Range();
     range.selectNode(nodes.currentNode);

@@ -15,6 +15,7 @@
   import DeviceSheet from '#lib/ui/people/DeviceSheet.svelte';
   import GuestLobby from '#lib/ui/lobby/GuestLobby.svelte';
   import Lobby from '#lib/ui/lobby/Lobby.svelte';
+  import { arrivalsOf } from '#lib/ui/lobby/lobby-words.ts';
   import WallLobby from '#lib/ui/lobby/WallLobby.svelte';
   import PeopleButton from '#lib/ui/people/PeopleButton.svelte';
   import RoomNotes from '#lib/ui/status/RoomNotes.svelte';
@@ -94,11 +95,6 @@
   const large = new MediaQuery(media['not-phone']);
   const isBlank = $derived(
     Boolean(view?.people.isBlank && (isWall || ((seatless || isFacilitator) && large.current))),
-  );
-  const arrivals = $derived(
-    (view?.members ?? []).flatMap(({ name, bot, facilitator, mine }) =>
-      bot === '' && !facilitator && !mine ? name : [],
-    ),
   );
   const isRunning = $derived(view?.header.phase === 'running');
   // The start ends the settings of the lobby.
@@ -198,7 +194,7 @@
       {/if}
     </Room>
   {:else if isScreen && large.current && !controls && !view.split.groups}
-    <WallLobby code={view.header.code} url={view.header.inviteUrl} names={arrivals}>
+    <WallLobby code={view.header.code} url={view.header.inviteUrl} names={arrivalsOf(view)}>
       {#snippet notes()}<RoomNotes header={view.header} actions={move} />{/snippet}
       {#snippet foot()}
         <PeopleButton isTool />

@@ -155,12 +155,20 @@
   }
 
   @media (--not-phone) {
+    .asking {
+      --poll-size: 1.2em;
+    }
+
     .answers:has(> p) {
       font-size: 1.2em;
     }
 
     .many:has(> p) {
       grid-template-columns: repeat(auto-fit, minmax(28%, 1fr));
+    }
+
+    .many:has(> p:nth-child(4):last-child) {
+      grid-template-columns: 1fr 1fr;
     }
   }
 

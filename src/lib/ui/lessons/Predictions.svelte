@@ -48,27 +48,34 @@
 
 <style>
   .poll {
-    --columns: minmax(0, 1.7fr) minmax(0, 1fr);
-
+    display: grid;
+    grid-template-columns: fit-content(62%) minmax(0, 1fr);
+    column-gap: 0.8em;
     min-width: 0;
-    font-size: max(var(--t-s), 0.88em);
+    font-size: max(var(--t-s), var(--poll-size, 0.88em));
     line-height: 1.2;
     text-align: left;
   }
 
   .two {
-    --columns: minmax(0, 1.5fr) repeat(2, minmax(0, 1fr));
+    grid-template-columns: fit-content(44%) repeat(2, minmax(0, 1fr));
   }
 
   .alone {
-    --columns: minmax(0, 1fr);
+    grid-template-columns: minmax(0, 1fr);
   }
 
+  p,
+  ul,
+  li {
+    grid-column: 1 / -1;
+  }
+
+  ul,
   li,
   .heads {
     display: grid;
-    grid-template-columns: var(--columns);
-    gap: 0.6em;
+    grid-template-columns: subgrid;
     align-items: center;
     padding-block: 0.22em;
   }

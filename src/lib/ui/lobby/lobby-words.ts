@@ -1,4 +1,5 @@
 /** Sentences that the lobbies of the facilitator and of the guests share. */
+import type { HallStatus } from '#lib/ui/status/hall.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { list } from '#protocols/contract/words.ts';
 import type { HallStatus } from '#lib/ui/status/hall.ts';
@@ -34,4 +35,19 @@ export function groupWords({ group, facilitator, facilitatorName }: RoomHeader):
   if (!group) return '';
   const who = facilitator ? 'You facilitate' : `${facilitatorName} facilitates`;
   return `Group ${group.number} of ${group.groups}. ${who} it, until you are called back to room ${group.home}.`;
+}
+
+/** The names of the guests who are here, without bots and screens. Those in the hall come last, as they came later. */
+export function arrivalsOf({
+  members,
+  hall,
+}: {
+  readonly members: readonly LobbyMember[];
+  readonly hall: HallStatus;
+}): readonly string[] {
+  const people = members.filter(
+    ({ bot, facilitator, wantsSeat }) => bot === '' && !facilitator && wantsSeat,
+  );
+  const guests = hall.guests.filter(({ isPresent, isWatching }) => isPresent && !isWatching);
+  return [...people, ...guests].map(({ name }) => name);
 }

@@ -40,9 +40,7 @@
   /** When the last lesson ended, in ms of `performance.now()`. */
   let lessonsEndedAt = $state(-Infinity);
   const isInLessons = $derived(lessons.isOn);
-  $effect(() => {
-    if (isInLessons) return () => void (lessonsEndedAt = performance.now());
-  });
+  $effect(() => (isInLessons ? () => (lessonsEndedAt = performance.now()) : undefined));
 
   function onkeydown(event: KeyboardEvent) {
     if (document.querySelector('dialog[open]')) return;

@@ -31,16 +31,20 @@
 
   let width = $state(0);
   let height = $state(0);
-  let em = $state(0);
+  let emBox = $state<DOMRectReadOnly>();
+  const em = $derived(emBox?.width ?? 0);
   const room = roomProtocol();
   const lookBack = getLookBack();
   const { terms } = $derived(room.screen);
   const clock = $derived(lookBack().clock);
+  const sideOf = (id: string) => sides.find((side) => side.some((seat) => seat.id === id));
   const layout = $derived(wallLayoutOf(sides, width / em, height / em));
   const { radius, labelWidth } = $derived(layout);
   const places = $derived(layout.sides.flatMap((side) => side.places));
   const onLines = ({ x, y }: { x: number; y: number }) => ({ x: x * emOfLines, y: y * emOfLines });
   const placeOf = $derived(new Map(places.map((place) => [place.seat.id, onLines(place)])));
+  /** A dot between two sides would look as if it arrived. */
+  const passing = $derived(flights.filter(({ from, to }) => sideOf(from) === sideOf(to)));
   const hasEras = $derived(knows(terms.era));
   const isCrowd = $derived(labelWidth === 0);
 
@@ -54,7 +58,7 @@
 </script>
 
 <div class="area" bind:clientWidth={width} bind:clientHeight={height}>
-  <i class="em" bind:contentRect={null, (box) => (em = box?.width ?? 0)}></i>
+  <i class="em" bind:contentRect={emBox}></i>
   {#if width > 0 && height > 0 && em > 0 && seats.length > 0}
     {#if sides.length > 1}
       {#each layout.sides as side, i (i)}
@@ -75,7 +79,7 @@
             {placeOf}
           />
         {/each}
-        {#each flights as flight (flight.id)}
+        {#each passing as flight (flight.id)}
           {@const from = placeOf.get(flight.from)}
           {@const to = placeOf.get(flight.to)}
           {#if from && to}

@@ -1,8 +1,8 @@
 /** What a wall tells of the running cluster: who told what to whom, and the moments on its time line. */
 import { shortList } from '#lib/ui/kit/names.ts';
-import { batchText, putValueOf } from '#lib/ui/model/batch-text.ts';
 import { isLeaderOf } from '#lib/ui/model/backed.ts';
 import { isLeading, type SeatView } from '#lib/ui/model/seat.ts';
+import { proposalText } from '#lib/ui/model/story/proposals.ts';
 import { screenOf } from '#lib/ui/protocols/registry.ts';
 import type { HeardText } from '#lib/ui/protocols/wall-table.ts';
 import { logRows } from '#lib/ui/stage/log/logs.ts';
@@ -35,7 +35,7 @@ function lieInLogs(seats: readonly SeatView[]): string {
         const { term, batch } = cell.entry;
         if (seat.summary.leader !== liar.id || seat.summary.term !== term || !batch.command)
           return [];
-        return { name: seat.name, text: putValueOf(batch) ?? batchText(batch) };
+        return { name: seat.name, text: proposalText(batch) };
       });
       return toldSentence(liar, heard);
     }),

@@ -33,7 +33,7 @@ const noteSchema = v.pipe(
 export const proposalKey = ({ place, digest }: ProposalName): string => `${place} ${digest}`;
 
 /** A `put` reads as what it claims: `lunch = soup`. */
-function proposalText(batch: BatchSummary): string {
+export function proposalText(batch: BatchSummary): string {
   const { command } = batch;
   return command?.op === 'put'
     ? `${inSentence(command.key)} = ${putValueOf(batch)}`

@@ -90,6 +90,7 @@ const uiFeatures = [
   'lessons',
   'hall',
   'agenda',
+  'remote',
   'embed',
   'room',
   'exhibits',

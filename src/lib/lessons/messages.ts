@@ -8,6 +8,7 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { logTailMax, textSchema, type Frozen } from '#protocols/contract/summary.ts';
 import { agendaSchema, placeSchema, playedItemSchema } from './agenda.ts';
+import { commandMessageSchemas } from './commands.ts';
 import { replaySchema, sceneSchema } from './scene.ts';
 
 /** The seats in the order of the ring, and the newcomer. */
@@ -103,7 +104,7 @@ const runSchema = v.strictObject({
     v.strictObject({ role: v.picklist(roles), id: replicaIdSchema, isBot: v.boolean() }),
     roles.length,
   ),
-  /** After *Back*, bots play the steps before this one. */
+  /** After *Play again*, bots play the steps before this one. */
   replayTo: integerSchema,
   /** Whether bots now act for the people who have not. */
   isLate: v.boolean(),
@@ -156,9 +157,19 @@ export const bestSchema = list(
 );
 export type Best = Of<typeof bestSchema>;
 
+/** A run as the screens showed it, and how many had answered then. */
+export const pageSchema = v.strictObject({
+  run: runSchema,
+  answered: integerSchema,
+  voters: integerSchema,
+});
+export type LessonPage = Of<typeof pageSchema>;
+
 export const workshopSchema = v.strictObject({
   /** `null`: the workshop is over, and screens show its summary. */
   run: v.nullable(runSchema),
+  /** After *Back*: the screens show this page, and `run` waits. */
+  earlier: v.exactOptional(pageSchema),
   /** While roles are secret: the role of each player, which only that player can open. */
   cards: list(v.strictObject({ holder: replicaIdSchema, role: sealed(1) }), roles.length),
   /** The agenda that was started last. Only facilitators have it: for everybody else it is `null`. */
@@ -333,5 +344,6 @@ export const lessonMessageSchemas = [
     type: v.literal('lessonAgenda'),
     sealed: sealed(lessonLimits.sealedAgendaBytes),
   }),
+  ...commandMessageSchemas,
 ] as const;
 export type LessonMessage = Of<(typeof lessonMessageSchemas)[number]>;

@@ -89,6 +89,10 @@ export const roomRows: Readonly<Record<RoomMessage['type'], MessageRule>> = {
   lessonOwn: { from: facilitators, kB: 0.4, rate: [15, 6], travels: 'to one' },
   lessonBallots: { from: facilitators, kB: 801, rate: [4, 2_000], travels: 'to one' },
   lessonAgenda: { from: facilitators, kB: 801, rate: [4, 2_000], travels: 'to one' },
+  // A command that starts an agenda contains it. The desk goes out at each tick and at each command.
+  lessonCommand: { from: facilitators, kB: 801, rate: [10, 2_000], travels: 'to one' },
+  lessonObeyed: { from: facilitators, kB: 0.1, rate: [20, 2], travels: 'to one' },
+  lessonDesk: { from: facilitators, kB: 16, rate: [40, 100], travels: 'to one' },
 
   // From one epoch to the next. A tab asks for the state once a second.
   ended: { from: all, kB: 0.3, rate: [16, 5], travels: 'newest' },

@@ -271,6 +271,9 @@ export class Gossip {
       case 'lessonOwn':
       case 'lessonBallots':
       case 'lessonAgenda':
+      case 'lessonCommand':
+      case 'lessonObeyed':
+      case 'lessonDesk':
         this.#options.forScreens({ ...message, from });
         return null;
       case 'stepped':

@@ -15,6 +15,13 @@ export const invitationToHall = (url: string): string =>
 export const leadsToHall = (invitation: string): boolean =>
   new URLSearchParams(invitation.split('?')[1]).has('hall');
 
+/** An invitation for the lecturer's own phone. It enters without a name, and gets no right by this. */
+export const invitationToRemote = (url: string): string =>
+  `${url}${url.includes('?') ? '&' : '?'}remote`;
+
+export const leadsToRemote = (invitation: string): boolean =>
+  new URLSearchParams(invitation.split('?')[1]).has('remote');
+
 /** Empty if the invitation names nobody. Anybody can write a link, so this is only a heading. */
 export const facilitatorIn = (invitation: string): string =>
   parseName(new URLSearchParams(invitation.split('?')[1]).get('by') ?? '') ?? '';

@@ -12,6 +12,7 @@
     withoutDeviceCode,
     type RoomLink,
   } from '#lib/ui/addresses/addresses.ts';
+  import { leadsToRemote } from '#lib/ui/addresses/room-name.ts';
   import { getApp } from './context.ts';
   // Loaded together with this page, not after it.
   import './app.svelte.ts';
@@ -37,13 +38,16 @@
       // In the hall, the code only makes this device a member.
       if (place.at === 'hall') place.visit.guest.askPairing(deviceCode);
       if (!screen) return;
+      if (leadsToRemote(page.url.hash)) screen.lessons.lead.beRemote(true);
       screen.orders.askPairing(deviceCode);
       void goto(withoutDeviceCode(page.url.hash), { replaceState: true });
     });
   });
 
   function arrive(to: RoomLink): void {
-    void app.arrive(to, placeIn(page.url.hash));
+    const { hash } = page.url;
+    if (leadsToRemote(hash)) void app.watch(to, placeIn(hash), true);
+    else void app.arrive(to, placeIn(hash));
   }
 
   function choose(choice: ChoiceId): void {

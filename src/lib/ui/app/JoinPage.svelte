@@ -5,7 +5,7 @@
   import Title from '#lib/ui/site/Title.svelte';
   import { getOpening } from './context.ts';
   import { lastName } from '#lib/ui/entry/last-name.ts';
-  import { facilitatorIn, roomName } from '#lib/ui/addresses/room-name.ts';
+  import { facilitatorIn, leadsToRemote, roomName } from '#lib/ui/addresses/room-name.ts';
   import { addVerbatimName } from '#lib/ui/translation/verbatim.ts';
 
   /** What a scanned link shows. It asks for the name at once; the room loads while its owner types. */
@@ -28,7 +28,7 @@
   const isOnItsWay = $derived(!place || place.at === 'home' || place.at === 'entering');
   const problem = $derived(failure || (app?.problem ?? ''));
   /** A browser that knows a name may have a seat here. It has loaded the room before, so it can wait. */
-  let asksEarly = $state(lastName() === '');
+  let asksEarly = $state(lastName() === '' && !leadsToRemote(page.url.hash));
   /** The name after a press on Join, until the room's code can take it. */
   let given = $state('');
 

@@ -23,6 +23,8 @@
   import { setRoomProtocol } from '#lib/ui/protocols/protocol-context.ts';
   import LessonPicker from '#lib/ui/lessons/LessonPicker.svelte';
   import ResultsButton from '#lib/ui/lessons/ResultsButton.svelte';
+  import Clicker from '#lib/ui/remote/Clicker.svelte';
+  import RemoteButton from '#lib/ui/remote/RemoteButton.svelte';
   import RoomSlide from '#lib/ui/room/RoomSlide.svelte';
   import { tabNotes } from '#lib/tab/storage/site-data.ts';
   import { setLookBack } from '#lib/ui/time/context.ts';
@@ -53,6 +55,7 @@
   setShown(() => screen.shown);
   setLookBack(() => screen.lookBack);
   const { lessons } = $derived(screen);
+  const { lead } = $derived(lessons);
   $effect(() => {
     screen.session.controls.onWipe = onWipe;
   });
@@ -64,13 +67,15 @@
   /** A facilitator with a seat has asked for the wall. Lessons still show that person's own part. */
   let isWallChosen = $derived(tabNotes.get(wallNote) !== null);
   const isScreen = $derived(
-    Boolean(seatless && (watching || view?.header.facilitator || lessons.isOn)),
+    Boolean(seatless && !lead.isRemote && (watching || view?.header.facilitator || lessons.isOn)),
   );
   const isWall = $derived(isScreen || (isWallChosen && !lessons.isOn));
+  const isProjected = $derived(isWall || isWallChosen);
   /** The controls would give away an answer or a secret card. */
   const isHidden = $derived(
     lessons.isOn &&
       (!lessons.workshop ||
+        lessons.workshop.earlier !== undefined ||
         (lessons.view !== null &&
           (lessons.view.isHidden || lessons.view.epoch !== view?.header.epoch))),
   );
@@ -94,7 +99,11 @@
   /** A facilitator's laptop may be at the projector, whatever it shows. */
   const large = new MediaQuery(media['not-phone']);
   const isBlank = $derived(
-    Boolean(view?.people.isBlank && (isWall || ((seatless || isFacilitator) && large.current))),
+    Boolean(
+      view?.people.isBlank &&
+      !lead.isRemote &&
+      (isWall || ((seatless || isFacilitator) && large.current)),
+    ),
   );
   const isRunning = $derived(view?.header.phase === 'running');
   // The start ends the settings of the lobby.
@@ -112,7 +121,9 @@
     if (isFacilitator && keyAction(event, event.target) === 'people') isPeopleOpen = true;
   }
 
-  const seated = $derived(lessons.isOn || (view?.header.phase === 'running' && view.header.seated));
+  const seated = $derived(
+    lessons.isOn || lead.isRemote || (view?.header.phase === 'running' && view.header.seated),
+  );
   $effect(() => {
     app.life.holdScreen(seated);
     return () => app.life.holdScreen(false);
@@ -159,13 +170,28 @@
   <Title
     title="{view.members.find(({ mine }) => mine)?.name ?? 'You'} in room {view.header.code}"
   />
-  {#if isBlank}
+  {#if lead.isRemote}
+    {#await import('#lib/ui/remote/Remote.svelte')}
+      <p class="entering" role="status">Loading the remote…</p>
+    {:then { default: Remote }}
+      <Remote
+        {screen}
+        header={view.header}
+        members={view.members}
+        isWallBlank={view.people.isBlank}
+        maySleep={app.life.askForScreen}
+      />
+    {:catch}
+      <p class="entering" role="alert">The remote did not load. Check your network, and reload.</p>
+    {/await}
+  {:else if isBlank}
     <BlankWall onShow={isFacilitator ? () => screen.orders.blankWall(false) : null} />
   {:else if isHidden || (!controls && (lessons.isOn || (isWall && view.header.phase === 'running')))}
     <RoomSlide
       {screen}
       {view}
       {isWall}
+      {isProjected}
       actions={room}
       onControls={isHidden ? null : () => showControls(true)}
     />
@@ -201,6 +227,7 @@
         <button class="quiet" type="button" onclick={() => (controls = true)}>Settings</button>
         {#if isFacilitator}
           <LessonPicker {lessons} members={view.members} quiet />
+          <RemoteButton header={view.header} actions={room} {lead} />
           <button
             class="quiet"
             type="button"
@@ -226,8 +253,18 @@
       hall={view.hall}
     >
       <LessonPicker {lessons} members={view.members} />
+      <RemoteButton header={view.header} actions={room} {lead} quiet={false} />
       {#if isScreen && large.current}{@render toWall()}{/if}
     </Lobby>
+  {/if}
+  {#if isFacilitator}
+    <Clicker
+      {lead}
+      isOn={lessons.isOn || lead.desk?.wait === null}
+      isWall={isProjected}
+      {isBlank}
+      onBlank={room.blankWall}
+    />
   {/if}
   <DeviceSheet pairing={view.header.facilitation.pairing} onClose={room.endPairing} />
   {#if isPeopleOpen && isFacilitator}

@@ -29,7 +29,7 @@ import {
   type RoomLink,
 } from '#lib/ui/addresses/addresses.ts';
 import { leadsToHall } from '#lib/ui/addresses/room-name.ts';
-import { seatNamed, seatOffers, seatToWatch } from './browser-seats.ts';
+import { seatNamed, seatOffers, seatOfRemote, seatToWatch } from './browser-seats.ts';
 import { setLastName } from '#lib/ui/entry/last-name.ts';
 import { needsNetwork, RendezvousChoice } from './rendezvous-choice.svelte.ts';
 import {
@@ -184,14 +184,14 @@ export class App {
     this.place = { at: 'name', code };
   }
 
-  /** Enters a room as a screen for everybody, without asking anything. */
-  async watch(link: RoomLink, meets: PeerPlace | null): Promise<void> {
+  /** Enters a room without asking anything and without a seat in the cluster: as a screen for everybody, or as a remote. */
+  async watch(link: RoomLink, meets: PeerPlace | null, isRemote = false): Promise<void> {
     if (this.#isIn(link)) return;
     this.#link = link;
     this.rendezvous.place = meets;
     this.#leave('it went to another room');
     this.place = { at: 'entering' };
-    await this.#sit(await seatToWatch(link.code), 'to watch');
+    await this.#sit(await (isRemote ? seatOfRemote : seatToWatch)(link.code), 'to watch');
   }
 
   /** Leaves a room whose facilitators are gone for a new one, and invites its people. */

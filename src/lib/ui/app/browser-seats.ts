@@ -39,6 +39,16 @@ export async function seatToWatch(code: string): Promise<SeatOutcome> {
   return createSeat({ room: code, name: screenName(lastName()), role: 'member' });
 }
 
+/** The same for a remote. An earlier one of this browser may still be a deputy. */
+export async function seatOfRemote(code: string): Promise<SeatOutcome> {
+  const resumed = await resumeSeat(code);
+  if (resumed.ok || resumed.why === 'failed') return resumed;
+  const earlier = (await offers(code)).find(({ name }) => /^Remote \d+$/.test(name));
+  if (earlier) return openSeat(earlier.id);
+  const name = `Remote ${Math.ceil(999 * Math.random())}`;
+  return createSeat({ room: code, name, role: 'member' });
+}
+
 /** The seat for a code and a name: this browser's free seat with that name, else a new one. */
 export async function seatNamed(code: string, name: string): Promise<SeatOutcome> {
   const own = (await offers(code)).find((offer) => looksLike(offer.name, name));

@@ -30,6 +30,6 @@
 <LessonSlide {view} actions={alone} room={null} live={alone.picture && live}>
   {#snippet foot()}
     <OpenInSynod />
-    <StepButtons {view} isAlone after="More lessons" onBack={() => alone.back()} {onNext} />
+    <StepButtons {view} after="More lessons" onBack={() => alone.back()} {onNext} />
   {/snippet}
 </LessonSlide>

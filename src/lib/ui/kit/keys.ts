@@ -23,6 +23,22 @@ const timeActions: Readonly<Record<string, TimeAction>> = {
   End: 'live',
 };
 
+/** `ignore`: the browser must not act on the key. */
+export type ClickerAction = 'next' | 'back' | 'blank' | 'ignore';
+
+const pageActions: Readonly<Record<string, ClickerAction>> = { PageDown: 'next', PageUp: 'back' };
+
+/** The other keys that clickers send. F5 starts a slide show; here it would restart the bots. */
+const wallActions: Readonly<Record<string, ClickerAction>> = {
+  ArrowRight: 'next',
+  ArrowDown: 'next',
+  ArrowLeft: 'back',
+  ArrowUp: 'back',
+  b: 'blank',
+  B: 'blank',
+  '.': 'blank',
+};
+
 /** The fields of a KeyboardEvent that matter here. */
 export interface KeyPress {
   readonly key: string;
@@ -52,6 +68,23 @@ export function timeAction(press: KeyPress, target: object): TimeAction | null {
     (press.key === ' ' && is('button, a, summary, [role=button]')) ||
     (press.key !== 'Escape' && is('[role=region], [role=log]'));
   return isTaken ? null : (timeActions[press.key] ?? null);
+}
+
+/**
+ * The action of `press` while somebody leads lessons. The page keys work wherever the focus is. The others work only on
+ * a wall, without Shift, and not where the focused element needs them.
+ */
+export function clickerAction(
+  press: KeyPress & { readonly shiftKey: boolean },
+  target: object,
+  isWall: boolean,
+): ClickerAction | null {
+  if (press.ctrlKey || press.metaKey || press.altKey) return null;
+  if (isWall && press.key === 'F5') return 'ignore';
+  const isTaken =
+    isTyping(target) || (target as Partial<Element>).matches?.('dialog, dialog *') === true;
+  const isFree = isWall && !press.shiftKey && !isTaken;
+  return pageActions[press.key] ?? (isFree ? (wallActions[press.key] ?? null) : null);
 }
 
 function isTyping(target: unknown): boolean {

@@ -1,74 +1,112 @@
 <script lang="ts">
-  import { lessonNamed } from '#lib/lessons/content/index.ts';
-  import type { Workshop } from '#lib/lessons/messages.ts';
-  import { minutesOf, publicTitleOf } from './agenda-items.ts';
-  import { upcoming, type Conducting } from './conducting.ts';
-  import type { LessonView } from './view.ts';
-  import Sheet from '#lib/ui/kit/Sheet.svelte';
-  import StepButtons from './StepButtons.svelte';
+  import type { Desk, StepCommand } from '#lib/lessons/commands.ts';
+  import { isHarmless } from '#lib/lessons/pace.ts';
+  import ConfirmButton from '#lib/ui/kit/ConfirmButton.svelte';
+  import type { Lead } from './lead.svelte.ts';
 
-  /** The facilitator's buttons during a lesson, and the notes for leading it. */
-  const {
-    view,
-    workshop,
-    conducting,
-  }: { view: LessonView; workshop: Workshop; conducting: Conducting } = $props();
-  const lesson = $derived(lessonNamed(view.id));
-  const agenda = $derived(view.place ? conducting.workshop.agenda : null);
-  const next = $derived(upcoming({ agenda, run: workshop.run }));
-  let isOpen = $state(false);
+  /** The steps that a lecturer can take now. A closed button can be pressed: the press then says why it did nothing. */
+  interface Props {
+    readonly lead: Lead;
+    readonly desk: Desk;
+    /** For a thumb: *Back* and the next step fill the last row. */
+    readonly isLarge?: boolean;
+  }
+  const { lead, desk, isLarge = false }: Props = $props();
+
+  const labels: Partial<Record<StepCommand, string>> = {
+    closeVote: 'Close the vote',
+    askAgain: 'Ask again',
+    showAgain: 'Show again slowly',
+    skip: 'Skip',
+    present: 'Return to now',
+  };
+  // A screen that shows the picture has that button beside it.
+  const offers = $derived(desk.offers.filter((type) => isLarge || type !== 'showAgain'));
+  const { what, seconds } = $derived(desk.again);
+  const give = (type: StepCommand) => void lead.give({ type });
 </script>
 
-<button class="quiet" type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
-  Notes
-</button>
-{#if view.phase === 'ask' && !view.progress.isCounting}
-  <button type="button" onclick={() => conducting.startCountdown()}>Start the countdown</button>
-{:else if view.mayAskAgain}
-  <button type="button" onclick={() => conducting.askAgain()}>Ask again</button>
-{/if}
-<StepButtons
-  {view}
-  after={next ? `Next: ${publicTitleOf(next)}` : 'Finish'}
-  onBack={() => conducting.back()}
-  onNext={() => conducting.next()}
-/>
-
-{#if isOpen && lesson}
-  <Sheet title="Notes for the facilitator" onClose={() => (isOpen = false)}>
-    <p>
-      Read the sentence on the screen aloud. Stay silent while people vote, and explain nothing in
-      advance. If the room needs time to talk, press <em>Freeze</em>: it also stops the countdown.
-    </p>
-    <details>
-      <summary>About this lesson ({lesson.minutes} min; gives the answer away)</summary>
-      <p><strong>Many people believe:</strong> {lesson.notes.belief}</p>
-      <p><strong>The lesson shows:</strong> {lesson.verdict}</p>
-      <p><strong>Ask afterwards:</strong> {lesson.notes.talk}</p>
-    </details>
-    {#if agenda}
-      <h3>Your agenda</h3>
-      <ol>
-        {#each agenda.items as item, i (i)}
-          <li>
-            {publicTitleOf(item)} <span class="soft">{minutesOf(item)} min</span>
-            {#if i === view.place?.index}<strong>now</strong>{/if}
-          </li>
-        {/each}
-      </ol>
-      <p>If you are late, choose a later lesson of this list under <em>Lessons</em>.</p>
+<div class="steps" class:large={isLarge} role="group" aria-label="Lead the lesson">
+  <div class="others">
+    {#if desk.replaying}
+      {@const { seconds, left } = desk.replaying}
+      <label class="row number">
+        {left > 0 ? `Ready in about ${left} s` : 'Almost ready'}
+        <progress max={seconds + 1} value={seconds - left}></progress>
+      </label>
     {/if}
-  </Sheet>
-{/if}
+    {#each offers as type (type)}
+      {#if type === 'playAgain'}
+        {#key desk.seen.page}
+          <ConfirmButton
+            label={seconds > 0 ? `Play again (${seconds} s)` : 'Play again'}
+            confirm={seconds > 0 ? `Restart the ${what}? About ${seconds} s` : 'Start it anew?'}
+            disabled={!desk.isSettled}
+            onConfirm={() => give(type)}
+          />
+        {/key}
+      {:else}
+        <button
+          type="button"
+          aria-disabled={!lead.isConnected || (!desk.isSettled && !isHarmless(type))}
+          onclick={() => give(type)}
+        >
+          {labels[type]}
+        </button>
+      {/if}
+    {/each}
+  </div>
+  <button type="button" aria-keyshortcuts="PageUp" onclick={() => give('back')}>Back</button>
+  <button
+    class="primary next"
+    hidden={desk.wait === 'over' && !isLarge}
+    type="button"
+    aria-keyshortcuts="PageDown"
+    aria-disabled={!lead.isConnected || desk.wait !== null}
+    onclick={() => give('next')}
+  >
+    {desk.next}
+  </button>
+</div>
 
 <style>
-  summary,
-  details p {
-    padding-block: var(--s2);
+  .steps,
+  .others {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2);
+    justify-content: end;
   }
 
-  ol {
-    padding-left: 1.8em;
-    list-style: decimal;
+  .steps {
+    margin-left: auto;
+  }
+
+  progress {
+    width: 5em;
+  }
+
+  .large {
+    display: grid;
+    grid-template-columns: 1fr 3fr;
+    margin: 0;
+  }
+
+  /* Its height stays, so that the row below does not move under the thumb. */
+  .large .others {
+    grid-column: 1 / -1;
+    min-height: var(--touch);
+  }
+
+  .large .others > :global(*) {
+    flex: 1;
+    padding-inline: var(--s2);
+  }
+
+  .large .next {
+    min-height: 4.5rem;
+    font-size: var(--t-l);
+    line-height: 1.2;
+    white-space: normal;
   }
 </style>

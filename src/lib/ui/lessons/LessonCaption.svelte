@@ -42,7 +42,7 @@
       {room ? view.source : ''}
       {button === '' ? view.status : ''}
       {#if own?.isAudience && !isOver}You have no seat in this lesson, but you answer its questions.{/if}
-      {#if progress.isSlow && (room?.isConductor ?? true)}“Back” tries again, and “Skip” goes on.{/if}
+      {#if progress.isSlow && (room?.isConductor ?? true)}{`“${room ? 'Play again' : 'Back'}” tries again, and “Skip” goes on.`}{/if}
       {#if isOver && own && room && !room.isConductor}{room.conductorName} will start the next step.{/if}
     </p>
   </div>

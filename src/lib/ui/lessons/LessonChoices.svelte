@@ -10,7 +10,7 @@
   import type { LobbyMember } from '#lib/ui/model/members.ts';
   import { agendaProblem, agendaTitle, totalMinutes, type LessonChoice } from './agenda-items.ts';
   import AgendaStart from './AgendaStart.svelte';
-  import { keptAgendas, setReadyAgenda, type OpenedAgenda } from './kept-agendas.ts';
+  import { keptAgendas, type OpenedAgenda } from './kept-agendas.ts';
   import LessonList from './LessonList.svelte';
   import OpenAgenda from './OpenAgenda.svelte';
   import type { RoomLessons } from './room-lessons.svelte.ts';
@@ -33,19 +33,19 @@
   let shown = $state.raw(untrack(() => first));
   let kept = $state.raw(keptAgendas());
 
-  const isStarted = ({ agenda }: OpenedAgenda): boolean => isSame(agenda, lessons.agenda);
+  const isChosen = ({ agenda }: OpenedAgenda): boolean => isSame(agenda, lessons.agenda);
+  const isStarted = (opened: OpenedAgenda): boolean => lessons.isOn && isChosen(opened);
   const offered = $derived.by(() => {
     const built = [...agendas.values()].map((agenda) => ({ agenda, isForeign: false }));
     const all: readonly OpenedAgenda[] = lessons.isGroup ? built : [...kept, ...built];
     const started =
-      lessons.agenda && (all.find(isStarted) ?? { agenda: lessons.agenda, isForeign: false });
+      lessons.agenda && (all.find(isChosen) ?? { agenda: lessons.agenda, isForeign: false });
     return started ? [started, ...all.filter((one) => one !== started)] : all;
   });
 
   async function start(choice: LessonChoice, holder: MemberId | null = null) {
     isStarting = true;
-    if ('agenda' in choice) setReadyAgenda(null);
-    await lessons.conducting?.start(choice, { isScored, isByName, holder });
+    await lessons.lead.give({ type: 'start', choice, isScored, isByName, holder });
     onClose();
   }
 
@@ -77,8 +77,8 @@
     <label class="checkable">
       <input type="checkbox" bind:checked={isByName} />Save answers by name, and tell everybody
     </label>
-    {#if lessons.view && lessons.isConductor}
-      <button type="button" onclick={() => (lessons.conducting?.finish(), onClose())}>
+    {#if lessons.view && (lessons.isConductor || lessons.lead.isRemote)}
+      <button type="button" onclick={() => (lessons.lead.give({ type: 'finish' }), onClose())}>
         End the lessons
       </button>
     {/if}

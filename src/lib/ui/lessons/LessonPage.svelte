@@ -46,7 +46,6 @@
     {/if}
     <StepButtons
       {view}
-      isAlone
       after={next ? `Next: ${next.title}` : 'Finish'}
       onBack={() => alone.back()}
       {onNext}

@@ -4,7 +4,7 @@
 
   /** A facilitator's way to the results, during the lessons and after them. */
   const { session, lessons }: { session: RoomSession; lessons: RoomLessons } = $props();
-  const { conducting, workshop, isConductor } = $derived(lessons);
+  const { conducting, workshop, lead } = $derived(lessons);
   // `conducting` is not reactive, but the view changes whenever its records do.
   const records = $derived((void [workshop, lessons.view], conducting?.records ?? []));
   let isOpen = $state(false);
@@ -21,7 +21,7 @@
         {records}
         results={conducting}
         isByName={workshop?.isByName ?? false}
-        onByName={isConductor ? (isByName) => conducting.setByName(isByName) : null}
+        onByName={(isByName) => void lead.give({ type: 'setByName', isByName })}
         onClose={() => (isOpen = false)}
       />
     {/await}

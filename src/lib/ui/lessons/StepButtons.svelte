@@ -1,25 +1,22 @@
 <script lang="ts">
   import type { LessonView } from './view.ts';
 
-  /** Back and forward, for whoever conducts. */
+  /** Back and forward, for one person alone. */
   interface Props {
     readonly view: LessonView;
     /** The label of what follows the verdict. */
     readonly after: string;
-    readonly isAlone?: boolean;
     readonly onBack: () => void;
     readonly onNext: () => void;
   }
-  const { view, after, isAlone = false, onBack, onNext }: Props = $props();
+  const { view, after, onBack, onNext }: Props = $props();
   const label = $derived.by(() => {
     const { phase, step, steps } = view;
     if (phase === 'verdict') return after;
     if (phase === 'result') return step + 1 < steps.length ? 'Next step' : 'See the verdict';
-    if (isAlone) return 'Skip';
-    if (phase === 'voted') return 'Go on';
-    return phase === 'ask' ? 'Close the vote' : phase === 'act' ? 'Let a bot do it' : 'Skip';
+    return 'Skip';
   });
-  const isDue = $derived(['voted', 'result', 'verdict'].includes(view.phase));
+  const isDue = $derived(view.phase === 'result' || view.phase === 'verdict');
 </script>
 
 <div>

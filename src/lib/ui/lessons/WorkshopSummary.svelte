@@ -15,7 +15,7 @@
     readonly isWall: boolean;
   }
   const { screen, workshop, isWall, notes, foot }: Props = $props();
-  const { conducting, past } = $derived(screen.lessons);
+  const { conducting, lead, past } = $derived(screen.lessons);
   const saving = new Saving('Saved.');
   const recordings = $derived(
     screen.session.isFacilitator ? 'the recording' : 'your own recording',
@@ -49,7 +49,7 @@
           {saving.isBusy ? 'Cancel' : 'Save the workshop'}
         </button>
       {/if}
-      {#if conducting}<button type="button" onclick={() => conducting.leave()}>
+      {#if conducting}<button type="button" onclick={() => lead.give({ type: 'leave' })}>
           Play freely
         </button>{/if}
     </div>

@@ -11,10 +11,11 @@ import { defaultProtocol } from '#protocols/registry.ts';
 import type { Ballots } from '#lib/lessons/ballots.ts';
 import { castOf, castInTurn, isLie, peopleWithoutWipe, wipesDisks } from '#lib/lessons/cast.ts';
 import { Conductor, noProgress, type ConductorInput } from '#lib/lessons/conductor.ts';
-import { firstRun, runAgain, runBefore } from '#lib/lessons/moves.ts';
+import { firstRun, runAgain } from '#lib/lessons/moves.ts';
 import type { Lesson } from '#lib/lessons/lesson.ts';
 import {
   lessonLimits,
+  type LessonPage,
   type LessonProgress,
   type LessonRecord,
   type LessonReport,
@@ -71,6 +72,8 @@ export interface FacilitatorScreen {
 export class Conducting {
   /** Replaced at every change. While this tab conducts, it has the true roles and no cards. */
   workshop: Workshop;
+  /** Why the last work failed, as a sentence; empty if it did not. */
+  problem = '';
   readonly #visit: Visit;
   readonly #screen: FacilitatorScreen;
   readonly #envelopes: LessonSeals;
@@ -81,6 +84,7 @@ export class Conducting {
   /** Orders that take time are carried out one after the other. */
   #work: Promise<void> = Promise.resolve();
   #working = 0;
+  #isStartingCluster = false;
   #goneMs = 0;
   /** As of the last tick. */
   #voters: ReadonlySet<MemberId> = new Set();
@@ -101,6 +105,21 @@ export class Conducting {
     this.workshop = workshop;
     this.#returningMs = workshop.run?.phase === 'ask' ? silentMs : 0;
     this.#conduct(workshop.run);
+  }
+
+  /** It can be one tick ahead of `workshop.run`. */
+  get run(): LessonRun | null {
+    return this.#conductor?.run ?? this.workshop.run;
+  }
+
+  /** Whether a lesson is about to begin, or to begin again. */
+  get isBusy(): boolean {
+    return this.#working > Number(this.#isStartingCluster);
+  }
+
+  /** Resolves when the work that was ordered so far is done. */
+  get finished(): Promise<void> {
+    return this.#work;
   }
 
   get progress(): LessonProgress {
@@ -237,8 +256,19 @@ export class Conducting {
     this.#counter.move(from, to);
   }
 
-  back(): void {
-    void this.#inTurn(() => this.#restart(runBefore));
+  /** All screens show `page`, and the lesson waits. Without one, they show the lesson again. */
+  showEarlier(page: LessonPage | undefined): void {
+    const { earlier: _earlier, ...workshop } = this.workshop;
+    this.workshop = page ? { ...workshop, earlier: page } : workshop;
+  }
+
+  /** Plays `step` of the running lesson again. The votes up to it stay. */
+  playAgain(step: number): void {
+    void this.#inTurn(() =>
+      this.#restart((lesson, run, cast) =>
+        runAgain(lesson, { ...run, step, replayTo: step }, cast),
+      ),
+    );
   }
 
   /** People keep their roles, unless somebody is gone or the roles are secret. */
@@ -291,17 +321,22 @@ export class Conducting {
     for (const { id } of session.gossip.members.present())
       this.#silent.set(id, (this.#silent.get(id) ?? 0) + ms);
     this.#findVoters(ms);
-    conductor.tick(session.freeze.frozen ? 0 : ms);
+    const isWaiting = session.freeze.frozen || this.workshop.earlier !== undefined;
+    conductor.tick(isWaiting ? 0 : ms);
     const { run, lesson } = conductor;
     if (run !== this.workshop.run) this.#keep(lesson, run);
     if (this.#working > 0 || run.item) return;
-    const isBlocked = isRunning(run) && !session.freeze.frozen && this.progress.gone.length > 0;
+    const isBlocked = isRunning(run) && !isWaiting && this.progress.gone.length > 0;
     this.#goneMs = isBlocked ? this.#goneMs + ms : 0;
     if (this.#goneMs >= goneMsMax) void this.#inTurn(() => this.#restart(runAgain));
     else if (run.epoch === 0) {
       // The order of the seats can tell a secret role, so such a cluster starts only with the cards.
       const isEarly = hasCards(lesson) && isAsking(run);
-      if (!isEarly) void this.#inTurn(() => this.#startCluster(conductor));
+      if (isEarly) return;
+      this.#isStartingCluster = true;
+      void this.#inTurn(() => this.#startCluster(conductor)).then(() => {
+        this.#isStartingCluster = false;
+      });
     } else if (run.epoch < (session.run?.genesis.epoch ?? 0)) {
       // A facilitator has started an epoch of their own.
       this.finish();
@@ -342,6 +377,7 @@ export class Conducting {
   #conduct(run: LessonRun | null): void {
     const lesson = lessonOf(run);
     const counter = this.#counter;
+    this.showEarlier(undefined);
     const box = {
       get ballots() {
         return counter.ballots;
@@ -358,7 +394,11 @@ export class Conducting {
     this.#working++;
     this.#work = this.#work
       .then(work)
-      .catch((error: Error) => this.#screen.setProblem(error.message))
+      .then(() => void (this.problem = ''))
+      .catch((error: Error) => {
+        this.problem = error.message;
+        this.#screen.setProblem(error.message);
+      })
       .finally(() => this.#working--);
     return this.#work;
   }

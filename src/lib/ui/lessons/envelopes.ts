@@ -13,6 +13,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { pairSecret } from '#lib/host/crypto/pair-secret.ts';
 import { agendaSchema, type Agenda } from '#lib/lessons/agenda.ts';
 import { ballotsSchema, type StoredBallots } from '#lib/lessons/ballots.ts';
+import { sentCommandSchema, type SentCommand } from '#lib/lessons/commands.ts';
 import {
   lessonLimits,
   reportSchema,
@@ -100,6 +101,14 @@ export class LessonSeals {
 
   openAgenda(from: MemberId, sealed: string): Agenda | null {
     return this.#openPacked(from, sealed, agendaSchema);
+  }
+
+  sealCommand(to: MemberId, sent: SentCommand): string | null {
+    return this.#sealPacked(to, sent);
+  }
+
+  openCommand(from: MemberId, sealed: string): SentCommand | null {
+    return this.#openPacked(from, sealed, sentCommandSchema);
   }
 
   #sealPacked(to: MemberId, data: object): string | null {

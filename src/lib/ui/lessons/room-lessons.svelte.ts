@@ -35,10 +35,13 @@ import { tabNotes } from '#lib/tab/storage/site-data.ts';
 import { MemberMap } from '#protocols/kit/collections/member-map.ts';
 import { Conducting, type FacilitatorScreen } from './conducting.ts';
 import { LessonSeals } from './envelopes.ts';
+import { readyAgenda } from './kept-agendas.ts';
+import { Lead } from './lead.svelte.ts';
 import { RoomVotes } from './room-votes.ts';
 import { SharedAgenda } from './shared-agenda.ts';
 import { tabReplica } from './tab-replica.ts';
 import {
+  earlierView,
   lessonView,
   ownPart,
   partWithNames,
@@ -51,6 +54,8 @@ import {
 /** In ms: how often a tab looks at its part, and how often it repeats a message that has not changed. */
 const tickMs = 200;
 const repeatMs = 2_000;
+/** Without lessons, only facilitators tick, and only so that a remote can start them. In ms. */
+const idleTickMs = 1_000;
 /** A member gets the whole workshop at most this often, in ms: a small report must not cause a large answer each time. */
 const workshopPauseMs = 1_000;
 
@@ -64,6 +69,8 @@ const noWorkshop: Workshop = {
   past: [],
 };
 const noReport: LessonReport = { turn: 0, replica: null, actedBy: null };
+
+const hasItem = ({ run, earlier }: Workshop): boolean => Boolean(run?.item ?? earlier?.run.item);
 
 /** A workshop, and the conductor that it comes from. */
 const keptSchema = v.strictObject({ by: replicaIdSchema, workshop: workshopSchema });
@@ -87,9 +94,11 @@ export class RoomLessons implements LessonActions {
   /** Whether this tab conducts, and the name of the facilitator who does. */
   isConductor = $state(false);
   conductorName = $state('');
+  /** All that a facilitator does to the lessons goes through this. */
+  readonly lead: Lead;
+  readonly nameOf: NameOf;
   readonly #visit: Visit;
   readonly #screen: FacilitatorScreen;
-  readonly #nameOf: NameOf;
   readonly #replica: LessonReplica;
   readonly #envelopes: LessonSeals;
   readonly #votes: RoomVotes;
@@ -111,11 +120,12 @@ export class RoomLessons implements LessonActions {
     const { seat } = session.options;
     this.#visit = visit;
     this.#screen = screen;
-    this.#nameOf = nameOf;
+    this.nameOf = nameOf;
     this.#envelopes = new LessonSeals(seat.identity, (member) => session.relays.keyOf(member));
     this.#votes = new RoomVotes(visit, this.#envelopes, (from, vote) =>
       this.conducting?.onVote(from, vote),
     );
+    this.lead = new Lead(visit, this.#envelopes, () => this.#tick());
     this.#shared = new SharedAgenda(session, this.#envelopes);
     this.#replica = tabReplica(session, {
       noted: (event) => this.#participant?.note(event),
@@ -142,7 +152,7 @@ export class RoomLessons implements LessonActions {
 
   /** The finished lessons, with names, and with the scenes that this tab has seen. */
   get pastWithScenes(): readonly LessonRecord[] {
-    return withNames(this.#kept?.workshop.past ?? [], this.#nameOf);
+    return withNames(this.#kept?.workshop.past ?? [], this.nameOf);
   }
 
   answer(answer: number): void {
@@ -177,17 +187,18 @@ export class RoomLessons implements LessonActions {
     }
     if (news.type === 'lesson' && news.from === this.#visit.session.conductor) {
       this.#progress = news.progress;
-      if (news.workshop && !(this.isGroup && news.workshop.run?.item)) {
+      if (news.workshop && !(this.isGroup && hasItem(news.workshop))) {
         this.#follow(news.from, news.workshop);
         this.#adopt(news.workshop, news.version);
       }
       this.#tick();
     }
-    if (news.type === 'lessonAgenda' && news.from === this.#visit.session.conductor) {
+    if (news.type === 'lessonAgenda' && news.from === this.lead.owner) {
       const agenda = this.conducting && this.#envelopes.openAgenda(news.from, news.sealed);
       if (agenda) this.conducting?.followAgenda(agenda);
     }
     if ('sealed' in news) this.#votes.receive(news.from, news);
+    this.lead.receive(news);
     if (news.type === 'charter') this.#tick();
   }
 
@@ -241,6 +252,7 @@ export class RoomLessons implements LessonActions {
       this.conducting?.follow(noWorkshop);
       this.conducting?.followAgenda(null);
       this.#votes.counter.follow();
+      this.lead.obeying?.forgetPages();
       this.#forget();
     }
     this.conducting = session.isFacilitator
@@ -251,13 +263,31 @@ export class RoomLessons implements LessonActions {
         }))
       : null;
     this.agenda = this.conducting?.workshop.agenda ?? null;
-    if (conductor === null) return this.#forget();
+    if (conductor === null) return this.#idle();
     this.#timer = clock.setTimeout(() => this.#tick(), tickMs);
     // The time for which a tab has slept does not count.
     const ms = Math.min(repeatMs, clock.now() - this.#tickedAt);
     this.#tickedAt = clock.now();
     if (this.conducting && this.isConductor) this.#conduct(this.conducting, ms);
-    this.#takePart(conductor, session.freeze.frozen ? 0 : ms);
+    const passedMs = session.freeze.frozen || this.workshop?.earlier ? 0 : ms;
+    this.#takePart(conductor, passedMs);
+    this.lead.tick(this.conducting);
+    const { answered, voters } = this.#progress;
+    const run = this.workshop?.run;
+    if (run) this.lead.obeying?.note({ run, answered, voters }, passedMs);
+  }
+
+  #idle(): void {
+    const { id, founder, facilitators, options } = this.#visit.session;
+    this.#forget();
+    // The room was started with an agenda. A clicker or a remote can begin it.
+    const ready = id === founder && !this.agenda && !this.isGroup ? readyAgenda() : null;
+    if (ready) this.conducting?.followAgenda(ready.agenda);
+    this.agenda = this.conducting?.workshop.agenda ?? null;
+    this.lead.tick(this.conducting);
+    if (!this.conducting || facilitators.length === 1) return;
+    this.#timer = options.clock.setTimeout(() => this.#tick(), idleTickMs);
+    if (this.agenda && id === founder) this.#shared.share(this.agenda);
   }
 
   #forget(): void {
@@ -307,16 +337,20 @@ export class RoomLessons implements LessonActions {
     this.#report(conductor, participant?.report ?? noReport);
 
     const best = this.workshop?.isScored ? this.workshop.best : null;
-    const view =
+    const present =
       lesson && run
-        ? viewWithNames(lessonView(lesson, run, this.#progress, best), this.#nameOf)
+        ? viewWithNames(lessonView(lesson, run, this.#progress, best), this.nameOf)
         : null;
-    this.#votes.tick(conductor, view);
+    this.#votes.tick(conductor, present);
+    const { earlier } = this.workshop ?? noWorkshop;
+    const shown = lessonOf(earlier?.run);
+    const view =
+      earlier && shown ? viewWithNames(earlierView(shown, earlier, best), this.nameOf) : present;
     const role =
-      lesson && known && participant && session.gossip.wantsSeat
+      lesson && known && participant && session.gossip.wantsSeat && !earlier
         ? ownPart(lesson, known, participant)
         : null;
-    const own = view && role && partWithNames(role, this.#votes.answerIn(view), this.#nameOf);
+    const own = view && role && partWithNames(role, this.#votes.answerIn(view), this.nameOf);
     this.#show(conductor, view && { ...view, own });
     if (session.isFacilitator) this.#showHall(view, best);
   }
@@ -324,10 +358,10 @@ export class RoomLessons implements LessonActions {
   /** `view` is made from the public run, so the hall learns no more than a member without a role. */
   #showHall(view: PublicView | null, best: Best | null): void {
     const { hall, session } = this.#visit;
-    const live =
-      hall.isHost && !session.isSecret && view && !view.scene && this.conducting?.liveScene;
-    const lesson = live ? { ...view, scene: withNames(live, this.#nameOf) } : view;
-    const isOver = this.workshop?.run === null;
+    const isLive = hall.isHost && !session.isSecret && !this.workshop?.earlier;
+    const live = isLive && view && !view.scene && this.conducting?.liveScene;
+    const lesson = live ? { ...view, scene: withNames(live, this.nameOf) } : view;
+    const isOver = this.workshop?.run === null && !lesson;
     const verdicts = this.past.map(shownVerdict);
     hall.show({ lesson, summary: isOver ? { verdicts, best } : null });
   }
@@ -364,9 +398,9 @@ export class RoomLessons implements LessonActions {
 
   /** Names are looked up anew each time: the facilitator can change them. */
   #show(conductor: MemberId, view: LessonView | null): void {
-    this.conductorName = this.#nameOf(conductor);
+    this.conductorName = this.nameOf(conductor);
     if (this.workshop && !view) {
-      const past = withNames(this.workshop.past, this.#nameOf);
+      const past = withNames(this.workshop.past, this.nameOf);
       if (!isSame(past, this.past)) this.past = past;
     }
     if (isSame(view, this.view)) return;

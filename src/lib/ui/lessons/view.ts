@@ -7,8 +7,9 @@
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { list } from '#protocols/contract/words.ts';
 import { jargonIn, type Jargon } from '#lib/lessons/jargon.ts';
+import { noProgress } from '#lib/lessons/conductor.ts';
 import type { Lesson } from '#lib/lessons/lesson.ts';
-import type { Best, Poll, LessonProgress, LessonRun } from '#lib/lessons/messages.ts';
+import type { Best, Poll, LessonPage, LessonProgress, LessonRun } from '#lib/lessons/messages.ts';
 import type { Participant } from '#lib/lessons/participant.ts';
 import { recordWithoutScenes } from '#lib/lessons/past-scenes.ts';
 import type { OwnAnswer, PublicView } from '#lib/lessons/public-view.ts';
@@ -137,6 +138,16 @@ export function lessonView(
     mayAskAgain: mayAskAgain(run),
     poll: pollOf(lesson, run),
   };
+}
+
+/** The same for a page that *Back* shows again. */
+export function earlierView(
+  lesson: Lesson,
+  { run, ...turnout }: LessonPage,
+  best: Best | null,
+): PublicView {
+  const view = lessonView(lesson, run, { ...noProgress, ...turnout }, best);
+  return { ...view, mayAskAgain: false, status: 'We are looking back. The lesson waits.' };
 }
 
 /** Of a person in a room. */

@@ -14,8 +14,7 @@
     /** The same as `results.records`, whenever they change. */
     readonly records: WorkshopResults['records'];
     readonly isByName: boolean;
-    /** `null` unless this tab conducts. */
-    readonly onByName: ((isByName: boolean) => void) | null;
+    readonly onByName: (isByName: boolean) => void;
     readonly onClose: () => void;
   }
   const { session, results, records, isByName, onByName, onClose }: Props = $props();
@@ -54,15 +53,13 @@
         ? `Who answered what, for the ${counted(announced)} that announced it.`
         : 'You get names only for questions that announce it on every screen. None has done so yet.'}
     </p>
-    {#if onByName}
-      <label class="checkable">
-        <input
-          type="checkbox"
-          checked={isByName}
-          onchange={({ currentTarget }) => onByName(currentTarget.checked)}
-        />From the next question on, save answers by name, and tell everybody
-      </label>
-    {/if}
+    <label class="checkable">
+      <input
+        type="checkbox"
+        checked={isByName}
+        onchange={({ currentTarget }) => onByName(currentTarget.checked)}
+      />From the next question on, save answers by name, and tell everybody
+    </label>
     <button
       type="button"
       disabled={announced === 0}

@@ -11,6 +11,8 @@
   import FreezeButton from '#lib/ui/facilitator/FreezeButton.svelte';
   import Icon from '#lib/ui/kit/Icon.svelte';
   import PeopleButton from '#lib/ui/people/PeopleButton.svelte';
+  import NotesButton from '#lib/ui/remote/NotesButton.svelte';
+  import RemoteButton from '#lib/ui/remote/RemoteButton.svelte';
   import RoomNotes from '#lib/ui/status/RoomNotes.svelte';
   import RoomSheets, { type OpenSheet } from './RoomSheets.svelte';
   import YouLead from './YouLead.svelte';
@@ -23,18 +25,27 @@
     readonly view: RoomView;
     readonly actions: RoomActions;
     readonly isWall: boolean;
+    /** Whether the room may see this screen: a wall, or a facilitator's own lesson at the projector. */
+    readonly isProjected: boolean;
     /** `null` while the controls would give something away. */
     readonly onControls: (() => void) | null;
   }
-  const { screen, view, actions, isWall, onControls }: Props = $props();
+  const { screen, view, actions, isWall, isProjected, onControls }: Props = $props();
   const { lessons, lookBack } = $derived(screen);
   const { header } = $derived(view);
-  const { workshop, conducting, view: lesson, isConductor, conductorName } = $derived(lessons);
+  const {
+    workshop,
+    conducting,
+    lead,
+    view: lesson,
+    isConductor,
+    conductorName,
+  } = $derived(lessons);
   const picture = $derived(
     lookBack.picture ?? { ...view, convictions: view.forensics?.convictions ?? [] },
   );
   const self = $derived((!isWall && view.seats.find(({ mine }) => mine)?.id) || null);
-  const onShowAll = $derived(isConductor ? () => conducting?.showAgain() : undefined);
+  const onShowAll = $derived(isConductor ? () => lead.give({ type: 'showAgain' }) : undefined);
   let sheet = $state<OpenSheet | null>(null);
 
   /** When the last lesson ended, in ms of `performance.now()`. */
@@ -101,8 +112,10 @@
     <FreezeButton isFrozen={header.frozen} onFreeze={actions.freeze} />
     <LessonPicker {lessons} members={view.members} quiet />
     <ResultsButton session={screen.session} {lessons} />
-    {#if lesson && workshop && isConductor}
-      <ConductorButtons view={lesson} {workshop} {conducting} />
+    {#if lesson && !isProjected}<NotesButton {lessons} />{/if}
+    {#if lessons.isOn}<RemoteButton {header} {actions} {lead} />{/if}
+    {#if lead.desk && isConductor}
+      <ConductorButtons {lead} desk={lead.desk} />
     {:else if lesson}
       <button type="button" onclick={() => conducting.takeOver()}>
         Lead instead of {conductorName}

@@ -209,6 +209,7 @@ export class RoomScreen {
         break;
       case 'lesson':
       case 'lessonReport':
+      case 'lessonDesk':
         return;
     }
     this.#redraw.soon();

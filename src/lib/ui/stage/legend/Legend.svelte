@@ -22,6 +22,9 @@
     ['w', 'steps and messages of all replicas'],
     ['f', 'freeze or resume the room (facilitator)'],
     ['p', 'people: rename, remove, hide a value (facilitator)'],
+    ['PageDown', 'in lessons: the next step; on the wall also → (facilitator)'],
+    ['PageUp', 'in lessons: look back at the page before; on the wall also ← (facilitator)'],
+    ['b', 'in lessons, on the wall: blank it, or show it again (facilitator)'],
     ['Tab', 'from replica to replica; Enter opens one'],
     ['Esc', 'closes what is open; then like End'],
   ] as const;

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { fit } from '#lib/ui/kit/fit.ts';
   import Scores from './Scores.svelte';
   import type { LessonView } from './view.ts';
 
@@ -18,7 +19,7 @@
 {#if item?.type === 'scenario' && item.route && scenario}
   {@render scenario(item.route)}
 {:else}
-  <div class="stack" class:large={isWall}>
+  <div class="stack" class:large={isWall} {@attach isWall && fit}>
     {#if item?.route}
       {@const href = `#/${item.route}`}
       {#if item.type === 'scenario'}
@@ -50,7 +51,11 @@
   }
 
   .large {
-    font-size: 1.3em;
+    align-content: safe center;
+    width: 100%;
+    padding-inline: 6vw;
+    overflow: hidden;
+    font-size: max(var(--t-s), var(--fit, 1) * 1.3em);
   }
 
   h2 {

@@ -35,6 +35,7 @@
 
   [role='status'] {
     flex: 1;
+    min-width: 0;
     line-height: 1.3;
   }
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Board from '#lib/ui/stage/Board.svelte';
   import { setLookBack } from '#lib/ui/time/context.ts';
+  import WallStage from '#lib/ui/wall/WallStage.svelte';
   import type { ScenarioPlayer } from './scenario-player.svelte.ts';
 
   /** The simulated cluster of a scenario at one of its stops, from 0. It closes the player when it goes. */
@@ -13,10 +14,20 @@
   $effect(() => () => world.close());
 </script>
 
-<div>
-  <Board picture={world.picture} {large} />
-  <p class="soft">Simulated in this page</p>
-</div>
+{#if large}
+  <WallStage
+    picture={world.picture}
+    epoch={world.timeline.genesis.epoch}
+    said={null}
+    isFacilitator={false}
+    isSimulated
+  />
+{:else}
+  <div>
+    <Board picture={world.picture} large={false} />
+    <p class="soft">Simulated in this page</p>
+  </div>
+{/if}
 
 <style>
   div {
@@ -30,6 +41,6 @@
 
   p {
     padding-inline: var(--s2);
-    font-size: max(var(--t-s), 1em);
+    font-size: var(--t-s);
   }
 </style>

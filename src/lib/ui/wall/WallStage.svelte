@@ -25,8 +25,18 @@
     /** What the running lesson has said; `null` between lessons. */
     readonly said: readonly Jargon[] | null;
     readonly isFacilitator: boolean;
+    /** A scenario says so, in the place of the time line. */
+    readonly isSimulated?: boolean;
   }
-  const { picture, epoch, since = -Infinity, look, said, isFacilitator }: Props = $props();
+  const {
+    picture,
+    epoch,
+    since = -Infinity,
+    look,
+    said,
+    isFacilitator,
+    isSimulated,
+  }: Props = $props();
   const { header, seats, flights } = $derived(picture);
   setRoomProtocol(() => header.protocol);
   const room = roomProtocol();
@@ -63,7 +73,7 @@
   const isForked = $derived(seats.some(({ fork }) => fork));
 </script>
 
-<div class="stage" class:past={lookBack().picture !== null}>
+<div class="stage" class:past={!isSimulated && lookBack().picture !== null}>
   <Guarded>
     {#if lie || isForked}
       <p class="lie wash-fail" role="status">
@@ -80,7 +90,7 @@
       </section>
     </div>
   </Guarded>
-  <WallTime {moments} {isFacilitator} />
+  {#if isSimulated}<b>Simulated in this page</b>{:else}<WallTime {moments} {isFacilitator} />{/if}
 </div>
 
 <style>

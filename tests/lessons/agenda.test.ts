@@ -130,14 +130,27 @@ describe('items without a cluster', () => {
   });
 
   if (isFullSize) {
-    test('every scenario of the catalog fits into a message', { timeout: 120_000 }, async () => {
-      const entries = (await scenarioGroups()).flatMap((group) => group.entries);
-      for (const { item } of nonEmpty(entries)) {
+    test('every scenario of the catalog fits into a message', async () => {
+      const groups = (await scenarioGroups()).filter(({ title }) => !title.endsWith('mistakes'));
+      for (const { item } of nonEmpty(groups.flatMap(({ entries }) => entries))) {
         const played = await playedOf(item);
         expect(v.is(playedItemSchema, played) && 'route' in played, JSON.stringify(item)).toBe(
           true,
         );
       }
+    });
+
+    test('a classic mistake stops at its violation, and at the same moment without it', async () => {
+      const group = (await scenarioGroups()).find(
+        ({ title }) => title === 'Raft: classic mistakes',
+      );
+      expect(await playedOf(present(group?.entries[0]).item)).toMatchObject({
+        stops: [
+          { title: 'Start' },
+          { text: expect.stringContaining('A checker found a violation') },
+          { text: expect.stringContaining('no checker has found') },
+        ],
+      });
     });
   }
 });

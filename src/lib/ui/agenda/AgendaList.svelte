@@ -81,7 +81,7 @@
 <style>
   .parts {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 24rem), 1fr));
+    grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: var(--s3);
   }
 
@@ -97,5 +97,11 @@
 
   h2 {
     font-size: var(--t-l);
+  }
+
+  @media (--narrow) {
+    .parts {
+      grid-template-columns: minmax(0, 1fr);
+    }
   }
 </style>

@@ -139,6 +139,10 @@
     gap: var(--s2);
   }
 
+  .add button {
+    padding-inline: var(--s1);
+  }
+
   .floating {
     position: sticky;
     bottom: var(--s2);

@@ -16,7 +16,7 @@
   const props: { homework: Homework; item: AgendaItem } = $props();
   const { homework, item } = untrack(() => ({ ...props }));
   const { index, step } = homework.standing;
-  const next = index + 1 < homework.agenda.items.length ? 'Next item' : 'See your summary';
+  const next = index + 1 < homework.agenda.items.length ? 'Next item' : 'Finish';
 
   function openLesson(lesson: Lesson): Promise<SimulatedLesson> {
     const bookmark = { id: lesson.id, title: lesson.title, step };

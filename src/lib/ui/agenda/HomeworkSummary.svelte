@@ -31,7 +31,7 @@
 <Paper>
   {#snippet tools()}
     <button type="button" onclick={() => homework.change({ isOpen: false })}>Overview</button>
-    <button type="button" onclick={save}>Save the summary</button>
+    <button type="button" onclick={save}>Save</button>
   {/snippet}
   <div class="name">
     <TextField

@@ -7,7 +7,7 @@
   /** The simulated cluster of a scenario at one of its stops, from 0. It closes the player when it goes. */
   const { player, stop, large }: { player: ScenarioPlayer; stop: number; large: boolean } =
     $props();
-  const { world } = $derived(player);
+  const { world, picture } = $derived(player);
   const index = $derived(stop);
   setLookBack(() => world.lookBack);
   $effect(() => player.show(index));
@@ -16,7 +16,7 @@
 
 {#if large}
   <WallStage
-    picture={world.picture}
+    {picture}
     epoch={world.timeline.genesis.epoch}
     said={null}
     isFacilitator={false}
@@ -24,7 +24,7 @@
   />
 {:else}
   <div>
-    <Board picture={world.picture} large={false} />
+    <Board {picture} large={false} />
     <p class="soft">Simulated in this page</p>
   </div>
 {/if}

@@ -1,4 +1,5 @@
 /** Plays a scenario from stop to stop. */
+import { simulatedPicture } from '#lib/ui/alone/picture.ts';
 import { scenarioNamed } from '#lib/ui/alone/scenarios.ts';
 import { World } from '#lib/ui/alone/world.svelte.ts';
 import { playbackRates } from '#lib/ui/time/look-back.svelte.ts';
@@ -12,6 +13,12 @@ export class ScenarioPlayer {
   readonly stops: readonly ScenarioStop[];
   #shown = 0;
   #moves: Promise<void> = Promise.resolve();
+
+  /** Nobody has a replica of their own in it. */
+  readonly picture = $derived.by(() => {
+    const { frame, cast, picture } = this.world;
+    return { ...simulatedPicture(frame, { ...cast, self: null }), flights: picture.flights };
+  });
 
   /** @throws UnknownScenario */
   static async open(protocol: string, name: string): Promise<ScenarioPlayer> {

@@ -1,5 +1,6 @@
 /** A scenario as one row of stops, through which a lecturer goes with *Next*. */
 import type { Scenario, Stop, Version } from '#protocols/checking/scenario.ts';
+import type { Script } from '#protocols/checking/schedule.ts';
 import { pauses } from '#lib/budget/time.ts';
 import { agendaLimits, type PlayedItem } from '#lib/lessons/agenda.ts';
 import { lessonLimits } from '#lib/lessons/messages.ts';
@@ -11,26 +12,42 @@ export interface ScenarioStop extends Stop {
   readonly version: Version;
 }
 
-/** A script without captions, such as that of a classic mistake, stops at what the checkers find. */
-async function endOf({ script }: Scenario, { bug }: Version): Promise<Stop> {
-  const timeline = new Timeline({ ...script, bug }, await protocolOf(script).harness());
+/** A script without captions, such as that of a classic mistake, stops at the first violation, or at its end. */
+async function endOf(script: Script): Promise<Stop> {
+  const timeline = new Timeline(script, await protocolOf(script).harness());
+  const { story } = timeline;
   const pause = pauses(new AbortController().signal);
-  for (const work = timeline.play(); !work.next().done;) await pause();
-  const { violation } = timeline.story;
-  const title = bug === null ? 'Without it' : 'With it';
-  return violation
-    ? { title, at: violation.at, text: `A checker found a violation: ${violation.text}` }
-    : { title, at: script.until, text: 'No checker has found a violation.' };
+  const work = timeline.play();
+  while (!story.violation && !work.next().done) await pause();
+  const title = script.bug === null ? 'Without it' : 'With it';
+  return story.violation
+    ? {
+        title,
+        at: story.violation.at,
+        text: `A checker found a violation: ${story.violation.text}`,
+      }
+    : { title, at: script.until, text: 'Up to this moment, no checker has found a violation.' };
 }
+
+const cut = (script: Script, until: number): Script => ({
+  ...script,
+  steps: script.steps.filter(({ at }) => at <= until),
+  until: Math.min(script.until, until),
+});
 
 /** The start, and then the stops of each version. */
 export async function stopsOf(scenario: Scenario): Promise<readonly ScenarioStop[]> {
-  const { versions, intro = `${scenario.title}. Nothing has happened yet.` } = scenario;
+  const { script, versions, intro = `${scenario.title}. Nothing has happened yet.` } = scenario;
   const all: ScenarioStop[] = [
     { title: 'Start', at: 0, text: intro, version: versions[0] as Version },
   ];
   for (const version of versions) {
-    const stops = version.stops.length > 0 ? version.stops : [await endOf(scenario, version)];
+    // Without the mistake, the same moment is the one to compare.
+    const until = all[1]?.at ?? Infinity;
+    const stops =
+      version.stops.length > 0
+        ? version.stops
+        : [await endOf(cut({ ...script, bug: version.bug }, until))];
     const rules = versions.length > 1 ? `${version.title}. ` : '';
     all.push(...stops.map((stop) => ({ ...stop, text: rules + stop.text, version })));
   }

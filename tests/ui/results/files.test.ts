@@ -89,7 +89,7 @@ test('[T6] the workshop’s file has both rounds and the run, loads nothing, and
   const run = Uint8Array.from({ length: 70_000 }, (_, i) => i + 31);
   const page = workshopPage([record], 'https://example.org/', run, { html: new Map(), styles: '' });
   expect(page).not.toMatch(/<(img|link)|<script[^>]*src|url\(|@import/);
-  expect(page).toMatch(/No<\/span> \(right\)<td>0 \(0 %\).*?<td>1 \(100 %\)/);
+  expect(page).toMatch(/No<\/span> \(right\)<\/b><td>0 \(0 %\).*?<td>1 \(100 %\)/);
   expect(page).toContain('https://example.org/#/moment/77');
   const pause = () => Promise.resolve();
   expect(await runIn(new TextEncoder().encode(page), pause)).toEqual(run);

@@ -89,7 +89,7 @@ export class RoomVotes {
     const { conductor, id, isFacilitator } = this.#visit.session;
     if (type === 'lessonVote' && conductor === id) {
       const vote = this.#envelopes.openVote(from, sealed, voteSchema);
-      if (vote) this.#take(from, vote);
+      if (vote) this.#onMemberVote(from, vote);
     }
     if (from !== conductor) return;
     if (type === 'lessonOwn') {
@@ -134,7 +134,7 @@ export class RoomVotes {
     if (sealed) gossip.say(conductor, { type: 'lessonVote', sealed });
   }
 
-  #take(from: MemberId, vote: Vote): void {
+  #onMemberVote(from: MemberId, vote: Vote): void {
     this.#onVote(from, vote);
     // The confirmation of this vote was lost.
     if (isSame(this.counter.ownOf(from).vote, vote)) this.#untold.add(from);

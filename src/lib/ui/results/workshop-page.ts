@@ -23,8 +23,8 @@ const styles = `body{background:Canvas;color:CanvasText;font:1rem/1.5 system-ui;
 main>section>h2{margin-top:2.5em;border-top:1px solid;padding-top:1em}main h3{font-size:1em}
 figure{display:flex;margin:.5em 0 1.5em;padding:.8em;border-radius:.5em;background:var(--surface);overflow-wrap:normal}
 .votes{width:100%;border-collapse:collapse;table-layout:fixed}
-.votes :is(th,td){padding:.3em .8em .3em 0;text-align:start;font-weight:inherit}
-.votes .right{font-weight:bold}.votes .bar{height:.7em;background:#8883}.votes .bar div{height:100%;background:currentColor}`;
+.votes :is(th,td){padding:.3em .8em .3em 0;text-align:start;font:inherit}
+.votes .bar{height:.7em;background:#8883}.votes .bar div{height:100%;background:currentColor}`;
 
 function barsOf({ answers, right, turns }: Poll): string {
   const rounds = [
@@ -39,7 +39,7 @@ function barsOf({ answers, right, turns }: Poll): string {
   const rows = answers.map(({ text }, i) => {
     const bars = rounds.map((counts) => bar(counts, i)).join('');
     return i === right
-      ? `<tr class="right"><th scope="row">${element('span', text)} (right)${bars}`
+      ? `<tr><th scope="row"><b>${element('span', text)} (right)</b>${bars}`
       : `<tr><th scope="row">${element('span', text)}${bars}`;
   });
   const heads = ['Answer', ...(rounds.length > 1 ? ['First vote', 'Second vote'] : ['Votes'])];

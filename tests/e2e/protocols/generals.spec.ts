@@ -115,7 +115,7 @@ function pressOnToThirdResult(buttons: HTMLElement[]): boolean {
   const run = globalThis.synod.screen?.lessons.conducting?.workshop.run;
   if (!run) return false;
   const { step, phase, isLate } = run;
-  const waitsForPeople = phase === 'ask' || (phase === 'act' && !isLate);
+  const waitsForPeople = phase === 'ask' || phase === 'voted' || (phase === 'act' && !isLate);
   const isEarlierEnd = step < 2 && (phase === 'watch' || phase === 'result');
   if (waitsForPeople || isEarlierEnd) buttons[0]?.click();
   return step === 2 && phase === 'result';

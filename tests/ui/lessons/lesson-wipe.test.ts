@@ -25,7 +25,7 @@ const batch = { incarnation: 1, summary: raft.summarize(core.state), sent: {}, e
 async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): Promise<boolean> {
   const listeners: ((news: unknown) => void)[] = [];
   const kept = Promise.resolve({ ok: true });
-  const seat = { role: who === 'bot' ? 'bot' : 'member', get: () => kept };
+  const seat = { role: who === 'bot' ? 'bot' : 'member', get: () => kept, put: () => kept };
   const session = {
     id: self,
     conductor,
@@ -36,7 +36,7 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
     mesh: { ownFaults: [], heal: () => undefined },
     forensics: { declarationOf: () => ({ behaviours: [] }) },
     freeze: {},
-    gossip: { say: () => undefined },
+    gossip: { say: () => undefined, attendance: { isHere: () => true } },
     setSecret: () => undefined,
     listen: (listener: (news: unknown) => void) => listeners.push(listener),
   };

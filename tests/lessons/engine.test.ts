@@ -5,7 +5,7 @@ import { aNewDisk } from '#lib/lessons/content/a-new-disk.ts';
 import { findTheLiar } from '#lib/lessons/content/find-the-liar.ts';
 import { twoAreLeft } from '#lib/lessons/content/two-are-left.ts';
 import { whoTakesOver } from '#lib/lessons/content/who-takes-over.ts';
-import { castOf, castInTurn, peopleWithoutWipe } from '#lib/lessons/cast.ts';
+import { castOf, castInTurn, nextForSeats, peopleWithoutWipe } from '#lib/lessons/cast.ts';
 import { noProgress, patience } from '#lib/lessons/conductor.ts';
 import type { Participant } from '#lib/lessons/participant.ts';
 import { isAsking, lessonRecordOf } from '#lib/lessons/run.ts';
@@ -161,6 +161,18 @@ describe('roles', () => {
       names(whoTakesOver, { ...draw, people: castInTurn(persons(40), i) }),
     );
     expect(new Set(casts.flat()).size).toBe(40);
+  });
+
+  test('in a hall, raised hands come first, and nobody has a second turn before others like them had one', () => {
+    const ids = persons(9).map(({ id }) => id);
+    const hands = [null, null, 30, 10, 20, null, null];
+    const queue = nextForSeats({
+      members: ids.slice(7),
+      guests: hands.map((handSince, i) => ({ id: replicaNumbered(i), handSince })),
+      turns: new Map([3, 5, 7].map((i) => [replicaNumbered(i), 1])),
+      random: () => 0.5,
+    });
+    expect(queue.map((id) => ids.indexOf(id))).toEqual([4, 2, 3, 8, 0, 1, 6, 7, 5]);
   });
 
   test('the facilitator can give the card to anybody', async () => {

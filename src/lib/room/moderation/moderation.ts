@@ -4,6 +4,7 @@ import type { Charter } from '../charter/charter.ts';
 import type { Members } from '../members.ts';
 import { type NameRecord, nameTable, unknownName } from './name-table.ts';
 import { noModeration, type ModerationOrders } from './orders.ts';
+import { returnersAmong, type Returner } from './second-device.ts';
 import { ValueParts } from './value-parts.ts';
 import { Writers } from './writers.ts';
 
@@ -36,6 +37,8 @@ export class Moderation {
   #rulesText = '';
   #rules: ModerationRules = { ...noModeration, removed: new Set() };
   #names: ReadonlyMap<MemberId, string> = new Map();
+  /** `null` until somebody asks: with a hall, finding them takes some ms. */
+  #returners: readonly Returner[] | null = null;
 
   constructor(room: Moderated) {
     this.#rooms = [room];
@@ -65,6 +68,21 @@ export class Moderation {
     return this.names.get(id) ?? unknownName;
   }
 
+  /** Who seems to have come back on another device, and has not got name and score yet. Never a facilitator's name. */
+  returners(facilitators: readonly MemberId[]): readonly Returner[] {
+    const { given, removed } = this.rules;
+    if (!this.#returners) {
+      const replaced = new Set(given.map(({ was }) => was));
+      const givenTo = new Map(given.map(({ id, name }) => [id, name]));
+      const people = this.#typed(this.#rooms.flatMap(({ charter }) => charter ?? []))
+        .filter(({ id, name }) => name !== '' && !this.#bots.has(id))
+        .filter(({ id }) => !removed.has(id) && !replaced.has(id))
+        .map((person) => ({ ...person, name: givenTo.get(person.id) ?? person.name }));
+      this.#returners = returnersAmong(people);
+    }
+    return this.#returners.filter(({ was }) => !facilitators.includes(was));
+  }
+
   /** Somebody who is not removed and wrote both the key and the value of an entry; `null` if nobody is known. */
   writerOf([key, value]: readonly [string, string]): MemberId | null {
     const { removed } = this.rules;
@@ -84,6 +102,7 @@ export class Moderation {
     )
       return;
     this.#sources = sources;
+    this.#returners = null;
     this.#hallGuests = this.hall.guests;
     const charters = this.#rooms.flatMap(({ charter }) => charter ?? []);
     for (const bot of charters.flatMap(({ bots }) => bots)) this.#bots.set(bot.id, bot);

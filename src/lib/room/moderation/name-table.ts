@@ -66,6 +66,11 @@ export function nameTable(sources: NameSources): ReadonlyMap<MemberId, string> {
     taken.add(name);
   };
   for (const { id, name } of [...bots, ...given]) if (!table.has(id)) give(id, name);
+  // Earlier results name a person by the first device. It gets another name only while it is present too.
+  for (const { was, name } of given) {
+    const isPresent = typed.some(({ id, present }) => id === was && present);
+    if (was && !isPresent && !table.has(was)) table.set(was, name);
+  }
   const known = typed.filter(({ name }) => name !== '');
   if (drawn === null) {
     // A person who is gone does not block the name: after a wiped disk, that person comes back with a new key.

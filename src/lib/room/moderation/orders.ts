@@ -14,8 +14,10 @@ const upToMax = <T>(item: v.GenericSchema<unknown, T>) =>
   v.pipe(v.array(item), v.maxLength(moderatedMax));
 
 export const moderationSchema = v.strictObject({
-  /** Names that the facilitator gave, oldest first. */
-  given: upToMax(v.strictObject({ id: replicaIdSchema, name: nameSchema })),
+  /** Names that the facilitator gave, oldest first. `was`: the same person on an earlier device. */
+  given: upToMax(
+    v.strictObject({ id: replicaIdSchema, name: nameSchema, was: v.exactOptional(replicaIdSchema) }),
+  ),
   /** The order in which people draw their names; `null`: they have the names that they typed. */
   drawn: v.nullable(upToMax(replicaIdSchema)),
   /** Keys and values that no screen shows, by {@link fingerprintOf}, oldest first. */
@@ -44,6 +46,14 @@ export const rename =
   ({ given }) => {
     const others = given.filter((one) => one.id !== id);
     return { given: name === null ? others : [...others, { id, name }].slice(-moderatedMax) };
+  };
+
+/** `id` is the person who was `was`, and gets that person's `name`, votes and score. */
+export const passOn =
+  (was: MemberId, id: MemberId, name: string): Moderate =>
+  ({ given }) => {
+    const others = given.filter((one) => one.id !== id && one.id !== was);
+    return { given: [...others, { id, name, was }].slice(-moderatedMax) };
   };
 
 /** Draws names for those of `people` who have none yet. Everybody else keeps the name that they drew. */

@@ -52,6 +52,7 @@
 
   function choose(choice: ChoiceId): void {
     if (choice === 'newSeat') app.askName(code);
+    else if (choice === 'secondDevice') void app.joinOnAnotherDevice(code);
     else if (choice === 'retry') arrive({ code, founder });
     else if (choice === 'takeOver') void app.takeOver({ code, founder });
     else if (choice === 'twin') void app.beTwin();

@@ -15,6 +15,7 @@ import {
   type Seat,
   type SeatOutcome,
 } from '#lib/room/seats/seats.ts';
+import { nextDeviceName } from '#lib/room/moderation/second-device.ts';
 import { askHolder, onAskedFor } from '#lib/room/seats/handover.ts';
 import type { SignalingState } from '#lib/room/entry/signaling-client.ts';
 import { Stay } from '#lib/room/entry/stay.ts';
@@ -154,6 +155,11 @@ export class App {
     if (this.seatOffers.length > 0) return this.#trouble('seatOffers');
     this.place = { at: 'name', code };
     this.problem = (await whyNoSeats()) || this.problem;
+  }
+
+  /** Enters with the name that was just refused as taken, and a number after it. */
+  async joinOnAnotherDevice(code: string): Promise<void> {
+    if (this.#seat) await this.join(code, nextDeviceName(this.#seat.name));
   }
 
   /** Returns to a seat that this browser holds. */

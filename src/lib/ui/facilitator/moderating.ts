@@ -4,8 +4,17 @@ import { nameRule, parseName } from '#signaling/rules/names.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
 import { drawnName } from '#lib/room/moderation/drawn-names.ts';
 import { TakenNames } from '#lib/room/moderation/name-table.ts';
-import { drawNames, hide, rename, showAgain } from '#lib/room/moderation/orders.ts';
+import { drawNames, hide, passOn, rename, showAgain } from '#lib/room/moderation/orders.ts';
+import type { Returner } from '#lib/room/moderation/second-device.ts';
 import { writtenOf, type WrittenView } from '#lib/ui/model/foreign/written.ts';
+
+export interface ReturnerView extends Returner {
+  /** As screens show `id`, and as they show `was`. */
+  readonly name: string;
+  readonly nameBefore: string;
+  /** Whether the first device is connected. */
+  readonly isStillHere: boolean;
+}
 
 export interface Moderating {
   /** Gives `member` a drawn name that nobody has. */
@@ -14,6 +23,10 @@ export interface Moderating {
   rename(member: MemberId, typed: string): Promise<string>;
   /** `member` has the name again that they typed. */
   giveNameBack(member: MemberId): Promise<void>;
+  /** `member` is the person who was `was` on another device, and gets that name and score. */
+  passOn(was: MemberId, member: MemberId): Promise<void>;
+  /** Who seems to be such a person. */
+  returners(): readonly ReturnerView[];
   /** Whether the room draws all names. */
   drawNames(drawn: boolean): Promise<void>;
   /** The keys and values that can be hidden now. */
@@ -23,7 +36,7 @@ export interface Moderating {
   blankWall(blank: boolean): Promise<void>;
 }
 
-export function moderatingOf({ facilitator, session }: Visit): Moderating {
+export function moderatingOf({ facilitator, session, hall }: Visit): Moderating {
   const { moderation, gossip } = session;
   return {
     drawName(member) {
@@ -40,6 +53,17 @@ export function moderatingOf({ facilitator, session }: Visit): Moderating {
       return '';
     },
     giveNameBack: (member) => facilitator.moderate(rename(member, null)),
+    passOn: (was, member) => facilitator.moderate(passOn(was, member, moderation.nameOf(was))),
+    returners: () =>
+      moderation.returners(session.facilitators).map(({ id, was }) => ({
+        id,
+        was,
+        name: moderation.nameOf(id),
+        nameBefore: moderation.nameOf(was),
+        isStillHere:
+          Boolean(gossip.members.get(was)?.present) ||
+          hall.guests.some((guest) => guest.id === was && guest.isPresent),
+      })),
     drawNames(drawn) {
       const people = gossip.members.present().map(({ id }) => id);
       return facilitator.moderate(drawn ? drawNames(people) : () => ({ drawn: null }));

@@ -44,6 +44,7 @@ import type { Visit } from '#lib/room/entry/room-entry.ts';
 import type { Orders } from '#lib/ui/facilitator/orders.ts';
 import { chosen, type LessonChoice } from './agenda-items.ts';
 import type { LessonSeals } from './envelopes.ts';
+import { HallSeats } from './hall-seats.ts';
 import type { VoteCounter } from './vote-counter.ts';
 
 /** A member that has not reported for this long counts as gone, in ms. */
@@ -78,6 +79,7 @@ export class Conducting {
   readonly #screen: FacilitatorScreen;
   readonly #envelopes: LessonSeals;
   readonly #counter: VoteCounter;
+  readonly #hallSeats: HallSeats;
   #conductor: Conductor | null = null;
   /** For how many ms each member has not reported. */
   readonly #silent = new Map<MemberId, number>();
@@ -102,6 +104,7 @@ export class Conducting {
     this.#screen = screen;
     this.#envelopes = envelopes;
     this.#counter = counter;
+    this.#hallSeats = new HallSeats(visit);
     this.workshop = workshop;
     this.#returningMs = workshop.run?.phase === 'ask' ? silentMs : 0;
     this.#conduct(workshop.run);
@@ -214,7 +217,7 @@ export class Conducting {
     const cast = await this.#cast(
       played,
       castInTurn(guestsFirst, this.workshop.past.length),
-      holder,
+      { holder, staying: holder ? [holder] : [] },
     );
     return { ...firstRun(played, cast, Date.now()), ...within };
   }
@@ -251,11 +254,6 @@ export class Conducting {
     this.workshop = { ...this.workshop, isByName };
   }
 
-  /** Gives a person's votes and score to their new id. Only the tab that conducts, or that did so last, may call it. */
-  movePerson(from: MemberId, to: MemberId): void {
-    this.#counter.move(from, to);
-  }
-
   /** All screens show `page`, and the lesson waits. Without one, they show the lesson again. */
   showEarlier(page: LessonPage | undefined): void {
     const { earlier: _earlier, ...workshop } = this.workshop;
@@ -277,9 +275,9 @@ export class Conducting {
     const { lesson, run } = this.#conductor;
     const { present } = this.#surroundings();
     const isKept = run.cast.every(({ id }) => present.includes(id)) && !hasCards(lesson);
-    this.#conduct(
-      move(lesson, run, isKept ? run.cast : await this.#cast(lesson, this.#people, null)),
-    );
+    const staying = run.cast.map(({ id }) => id);
+    const cast = isKept ? run.cast : await this.#cast(lesson, this.#people, { holder: null, staying });
+    this.#conduct(move(lesson, run, cast));
   }
 
   /** Shows the summary on all screens. */
@@ -369,6 +367,10 @@ export class Conducting {
   }
 
   #count(ms: number): void {
+    // The first device of a person may still vote, so this is not done only once.
+    for (const { id, was } of this.#visit.session.moderation.rules.given) {
+      if (was) this.#counter.ballots.move(was, id);
+    }
     this.#counter.tick(ms, this.workshop);
     const { best } = this.#counter;
     if (!isSame(best, this.workshop.best)) this.workshop = { ...this.workshop, best };
@@ -418,10 +420,11 @@ export class Conducting {
       .map(({ id }) => ({ id, isBot: false }));
   }
 
+  /** `staying`: in a room with a hall, these members do not give their seats to its guests. */
   async #cast(
     lesson: Lesson,
     willing: readonly Person[],
-    holder: MemberId | null,
+    { holder, staying }: Pick<LessonPlan, 'holder'> & { readonly staying: readonly MemberId[] },
   ): Promise<LessonRun['cast']> {
     const { bots: own, session, group } = this.#visit;
     // A wiped disk takes the key with it. Only one role is safe from that, and the conductor gets it.
@@ -429,7 +432,10 @@ export class Conducting {
       wipesDisks(lesson) && id !== session.id && session.facilitators.includes(id);
     // In a group, no person's tab obeys a wipe: see room-lessons.svelte.ts.
     const peopleMax = group ? peopleWithoutWipe(lesson) : Infinity;
-    const people = willing.filter((person) => !isAtRisk(person)).slice(0, peopleMax);
+    const members = willing.filter((person) => !isAtRisk(person)).slice(0, peopleMax);
+    const people = session.door.hall
+      ? await this.#hallSeats.fill(rolesOf(lesson, Infinity).length, members, staying)
+      : members;
     const missing = (): number =>
       rolesOf(lesson, people.length).length - people.length - own.visits.length;
     const problem = missing() > 0 ? await own.add(missing()) : '';

@@ -66,11 +66,6 @@ export class VoteCounter {
     void this.#options.write(this.ballots.stored);
   }
 
-  move(from: MemberId, to: MemberId): void {
-    this.ballots.move(from, to);
-    void this.#options.write(this.ballots.stored);
-  }
-
   /** While this tab conducts `workshop`: `ms` have passed. */
   tick(ms: number, workshop: Workshop): void {
     this.#pauseMs -= ms;

@@ -8,6 +8,7 @@
   import DoorControls from './DoorControls.svelte';
   import HallPeople from './HallPeople.svelte';
   import PersonRow from './PersonRow.svelte';
+  import Returners from './Returners.svelte';
   import WrittenList from './WrittenList.svelte';
 
   /** Everything about people, for a facilitator. One press opens it from every screen, and the second press acts. */
@@ -45,6 +46,10 @@
   let isInFull = $state(false);
   const isCovered = $derived(isOnWall && !isInFull);
 
+  const shown = (name: string): string => (isCovered && !isDrawn ? covered(name) : name);
+  /** Looked for only while the sheet is open, whenever its view changes. */
+  const returners = $derived(view && actions.returners());
+
   const counts = $derived(
     (['here', 'absent', 'removed'] as const).flatMap((state) => {
       const { length } = all.filter((person) => person.state === state);
@@ -68,6 +73,7 @@
       </label>
     {/if}
   </div>
+  {#if returners.length > 0}<Returners {returners} {actions} {shown} />{/if}
   {#if hasHall}<HallPeople {hall} {actions} isCovered={isCovered && !isDrawn} />{/if}
   <div class="columns">
     <section class="stack" aria-labelledby="people-everybody">
@@ -102,11 +108,7 @@
           />
         </div>
       {/if}
-      <Facilitators
-        {view}
-        {actions}
-        shown={(name) => (isCovered && !isDrawn ? covered(name) : name)}
-      />
+      <Facilitators {view} {actions} {shown} />
     </div>
   </div>
 </Sheet>

@@ -17,7 +17,9 @@ const play = (wall: Page) =>
     async ([lesson, chosen]) => {
       const { lessons, session } = globalThis.synod.screen ?? {};
       await lessons?.conducting?.start({ lesson }, chosen);
-      return lessons?.conducting?.workshop.run?.cast.map(({ id }) => session?.moderation.nameOf(id));
+      return lessons?.conducting?.workshop.run?.cast.map(({ id }) =>
+        session?.moderation.nameOf(id),
+      );
     },
     [whoseValueWins.id, plan] as const,
   );
@@ -51,7 +53,8 @@ test('a guest on another device gets name and score only when the lecturer agree
   browser,
 }) => {
   const link = `/${await startHall(wall)}`;
-  const device = async () => (await browser.newContext({ baseURL: new URL(wall.url()).origin })).newPage();
+  const device = async () =>
+    (await browser.newContext({ baseURL: new URL(wall.url()).origin })).newPage();
   const [first, second] = [await device(), await device()];
   await enterHall(first, link, 'Ben');
   const agenda: Agenda = {
@@ -82,7 +85,6 @@ test('a guest on another device gets name and score only when the lecturer agree
   await press(wall.getByRole('button', { name: /^People/ }));
   await expect(wall.getByText('The first device is gone.')).toBeVisible();
   await expectAccessible(wall);
-  await wall.screenshot({ path: '/tmp/team/shots/lead-people.png' }); // SHOT
   await tap(wall, 'Give name and score of Ben');
   await expect(second).toHaveTitle(/^Ben in room/);
   await expect(score(second)).toBeVisible();

@@ -16,7 +16,11 @@ const upToMax = <T>(item: v.GenericSchema<unknown, T>) =>
 export const moderationSchema = v.strictObject({
   /** Names that the facilitator gave, oldest first. `was`: the same person on an earlier device. */
   given: upToMax(
-    v.strictObject({ id: replicaIdSchema, name: nameSchema, was: v.exactOptional(replicaIdSchema) }),
+    v.strictObject({
+      id: replicaIdSchema,
+      name: nameSchema,
+      was: v.exactOptional(replicaIdSchema),
+    }),
   ),
   /** The order in which people draw their names; `null`: they have the names that they typed. */
   drawn: v.nullable(upToMax(replicaIdSchema)),

@@ -38,7 +38,15 @@ export type NoticeKind =
   | 'noRun'
   | 'problem';
 
-export type ChoiceId = 'home' | 'retry' | 'reload' | 'takeOver' | 'newSeat' | 'secondDevice' | 'twin' | 'watch';
+export type ChoiceId =
+  | 'home'
+  | 'retry'
+  | 'reload'
+  | 'takeOver'
+  | 'newSeat'
+  | 'secondDevice'
+  | 'twin'
+  | 'watch';
 
 export interface NoticeChoice {
   readonly id: ChoiceId;
@@ -96,8 +104,15 @@ export const notices: Readonly<Record<NoticeKind, NoticeText>> = {
   nameTaken: {
     title: 'Somebody in this room has this name',
     text: 'Or the names look too similar. Choose another one. If that is you in another tab, go back to that tab.',
-    choices: [{ ...newSeat, label: 'Choose another name', note: '' }, {
-      id: 'secondDevice', label: 'That is me, on another device', note: 'You enter with a number after your name. Then ask the facilitator for your name and your score.' }, home],
+    choices: [
+      { ...newSeat, label: 'Choose another name', note: '' },
+      {
+        id: 'secondDevice',
+        label: 'That is me, on another device',
+        note: 'You enter with a number after your name. Then ask the facilitator for your name and your score.',
+      },
+      home,
+    ],
   },
   oldTab: {
     title: 'Reload this page to enter',

@@ -214,11 +214,10 @@ export class Conducting {
     const guestsFirst = this.#people.toSorted(
       (a, b) => Number(a.id === session.id) - Number(b.id === session.id),
     );
-    const cast = await this.#cast(
-      played,
-      castInTurn(guestsFirst, this.workshop.past.length),
-      { holder, staying: holder ? [holder] : [] },
-    );
+    const cast = await this.#cast(played, castInTurn(guestsFirst, this.workshop.past.length), {
+      holder,
+      staying: holder ? [holder] : [],
+    });
     return { ...firstRun(played, cast, Date.now()), ...within };
   }
 
@@ -276,7 +275,9 @@ export class Conducting {
     const { present } = this.#surroundings();
     const isKept = run.cast.every(({ id }) => present.includes(id)) && !hasCards(lesson);
     const staying = run.cast.map(({ id }) => id);
-    const cast = isKept ? run.cast : await this.#cast(lesson, this.#people, { holder: null, staying });
+    const cast = isKept
+      ? run.cast
+      : await this.#cast(lesson, this.#people, { holder: null, staying });
     this.#conduct(move(lesson, run, cast));
   }
 

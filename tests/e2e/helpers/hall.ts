@@ -1,0 +1,24 @@
+/** Rooms with a hall, through the screen. */
+import type { Page } from '@playwright/test';
+import { expect } from './expect.ts';
+import { giveName, press, startRoom } from './room.ts';
+
+export const hallSwitch = (page: Page) => page.getByRole('checkbox', { name: /^Open a hall/ });
+
+/** Opens a room with a hall, whose facilitator is a screen. Resolves to the part of its invitation from `#` on. */
+export async function startHall(wall: Page, url = ''): Promise<string> {
+  await startRoom(wall, 'Ana', url);
+  await press(hallSwitch(wall));
+  const link = wall.getByLabel('Invite link');
+  await expect(link).toHaveValue(/&hall/);
+  const { hash } = new URL(await link.inputValue());
+  await wall.evaluate(() => globalThis.synod.screen?.session.setWantsSeat(false));
+  return hash;
+}
+
+/** Opens `link` and gives a name. Resolves when the lecturer's tab has greeted this guest. */
+export async function enterHall(page: Page, link: string, name: string): Promise<void> {
+  await page.goto(link);
+  await giveName(page, name);
+  await expect(page).toHaveTitle(new RegExp(`^${name} in room`));
+}

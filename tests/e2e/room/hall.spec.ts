@@ -1,0 +1,157 @@
+/** The path of a guest in the hall, in real tabs. */
+import type { Page } from '@playwright/test';
+import { twoAreLeft } from '#lib/lessons/content/two-are-left.ts';
+import { expectAccessible } from '../helpers/axe.ts';
+import { expect, test } from '../helpers/fixtures.ts';
+import { enterHall, startHall } from '../helpers/hall.ts';
+import { answerOf } from '../helpers/lessons.ts';
+import { expectEpoch, giveName, lever, press, stored } from '../helpers/room.ts';
+
+const shot = async (page: Page, name: string) => { await page.bringToFront(); await page.screenshot({ path: `/tmp/team/shots/guest/${name}.png` }); console.log(name, new Date().toISOString()); }; // SHOT
+test.use({ deviceScaleFactor: 1 }); // SHOT
+const phone = { width: 360, height: 720 };
+const tap = (page: Page, name: string) => press(lever(page, name));
+const openPeople = (wall: Page) => press(wall.getByRole('button', { name: /^People/ }));
+
+/** A phone that counts its attempts to make a link or a worker. */
+async function phoneOf(wall: Page): Promise<Page> {
+  const page = await wall.context().newPage();
+  await page.setViewportSize(phone);
+  await page.addInitScript(() => {
+    for (const name of ['RTCPeerConnection', 'Worker'] as const) {
+      const counted = new Proxy(globalThis[name], {
+        construct(made, parameters) {
+          sessionStorage.setItem(`made ${name}`, '');
+          return Reflect.construct(made, parameters) as object;
+        },
+      });
+      Object.assign(globalThis, { [name]: counted });
+    }
+  });
+  return page;
+}
+
+const costOf = (page: Page) =>
+  page.evaluate(() => ({
+    made: Object.keys(sessionStorage)
+      .filter((key) => key.startsWith('made '))
+      .sort(),
+    hasMemberCode: globalThis.synod.memberCode !== null,
+  }));
+const nothing = { made: [], hasMemberCode: false };
+
+async function write(page: Page, key: string, value: string): Promise<void> {
+  await page.getByLabel('Key').fill(key);
+  await page.getByLabel('Value').fill(value);
+  await tap(page, 'Write');
+}
+
+test('a guest enters the hall, gets a seat, goes back and writes; a latecomer votes and sees the result', async ({
+  page: wall,
+}) => {
+  const link = `/${await startHall(wall)}`;
+  const ben = await phoneOf(wall);
+  await enterHall(ben, link, 'Ben');
+  await expect(ben.getByRole('heading', { name: 'Ben, you are in.' })).toBeVisible();
+  await expect(wall.getByText(/1 in the hall/)).toBeVisible();
+  expect(await costOf(ben)).toEqual(nothing);
+  console.log(await ben.evaluate(() => (performance.getEntriesByType('resource') as PerformanceResourceTiming[]).map((r) => r.encodedBodySize).join(' '))); // SHOT
+  await shot(ben, 'welcome'); await shot(wall, 'lobby'); // SHOT
+  await expectAccessible(ben);
+
+  await wall.evaluate(() => globalThis.synod.screen?.orders.addBots(3));
+  await wall.evaluate(() => globalThis.synod.screen?.orders.start());
+  await expectEpoch(ben, 1);
+  await shot(ben, 'seat'); // SHOT
+  expect((await costOf(ben)).made).toEqual(['made RTCPeerConnection', 'made Worker']);
+  await openPeople(wall);
+  await tap(wall, 'To the hall: Ben');
+  await expect(ben.getByText('What the cluster has agreed on')).toBeVisible();
+  await expect.poll(() => ben.workers()).toEqual([]);
+
+  const writes = ben.getByRole('list', { name: 'Your writes' });
+  await write(ben, 'lunch', 'soup');
+  await expect(writes).toContainText(/lunch = soup\s+Done\./);
+  // A stall may outlast the pause. Then the write counts, and the next one is too early.
+  await expect(async () => {
+    await write(ben, 'tea', 'green');
+    expect(await writes.innerText()).toContain('Not sent. You wrote a moment ago.');
+  }).toPass();
+  await tap(ben, 'Ask for a seat');
+  await expect(wall.getByText('1 here, 1 hand raised')).toBeVisible();
+  await shot(ben, 'free'); await shot(wall, 'people'); // SHOT
+  await wall.setViewportSize(phone); await shot(wall, 'people-phone'); await wall.setViewportSize({ width: 1280, height: 720 }); // SHOT
+  await expectAccessible(ben);
+  await expectAccessible(wall);
+  await tap(wall, 'Give a seat to the raised hand');
+  await expectEpoch(ben, 3);
+  await ben.setViewportSize({ width: 1280, height: 720 });
+  await expect(stored(ben, 'lunch')).toHaveText('soup');
+  await tap(wall, 'Close');
+  await shot(ben, 'seat2'); // SHOT
+
+  await wall.evaluate((lesson) => {
+    const plan = { isScored: true, isByName: false, holder: null };
+    return globalThis.synod.screen?.lessons.conducting?.start({ lesson }, plan);
+  }, twoAreLeft.id);
+  const cleo = await phoneOf(wall);
+  await enterHall(cleo, link, 'Cleo');
+  const right = answerOf(twoAreLeft, 0, 'right');
+  await tap(cleo, right);
+  await expect(cleo.getByText('Your answer is counted.')).toBeVisible();
+  await cleo.reload();
+  await expect(cleo.getByText('Your answer is counted.')).toBeVisible();
+  await expect(lever(cleo, right)).toHaveAttribute('aria-pressed', 'true');
+  await shot(cleo, 'question'); // SHOT
+  await tap(ben, right);
+  await tap(wall, 'Go on');
+  await tap(ben, 'Crash');
+  await shot(cleo, 'live'); // SHOT
+  await expect(cleo.getByRole('region', { name: 'Picture of the result' })).toContainText('Ben');
+  await expect(cleo.getByText(/✓ right\s+your answer/)).toBeVisible();
+  await shot(cleo, 'result'); // SHOT
+  await expectAccessible(cleo);
+  expect(await costOf(cleo)).toEqual(nothing);
+});
+
+test('a guest outlasts the lecturer and the server, a screen watches, and the door holds for the hall', async ({
+  page: wall,
+  server,
+  complaints,
+}) => {
+  complaints.expect(/WebSocket|net::ERR_/);
+  const hash = await startHall(wall, server.url);
+  const [ben, screen] = [await phoneOf(wall), await wall.context().newPage()];
+  // A typed address does not say that there is a hall.
+  await enterHall(ben, `${server.url}/${hash.replace(/\?.*/, '')}`, 'Ben');
+  await tap(ben, 'Ask for a seat');
+  await screen.goto(`${server.url}/${hash.replace('/r/', '/watch/')}`);
+  await expect(screen.getByRole('heading', { name: '1 person is in the hall.' })).toBeVisible();
+  await expect(screen.getByRole('button')).toHaveCount(0);
+  await shot(screen, 'watch'); // SHOT
+
+  await server.kill();
+  await expect(ben.getByText('This device is not connected to the room.')).toBeVisible();
+  await shot(ben, 'trouble'); // SHOT
+  await server.restart();
+  await expect(ben.getByText(/is not connected/)).toBeHidden();
+  await openPeople(wall);
+  await expect(wall.getByText('1 here, 1 hand raised')).toBeVisible();
+
+  await press(wall.getByText('Locked', { exact: true }));
+  await expect(wall.getByText('Only the people on your list can enter')).toBeVisible();
+  await ben.reload();
+  await expect(ben.getByRole('heading', { name: 'Ben, you are in.' })).toBeVisible();
+  await press(wall.getByText('Approve each', { exact: true }));
+  const cleo = await phoneOf(wall);
+  await cleo.goto(`${server.url}/${hash}`);
+  await giveName(cleo, 'Cleo');
+  await tap(wall, 'Let Cleo in');
+  await expect(cleo.getByRole('heading', { name: 'Cleo, you are in.' })).toBeVisible();
+  await tap(wall, 'Remove Ben');
+  await expect(ben.getByText('The facilitator removed you from this room')).toBeVisible();
+  await shot(wall, 'people2'); // SHOT
+  await wall.close();
+  await expect(cleo.getByText('The lecturer’s tab is not connected.')).toBeVisible();
+  await shot(cleo, 'nohost'); // SHOT
+});

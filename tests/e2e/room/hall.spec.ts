@@ -53,7 +53,7 @@ test('a guest enters the hall, gets a seat, goes back and writes; a latecomer vo
   const ben = await phoneOf(wall);
   await enterHall(ben, link, 'Ben');
   await expect(ben.getByRole('heading', { name: 'Ben, you are in.' })).toBeVisible();
-  await expect(wall.getByText(/1 in the hall/)).toBeVisible();
+  await expect(wall.getByRole('list', { name: /^Who has come/ })).toHaveText('Ben');
   expect(await costOf(ben)).toEqual(nothing);
   console.log(await ben.evaluate(() => (performance.getEntriesByType('resource') as PerformanceResourceTiming[]).map((r) => r.encodedBodySize).join(' '))); // SHOT
   await shot(ben, 'welcome'); await shot(wall, 'lobby'); // SHOT
@@ -77,7 +77,7 @@ test('a guest enters the hall, gets a seat, goes back and writes; a latecomer vo
     await write(ben, 'tea', 'green');
     expect(await writes.innerText()).toContain('Not sent. You wrote a moment ago.');
   }).toPass();
-  await tap(ben, 'Ask for a seat');
+  await tap(ben, 'Raise my hand');
   await expect(wall.getByText('1 here, 1 hand raised')).toBeVisible();
   await shot(ben, 'free'); await shot(wall, 'people'); // SHOT
   await wall.setViewportSize(phone); await shot(wall, 'people-phone'); await wall.setViewportSize({ width: 1280, height: 720 }); // SHOT
@@ -124,9 +124,9 @@ test('a guest outlasts the lecturer and the server, a screen watches, and the do
   const [ben, screen] = [await phoneOf(wall), await wall.context().newPage()];
   // A typed address does not say that there is a hall.
   await enterHall(ben, `${server.url}/${hash.replace(/\?.*/, '')}`, 'Ben');
-  await tap(ben, 'Ask for a seat');
+  await tap(ben, 'Raise my hand');
   await screen.goto(`${server.url}/${hash.replace('/r/', '/watch/')}`);
-  await expect(screen.getByRole('heading', { name: '1 person is in the hall.' })).toBeVisible();
+  await expect(screen.getByRole('heading', { name: '1 person has come' })).toBeVisible();
   await expect(screen.getByRole('button')).toHaveCount(0);
   await shot(screen, 'watch'); // SHOT
 
@@ -150,6 +150,7 @@ test('a guest outlasts the lecturer and the server, a screen watches, and the do
   await expect(cleo.getByRole('heading', { name: 'Cleo, you are in.' })).toBeVisible();
   await tap(wall, 'Remove Ben');
   await expect(ben.getByText('The facilitator removed you from this room')).toBeVisible();
+  await expect(wall.getByRole('button', { name: /^Undo the removal/ })).toBeVisible();
   await shot(wall, 'people2'); // SHOT
   await wall.close();
   await expect(cleo.getByText('The lecturer’s tab is not connected.')).toBeVisible();

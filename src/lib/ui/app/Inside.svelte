@@ -2,7 +2,8 @@
   import { untrack } from 'svelte';
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
-  import { deviceUrl, withoutDeviceCode } from '#lib/ui/addresses/addresses.ts';
+  import { deviceUrl, inviteUrl, withoutDeviceCode } from '#lib/ui/addresses/addresses.ts';
+  import { invitationToHall } from '#lib/ui/addresses/room-name.ts';
   import HallPage from '#lib/ui/hall/HallPage.svelte';
   import Title from '#lib/ui/site/Title.svelte';
   import { getApp } from './context.ts';
@@ -34,6 +35,7 @@
 {:else if place.at === 'hall'}
   <HallPage
     visit={place.visit}
+    inviteUrl={invitationToHall(inviteUrl(place.visit, null))}
     signaling={app.signaling}
     isWall={watching}
     onHandRaised={() => untrack(() => void app.loadMembers())}

@@ -2,26 +2,28 @@
   import { ownAnswer } from '#lib/lessons/public-view.ts';
   import type { HallVisit } from '#lib/room/entry/hall-entry.ts';
   import type { SignalingState } from '#lib/room/entry/signaling-client.ts';
+  import { roomName } from '#lib/ui/addresses/room-name.ts';
   import Icon from '#lib/ui/kit/Icon.svelte';
   import Sheet from '#lib/ui/kit/Sheet.svelte';
   import LessonSlide from '#lib/ui/lessons/LessonSlide.svelte';
   import Verdicts from '#lib/ui/lessons/Verdicts.svelte';
   import type { LessonActions, LessonView } from '#lib/ui/lessons/view.ts';
+  import WallLobby from '#lib/ui/lobby/WallLobby.svelte';
   import BlankWall from '#lib/ui/people/BlankWall.svelte';
   import DeviceCode from '#lib/ui/people/DeviceCode.svelte';
   import Scene from '#lib/ui/scene/Scene.svelte';
   import Title from '#lib/ui/site/Title.svelte';
   import Slide from '#lib/ui/stage/Slide.svelte';
+  import { addVerbatimName } from '#lib/ui/translation/verbatim.ts';
   import HallCluster from './HallCluster.svelte';
   import HallWelcome from './HallWelcome.svelte';
   import HallWriting from './HallWriting.svelte';
-  import { roomName } from '#lib/ui/addresses/room-name.ts';
-  import { addVerbatimName } from '#lib/ui/translation/verbatim.ts';
   import { handWords, peopleWords, troubleWords } from './words.ts';
 
   /** The screen of a guest in the hall: the wait for the start, a lesson, a cluster that plays freely, or the end. */
   interface Props {
     readonly visit: HallVisit;
+    readonly inviteUrl: string;
     readonly signaling: SignalingState;
     /** A large screen without an own part. */
     readonly isWall: boolean;
@@ -30,7 +32,7 @@
     readonly onDeviceCode: (code: string) => void;
     readonly onLeave: () => void;
   }
-  const { visit, signaling, isWall, onHandRaised, onDeviceCode, onLeave }: Props = $props();
+  const { visit, inviteUrl, signaling, isWall, onHandRaised, onDeviceCode, onLeave }: Props = $props();
   const { guest, code } = $derived(visit);
 
   let now = $derived(guest.state);
@@ -68,11 +70,11 @@
     undo: () => undefined,
   };
 
-  let sheet = $state<'write' | 'more' | null>(null);
+  let isMoreOpen = $state(false);
   const questionTurn = $derived(lesson?.question?.turn);
   // A sheet must not cover a new question.
   $effect(() => {
-    if (questionTurn !== undefined) sheet = null;
+    if (questionTurn !== undefined) isMoreOpen = false;
   });
 </script>
 
@@ -95,23 +97,18 @@
     title={handWords.lowered}
     onclick={() => guest.raiseHand(!isHandRaised)}
   >
-    <Icon name="hand" />{isHandRaised ? 'Lower my hand' : 'Ask for a seat'}
+    <Icon name="hand" />{isHandRaised ? 'Lower my hand' : 'Raise my hand'}
   </button>
 {/snippet}
 
 {#snippet foot()}
   {#if !isWall}
     {#if lesson || summary || cluster}{@render hand()}{/if}
-    {#if lesson || summary}
-      <button class="quiet" type="button" aria-haspopup="dialog" onclick={() => (sheet = 'write')}>
-        Write
-      </button>
-    {/if}
-    <button class="quiet" type="button" aria-haspopup="dialog" onclick={() => (sheet = 'more')}>
+    <button class="quiet" type="button" aria-haspopup="dialog" onclick={() => (isMoreOpen = true)}>
       More
     </button>
     <button class="quiet leave" type="button" onclick={onLeave}>Leave</button>
-  {:else}
+  {:else if lesson || cluster}
     <p class="soft">Room <span class="mono" translate="no">{code}</span></p>
   {/if}
 {/snippet}
@@ -137,6 +134,8 @@
     <Verdicts past={summary.verdicts} best={summary.best} own={isWall ? null : now.own.score} />
     {#snippet caption()}<p>This is the end of the workshop. What surprised you?</p>{/snippet}
   </Slide>
+{:else if isWall && !cluster}
+  <WallLobby {code} url={inviteUrl} names={[]} people={now.people} {notes} {foot} />
 {:else}
   <Slide {isWall} {notes} {foot}>
     {#snippet head()}
@@ -145,10 +144,10 @@
         {#if cluster}<p class="soft small number">{peopleWords(now.people)}</p>{/if}
       </div>
     {/snippet}
-    {#if cluster}<HallCluster {cluster} {isWall} />{:else}<HallWelcome {now} {isWall} />{/if}
+    {#if cluster}<HallCluster {cluster} {isWall} />{:else}<HallWelcome {now} />{/if}
     {#snippet caption()}
       {#if isWall}
-        <p>{cluster ? `The cluster runs ${cluster.protocol}.` : `${lecturer} starts soon.`}</p>
+        <p>The cluster runs <span translate="no">{cluster?.protocol}</span>.</p>
       {:else if cluster}
         <HallWriting {now} onWrite={(put) => guest.write(put)} />
       {:else}
@@ -161,17 +160,17 @@
   </Slide>
 {/if}
 
-{#if sheet === 'write'}
-  <Sheet title="Write to the cluster" onClose={() => (sheet = null)}>
-    <HallWriting {now} onWrite={(put) => guest.write(put)} />
-  </Sheet>
-{:else if sheet === 'more'}
-  <Sheet title="You are in the hall" onClose={() => (sheet = null)}>
+{#if isMoreOpen}
+  <Sheet title="You are in the hall" onClose={() => (isMoreOpen = false)}>
     <p>{peopleWords(now.people)} They answer the questions, and see what the cluster does.</p>
     <p>{handWords.lowered}</p>
+    {#if lesson || summary}
+      <h3>Write to the cluster</h3>
+      <HallWriting {now} onWrite={(put) => guest.write(put)} />
+    {/if}
     <DeviceCode
       onCode={(typed) => {
-        sheet = null;
+        isMoreOpen = false;
         onDeviceCode(typed);
       }}
     />

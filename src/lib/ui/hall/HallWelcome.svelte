@@ -3,14 +3,12 @@
   import { peopleWords } from './words.ts';
 
   /** Before the start: that this guest is in, and how many are here. */
-  const { now, isWall }: { readonly now: HallGuestState; readonly isWall: boolean } = $props();
+  const { now }: { readonly now: HallGuestState } = $props();
 </script>
 
 <div>
   {#if now.name === ''}
     <h2>Entering the hall…</h2>
-  {:else if isWall}
-    <h2 class="number">{peopleWords(now.people)}</h2>
   {:else}
     <h2><bdi translate="no">{now.name}</bdi>, you are in.</h2>
     <p class="number">{peopleWords(now.people)}</p>

@@ -27,8 +27,8 @@ export function peopleWords(people: number): string {
 
 export const handWords = {
   lowered:
-    'With a seat, this device is one of the computers that must agree. You can then crash it, or cut it off. Your device itself is safe.',
-  raised: 'Your hand is up. When you get a seat, this page changes by itself. Keep it open.',
+    'Raise your hand if you want a seat. Your device is then one of the computers that must agree, and you can make it fail. The device itself is safe.',
+  raised: 'Your hand is up for a seat. Keep this page open: it then becomes one of the computers.',
 } as const;
 
 /** Why nobody in the hall can write now. */

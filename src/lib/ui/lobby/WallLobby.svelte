@@ -11,15 +11,17 @@
     readonly url: string;
     /** In the order of their arrival. */
     readonly names: readonly string[];
+    /** How many have come, for a screen that does not know their names. */
+    readonly people?: number;
   }
-  const { code, url, names, notes, foot }: Props = $props();
+  const { code, url, names, people = names.length, notes, foot }: Props = $props();
 
   /** More never fit. */
   const namesMax = 40;
   /** Without its parameters, which get a line of their own. */
   const address = $derived(url.replace(/#.*/, (hash) => hash.replace(/\?.*/, '')));
   const newest = $derived(names.slice(-namesMax).toReversed());
-  const count = $derived(names.length === 1 ? '1 person has' : `${names.length} people have`);
+  const count = $derived(people === 1 ? '1 person has' : `${people} people have`);
 </script>
 
 <Slide isWall {notes} {foot}>
@@ -29,7 +31,7 @@
       <h1 class="mono" translate="no" aria-label="Room code {[...code].join(' ')}">
         {code.slice(0, 3)}<i></i>{code.slice(3)}
       </h1>
-      <h2 class="number">{names.length === 0 ? 'Nobody has come yet' : `${count} come`}</h2>
+      <h2 class="number">{people === 0 ? 'Nobody has come yet' : `${count} come`}</h2>
       <ul class="wrap" aria-label="Who has come, the newest first">
         {#each newest as name, i (i)}
           <li class="ellipsis" data-spare={-i}><bdi translate="no">{name}</bdi></li>

@@ -7,8 +7,6 @@ import { enterHall, startHall } from '../helpers/hall.ts';
 import { answerOf } from '../helpers/lessons.ts';
 import { expectEpoch, giveName, lever, press, stored } from '../helpers/room.ts';
 
-const shot = async (page: Page, name: string) => { await page.bringToFront(); await page.screenshot({ path: `/tmp/team/shots/guest/${name}.png` }); console.log(name, new Date().toISOString()); }; // SHOT
-test.use({ deviceScaleFactor: 1 }); // SHOT
 const phone = { width: 360, height: 720 };
 const tap = (page: Page, name: string) => press(lever(page, name));
 const openPeople = (wall: Page) => press(wall.getByRole('button', { name: /^People/ }));
@@ -55,14 +53,11 @@ test('a guest enters the hall, gets a seat, goes back and writes; a latecomer vo
   await expect(ben.getByRole('heading', { name: 'Ben, you are in.' })).toBeVisible();
   await expect(wall.getByRole('list', { name: /^Who has come/ })).toHaveText('Ben');
   expect(await costOf(ben)).toEqual(nothing);
-  console.log(await ben.evaluate(() => (performance.getEntriesByType('resource') as PerformanceResourceTiming[]).map((r) => r.encodedBodySize).join(' '))); // SHOT
-  await shot(ben, 'welcome'); await shot(wall, 'lobby'); // SHOT
   await expectAccessible(ben);
 
   await wall.evaluate(() => globalThis.synod.screen?.orders.addBots(3));
   await wall.evaluate(() => globalThis.synod.screen?.orders.start());
   await expectEpoch(ben, 1);
-  await shot(ben, 'seat'); // SHOT
   expect((await costOf(ben)).made).toEqual(['made RTCPeerConnection', 'made Worker']);
   await openPeople(wall);
   await tap(wall, 'To the hall: Ben');
@@ -79,8 +74,6 @@ test('a guest enters the hall, gets a seat, goes back and writes; a latecomer vo
   }).toPass();
   await tap(ben, 'Raise my hand');
   await expect(wall.getByText('1 here, 1 hand raised')).toBeVisible();
-  await shot(ben, 'free'); await shot(wall, 'people'); // SHOT
-  await wall.setViewportSize(phone); await shot(wall, 'people-phone'); await wall.setViewportSize({ width: 1280, height: 720 }); // SHOT
   await expectAccessible(ben);
   await expectAccessible(wall);
   await tap(wall, 'Give a seat to the raised hand');
@@ -88,7 +81,6 @@ test('a guest enters the hall, gets a seat, goes back and writes; a latecomer vo
   await ben.setViewportSize({ width: 1280, height: 720 });
   await expect(stored(ben, 'lunch')).toHaveText('soup');
   await tap(wall, 'Close');
-  await shot(ben, 'seat2'); // SHOT
 
   await wall.evaluate((lesson) => {
     const plan = { isScored: true, isByName: false, holder: null };
@@ -102,14 +94,11 @@ test('a guest enters the hall, gets a seat, goes back and writes; a latecomer vo
   await cleo.reload();
   await expect(cleo.getByText('Your answer is counted.')).toBeVisible();
   await expect(lever(cleo, right)).toHaveAttribute('aria-pressed', 'true');
-  await shot(cleo, 'question'); // SHOT
   await tap(ben, right);
   await tap(wall, 'Go on');
   await tap(ben, 'Crash');
-  await shot(cleo, 'live'); // SHOT
   await expect(cleo.getByRole('region', { name: 'Picture of the result' })).toContainText('Ben');
   await expect(cleo.getByText(/✓ right\s+your answer/)).toBeVisible();
-  await shot(cleo, 'result'); // SHOT
   await expectAccessible(cleo);
   expect(await costOf(cleo)).toEqual(nothing);
 });
@@ -128,11 +117,9 @@ test('a guest outlasts the lecturer and the server, a screen watches, and the do
   await screen.goto(`${server.url}/${hash.replace('/r/', '/watch/')}`);
   await expect(screen.getByRole('heading', { name: '1 person has come' })).toBeVisible();
   await expect(screen.getByRole('button')).toHaveCount(0);
-  await shot(screen, 'watch'); // SHOT
 
   await server.kill();
   await expect(ben.getByText('This device is not connected to the room.')).toBeVisible();
-  await shot(ben, 'trouble'); // SHOT
   await server.restart();
   await expect(ben.getByText(/is not connected/)).toBeHidden();
   await openPeople(wall);
@@ -151,8 +138,6 @@ test('a guest outlasts the lecturer and the server, a screen watches, and the do
   await tap(wall, 'Remove Ben');
   await expect(ben.getByText('The facilitator removed you from this room')).toBeVisible();
   await expect(wall.getByRole('button', { name: /^Undo the removal/ })).toBeVisible();
-  await shot(wall, 'people2'); // SHOT
   await wall.close();
   await expect(cleo.getByText('The lecturer’s tab is not connected.')).toBeVisible();
-  await shot(cleo, 'nohost'); // SHOT
 });

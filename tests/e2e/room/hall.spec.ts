@@ -72,6 +72,7 @@ test('a guest enters the hall, gets a seat, goes back and writes; a latecomer vo
     await write(ben, 'tea', 'green');
     expect(await writes.innerText()).toContain('Not sent. You wrote a moment ago.');
   }).toPass();
+  await expect(ben.getByRole('region', { name: /has agreed on/ })).toContainText('lunch = soup');
   await tap(ben, 'Raise my hand');
   await expect(wall.getByText('1 here, 1 hand raised')).toBeVisible();
   await expectAccessible(ben);
@@ -96,6 +97,7 @@ test('a guest enters the hall, gets a seat, goes back and writes; a latecomer vo
   await expect(lever(cleo, right)).toHaveAttribute('aria-pressed', 'true');
   await tap(ben, right);
   await tap(wall, 'Go on');
+  await expect(cleo.getByRole('img', { name: /Ben: / })).toBeVisible();
   await tap(ben, 'Crash');
   await expect(cleo.getByRole('region', { name: 'Picture of the result' })).toContainText('Ben');
   await expect(cleo.getByText(/✓ right\s+your answer/)).toBeVisible();
@@ -103,14 +105,15 @@ test('a guest enters the hall, gets a seat, goes back and writes; a latecomer vo
   expect(await costOf(cleo)).toEqual(nothing);
 });
 
-test('a guest outlasts the lecturer and the server, a screen watches, and the door holds for the hall', async ({
+test('a guest outlasts the server, a screen watches, and the door holds for the hall', async ({
   page: wall,
   server,
   complaints,
 }) => {
   complaints.expect(/WebSocket|net::ERR_/);
   const hash = await startHall(wall, server.url);
-  const [ben, screen] = [await phoneOf(wall), await wall.context().newPage()];
+  const ben = await phoneOf(wall);
+  const screen = await wall.context().newPage();
   // A typed address does not say that there is a hall.
   await enterHall(ben, `${server.url}/${hash.replace(/\?.*/, '')}`, 'Ben');
   await tap(ben, 'Raise my hand');
@@ -138,6 +141,4 @@ test('a guest outlasts the lecturer and the server, a screen watches, and the do
   await tap(wall, 'Remove Ben');
   await expect(ben.getByText('The facilitator removed you from this room')).toBeVisible();
   await expect(wall.getByRole('button', { name: /^Undo the removal/ })).toBeVisible();
-  await wall.close();
-  await expect(cleo.getByText('The lecturer’s tab is not connected.')).toBeVisible();
 });

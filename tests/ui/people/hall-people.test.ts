@@ -17,7 +17,14 @@ const guests = Array.from({ length: 1_000 }, (_, place): GuestView => ({
   isFlooding: place === 500,
 }));
 const hands = [idOf(900), idOf(20)];
-const hall: HallStatus = { isOpen: true, fixedBecause: null, isInLesson: false, count: 999, hands, guests };
+const hall: HallStatus = {
+  isOpen: true,
+  fixedBecause: null,
+  isInLesson: false,
+  count: 999,
+  hands,
+  guests,
+};
 const namesFor = (sought: string): string[] => foundIn(hall, sought).map(({ name }) => name);
 
 test('raised hands come first, in their order; then who sends too much; the absent come last', () => {

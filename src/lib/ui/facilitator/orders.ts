@@ -77,22 +77,15 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
     return choice;
   };
 
-  const startEpoch = async ({ seats, ...plan }: EpochChoice): Promise<string> => {
-    if (isSharing(plan.protocol, plan.switches)) await session.gossip.shareKeys.gather(seats);
-    const roster = seats.map((id) => rosterSeat(session, id)).filter((seat) => seat !== null);
-    const outcome = await facilitator.startEpoch({ ...plan, seats: roster });
-    return outcome.ok ? '' : outcome.error;
-  };
-
   const newEpoch = async (choice: EpochChoice): Promise<void> => {
     say('');
-    const problem = await startEpoch(choice);
+    const problem = await startEpoch(visit, choice);
     if (problem !== '') say(problem);
   };
 
   return {
     ...moderatingOf(visit),
-    ...seatingOf(visit, startEpoch),
+    ...seatingOf(visit, (choice) => startEpoch(visit, choice)),
     newEpoch,
     chooseProtocol: (protocol) => beforeStart(facilitator.setProtocol(protocol)),
     turnSwitch: (name, on) => beforeStart(facilitator.turnSwitch(name, on)),
@@ -141,6 +134,17 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
       await newEpoch({ protocol, profile, seats, state: 'carried', bug, switches });
     },
   };
+}
+
+/** Resolves to what went wrong; empty if nothing did. */
+async function startEpoch(
+  { facilitator, session }: Visit,
+  { seats, ...plan }: EpochChoice,
+): Promise<string> {
+  if (isSharing(plan.protocol, plan.switches)) await session.gossip.shareKeys.gather(seats);
+  const roster = seats.map((id) => rosterSeat(session, id)).filter((seat) => seat !== null);
+  const outcome = await facilitator.startEpoch({ ...plan, seats: roster });
+  return outcome.ok ? '' : outcome.error;
 }
 
 function rosterSeat(session: RoomSession, id: MemberId): RosterSeat | null {

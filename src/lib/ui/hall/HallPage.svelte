@@ -32,7 +32,8 @@
     readonly onDeviceCode: (code: string) => void;
     readonly onLeave: () => void;
   }
-  const { visit, inviteUrl, signaling, isWall, onHandRaised, onDeviceCode, onLeave }: Props = $props();
+  const { visit, inviteUrl, signaling, isWall, onHandRaised, onDeviceCode, onLeave }: Props =
+    $props();
   const { guest, code } = $derived(visit);
 
   let now = $derived(guest.state);

@@ -95,7 +95,7 @@ async function oneActsOneIsLateOneDoesNothing(room: Room, dan: Page): Promise<vo
   await ben.reload();
   await says(ben, 'Your answer is counted');
   await expect(wall.getByText('1 of 2 have answered.')).toBeVisible();
-  await expectReadableWall(wall, /Ben|Cleo/);
+  await expectReadableWall(wall, /answered.*Cleo/);
   await expectHidden(ben);
   await expectAccessible(ben);
   await tap(wall, 'Close the vote');

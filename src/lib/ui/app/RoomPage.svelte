@@ -60,7 +60,7 @@
     screen.session.controls.onWipe = onWipe;
   });
 
-  const seatless = $derived(
+  let seatless = $derived(
     view?.members.some(({ mine, wantsSeat }) => mine && !wantsSeat) && !view.header.seated,
   );
   const wallNote = $derived(`synod-wall/${screen.session.id}`);
@@ -151,7 +151,11 @@
     ...screen.orders,
     ...move,
     takeSeat: () => screen.session.setWantsSeat(true),
-    beScreen: () => screen.session.setWantsSeat(false),
+    beScreen: () => {
+      screen.session.setWantsSeat(false);
+      // The view follows only with the next drawing, which would close a sheet that was opened meanwhile.
+      seatless = true;
+    },
     hrefOf: (link, route) => roomHash(link, app.rendezvous.place, route),
     leave: () => onLeave(),
   });

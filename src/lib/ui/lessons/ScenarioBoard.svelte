@@ -24,7 +24,7 @@
   />
 {:else}
   <div>
-    <Board {picture} large={false} />
+    <Board {picture} />
     <p class="soft">Simulated in this page</p>
   </div>
 {/if}

@@ -1,5 +1,4 @@
 /** Sentences that the lobbies of the facilitator and of the guests share. */
-import type { HallStatus } from '#lib/ui/status/hall.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { list } from '#protocols/contract/words.ts';
 import type { HallStatus } from '#lib/ui/status/hall.ts';

@@ -34,7 +34,7 @@ export interface BroadcasterOptions {
 /** `state` without what a `progress` updates, and without its live pictures. */
 function coreOf({ view, ...state }: HallState): unknown {
   const { lesson } = view;
-  const isLive = lesson?.phase === 'act';
+  const isLive = ['setup', 'act', 'watch'].includes(lesson?.phase ?? '');
   const core = lesson && { ...lesson, progress: null, ...(isLive && { scene: null }) };
   return { ...state, people: 0, cluster: null, view: { ...view, lesson: core } };
 }

@@ -23,7 +23,7 @@ import {
   type HallWriting,
 } from './messages.ts';
 import { frameKinds, isHello, welcomeFor } from './seal.ts';
-import { Visitors, type HallPerson, type Visitor } from './visitors.ts';
+import { Visitors, type HallPerson, type NamedGuest, type Visitor } from './visitors.ts';
 import { HallWrites } from './writes.ts';
 
 export type { HallPerson };
@@ -129,6 +129,11 @@ export class HallHost {
   /** Earliest first, with those who are absent, removed, or members by now. The same array until somebody changes. */
   get guests(): readonly HallPerson[] {
     return this.#visitors.people;
+  }
+
+  /** For the room's table of names, which need not be made again for each raised hand. */
+  get named(): readonly NamedGuest[] {
+    return this.#visitors.named;
   }
 
   /** Returns a function that stops listening. */

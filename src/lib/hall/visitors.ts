@@ -31,6 +31,8 @@ export interface HallPerson {
   readonly isFlooding: boolean;
 }
 
+export type NamedGuest = Pick<HallPerson, 'id' | 'name' | 'isPresent'>;
+
 const keptSchema = v.array(
   v.strictTuple([replicaIdSchema, v.string(), integerSchema, v.nullable(integerSchema)]),
 );
@@ -93,6 +95,7 @@ export class Visitors {
   /** Earliest first. */
   readonly #all = new Map<MemberId, Visitor>();
   #people: readonly HallPerson[] | null = [];
+  #named: readonly HallPerson[] | null = null;
   #present = 0;
   #stored: { people: readonly HallPerson[]; at: number } = { people: [], at: -Infinity };
 
@@ -103,6 +106,11 @@ export class Visitors {
   /** It stays the same array until somebody changes. */
   get people(): readonly HallPerson[] {
     return (this.#people ??= Array.from(this.#all.values(), ({ person }) => person));
+  }
+
+  /** The same people. It stays the same array until somebody comes or goes. */
+  get named(): readonly NamedGuest[] {
+    return (this.#named ??= this.people);
   }
 
   get(id: MemberId): Visitor | undefined {
@@ -141,6 +149,7 @@ export class Visitors {
       return;
     visitor.person = { ...before, ...news };
     this.#present += Number(visitor.person.isPresent) - Number(before.isPresent);
+    if (visitor.person.isPresent !== before.isPresent) this.#named = null;
     this.#people = null;
   }
 
@@ -152,6 +161,7 @@ export class Visitors {
       this.#all.set(id, visitor);
       this.update(visitor, { since, handSince, hasSpoken: true });
     }
+    this.#named = null;
   }
 
   /** Marks those who flood, and stores the list. To be called several times a second. */

@@ -106,7 +106,7 @@ export class HallAttack {
     const verdict = (title: string, looked: number, problems: Iterable<string>): void =>
       report.verdict({ title: `${protocol}, hall: ${title}`, looked, problems: [...problems] });
     const names = await host.tab.inPage(
-      ({ synod }) => synod.screen?.session.moderation.hall.guests.map(({ name }) => name) ?? [],
+      ({ synod }) => synod.screen?.session.moderation.hall.named.map(({ name }) => name) ?? [],
     );
     honest.guest.close();
     for (const { line } of [honest, hostile, removed]) line.leave();

@@ -17,10 +17,12 @@ const words = `
 /**
  * The first name for `id` that is free. The id chooses the first word, so all screens draw the same. When all words
  * are taken, they get numbers: `Otter 2`.
+ *
+ * @param drawn how many names were drawn before, and are all taken
  */
-export function drawnName(id: MemberId, isTaken: (name: string) => boolean): string {
+export function drawnName(id: MemberId, isTaken: (name: string) => boolean, drawn = 0): string {
   const first = Number.parseInt(id.slice(0, 8), 16);
-  for (let tried = 0; ; tried++) {
+  for (let tried = drawn - (drawn % words.length); ; tried++) {
     const round = Math.floor(tried / words.length) + 1;
     const name = `${words[(first + tried) % words.length]}${round > 1 ? ` ${round}` : ''}`;
     if (!isTaken(name)) return name;

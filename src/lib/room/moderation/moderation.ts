@@ -24,8 +24,8 @@ export class Moderation {
   readonly writers = new Writers();
   readonly valueParts = new ValueParts();
   /** The guests of the hall, whom only a facilitator's tab knows. */
-  hall: { readonly guests: readonly (NameRecord & { readonly isPresent: boolean })[] } = {
-    guests: [],
+  hall: { readonly named: readonly (NameRecord & { readonly isPresent: boolean })[] } = {
+    named: [],
   };
   /** Its own room last. */
   #rooms: readonly Moderated[];
@@ -33,7 +33,7 @@ export class Moderation {
   readonly #bots = new Map<MemberId, NameRecord>();
   /** What `#rules` and `#names` were made from. */
   #sources: readonly unknown[] = [];
-  #hallGuests = this.hall.guests;
+  #hallGuests = this.hall.named;
   #rulesText = '';
   #rules: ModerationRules = { ...noModeration, removed: new Set() };
   #names: ReadonlyMap<MemberId, string> = new Map();
@@ -97,13 +97,13 @@ export class Moderation {
       gossip.members.version,
     ]);
     if (
-      this.hall.guests === this.#hallGuests &&
+      this.hall.named === this.#hallGuests &&
       sources.every((source, i) => source === this.#sources[i])
     )
       return;
     this.#sources = sources;
     this.#returners = null;
-    this.#hallGuests = this.hall.guests;
+    this.#hallGuests = this.hall.named;
     const charters = this.#rooms.flatMap(({ charter }) => charter ?? []);
     for (const bot of charters.flatMap(({ bots }) => bots)) this.#bots.set(bot.id, bot);
     this.#applyOrders(charters);

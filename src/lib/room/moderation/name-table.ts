@@ -81,8 +81,8 @@ export function nameTable(sources: NameSources): ReadonlyMap<MemberId, string> {
   }
   const without = known.map(({ id }) => id).filter((id) => !table.has(id));
   // Those in `drawn` draw even if they have another name by now. So a removal changes nobody else's name.
-  for (const id of new Set([...(drawn ?? []), ...without])) {
-    const name = drawnName(id, (word) => taken.has(word));
+  for (const [before, id] of [...new Set([...(drawn ?? []), ...without])].entries()) {
+    const name = drawnName(id, (word) => taken.has(word), before);
     taken.add(name);
     if (!table.has(id)) table.set(id, name);
   }

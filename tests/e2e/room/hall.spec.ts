@@ -133,6 +133,7 @@ test('a guest outlasts the server, a screen watches, and the door holds for the 
   await ben.reload();
   await expect(ben.getByRole('heading', { name: 'Ben, you are in.' })).toBeVisible();
   await press(wall.getByText('Approve each', { exact: true }));
+  await expect(wall.getByText('Newcomers wait until you let them in.')).toBeVisible();
   const cleo = await phoneOf(wall);
   await cleo.goto(`${server.url}/${hash}`);
   await giveName(cleo, 'Cleo');

@@ -167,6 +167,7 @@ async function holdingThePicture(wall: Page, phones: readonly Tab[]): Promise<vo
   const smallerSide = present(words.split(/[:;]/)[1]);
   const { page: cutOff } = present(phones.find(({ name }) => smallerSide.includes(name)));
   await expectHeld(cutOff, words);
+  await expectReadableWall(wall);
   await expectAccessible(cutOff);
   await tap(cutOff, 'My replica’s view');
   await expect(held(cutOff)).toContainText('What your replica knew');

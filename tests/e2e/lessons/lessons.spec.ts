@@ -178,8 +178,15 @@ async function holdingThePicture(wall: Page, phones: readonly Tab[]): Promise<vo
   await expect(lever(cutOff, 'Restart')).toBeVisible();
   await tap(cutOff, 'Back to the lesson');
   for (const page of [wall, cutOff]) await expectHeld(page, words);
+  // A replay passes by itself, so the page notes that it has begun.
+  await held(cutOff).evaluate((region: HTMLElement) => {
+    const noteReplay = () => {
+      if (region.textContent?.includes('Again, 1 of')) region.dataset['replayed'] = 'yes';
+    };
+    new MutationObserver(noteReplay).observe(region, { subtree: true, childList: true });
+  });
   await tap(wall, 'Show again');
-  await expect(held(cutOff)).toContainText(/Again, \d of/);
+  await expect(held(cutOff)).toHaveAttribute('data-replayed', 'yes');
   await tap(cutOff, 'Undo changes from outside the lesson');
   await expectHeld(cutOff, words);
 }

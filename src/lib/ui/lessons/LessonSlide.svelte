@@ -64,7 +64,9 @@
         scene={view.scene}
         replay={view.replay}
         self={room?.self ?? null}
-        heading={room ? 'The room’s picture, held at the result' : 'Held at the result'}
+        heading={room
+          ? 'The room’s picture, held at the result'
+          : 'Simulated, and held at the result'}
         large={isWall}
         onShowAll={room?.onShowAll}
       />

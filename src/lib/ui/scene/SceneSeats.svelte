@@ -34,7 +34,7 @@
 {/if}
 <div class="seats" class:logs={logWords} class:many={scene.seats.length > 5}>
   {#each sidesOf(scene) as side, i (i)}
-    {#if i > 0}<p class="apart">cut off</p>{/if}
+    {#if i > 0}<p class="apart"><span>cut off</span></p>{/if}
     {#each side as { seat, place } (place)}
       <div class="seat" class:silent={!logWords && seat.facts.length === 0}>
         <span class="disc"><SceneDisc {seat} /></span>
@@ -188,6 +188,7 @@
   }
 
   @container scene (min-width: 44em) {
+    .apart span,
     .cut,
     .disc,
     .state,
@@ -228,7 +229,6 @@
       }
 
       .apart {
-        font-size: 0;
         border: 0;
         border-left: 4px dashed;
       }

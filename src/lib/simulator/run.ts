@@ -133,7 +133,7 @@ export function runSeed(options: RunOptions, told: SeedOptions): RunOutcome {
           : !forgets || withoutMemory(simulation, machine) <= faultsMax,
     };
     const chaos = new Chaos(swarm, view, { names, faultsMax: forgets ? 0 : mayLose, turns });
-    startTactics(simulation, chaos.agenda, tactics);
+    startTactics(simulation, chaos.timetable, tactics);
     return mode === 'safety' ? chaos : new Healing(chaos, swarm.world, healing);
   };
   const all = optionsFor(options, withSentries(swarm.world, tactics), turns);

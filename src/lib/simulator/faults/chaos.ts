@@ -2,7 +2,7 @@
 import type { Ticks } from '#protocols/contract/replica.ts';
 import type { ScriptStep } from '#protocols/checking/schedule.ts';
 import { Random } from '../random.ts';
-import { Agenda } from './agenda.ts';
+import { Timetable } from './timetable.ts';
 import { troubles, type Swarm, type Trouble } from './swarm.ts';
 import { Workload } from '../workload.ts';
 
@@ -32,7 +32,7 @@ const textsAtOnceMax = 64;
 
 export class Chaos {
   /** Tactics add their own steps here. */
-  readonly agenda = new Agenda();
+  readonly timetable = new Timetable();
   readonly #swarm: Swarm;
   readonly #view: View;
   readonly #fitting: Fitting;
@@ -52,7 +52,7 @@ export class Chaos {
     this.#workload = new Workload(new Random(seed, 'workload'), clients);
     this.#voterSets = [Array.from({ length: nodes - newcomers }, (_, i) => i)];
     for (const trouble of troubles) this.#planNext(trouble, 0);
-    for (const step of fitting.turns) this.agenda.add(step);
+    for (const step of fitting.turns) this.timetable.add(step);
     this.#planRequest(0);
   }
 
@@ -68,11 +68,11 @@ export class Chaos {
 
   /** Time of the next step. */
   get next(): Ticks {
-    return this.agenda.next;
+    return this.timetable.next;
   }
 
   nextStep(): ScriptStep | null {
-    const step = this.agenda.drawNext();
+    const step = this.timetable.drawNext();
     return step?.type === 'crash' && this.#view.mayCrash?.(step.machine) === false ? null : step;
   }
 
@@ -82,7 +82,7 @@ export class Chaos {
 
   #planRequest(now: Ticks): void {
     const at = now + 1 + this.#workload.random.exponential(this.#swarm.requestEvery);
-    this.agenda.plan(at, () => {
+    this.timetable.plan(at, () => {
       this.#planRequest(at);
       const { wantsInput } = this.#view;
       if (!wantsInput) {
@@ -90,7 +90,7 @@ export class Chaos {
         return this.#view.mayAsk(step.client) ? step : null;
       }
       for (const step of this.#workload.drawInputs(at, this.#swarm.world.nodes)) {
-        this.agenda.plan(step.at, () => (wantsInput(step.machine) ? step : null));
+        this.timetable.plan(step.at, () => (wantsInput(step.machine) ? step : null));
       }
       return null;
     });
@@ -100,7 +100,7 @@ export class Chaos {
     const { every } = this.#swarm.rates[trouble];
     if (every === 0) return;
     const at = now + 1 + this.#random.exponential(every);
-    this.agenda.plan(at, () => {
+    this.timetable.plan(at, () => {
       this.#planNext(trouble, at);
       return this.#begin(trouble, at);
     });
@@ -114,20 +114,20 @@ export class Chaos {
     const end = at + 1 + random.exponential(this.#swarm.rates[trouble].lasts);
     switch (trouble) {
       case 'crash': {
-        this.agenda.add({ type: 'restart', at: end, machine });
+        this.timetable.add({ type: 'restart', at: end, machine });
         const write = random.pick(['lost', 'lost', 'torn', 'kept'] as const);
         return { type: 'crash', at, machine, write };
       }
       case 'pause':
-        this.agenda.add({ type: 'wake', at: end, machine });
+        this.timetable.add({ type: 'wake', at: end, machine });
         return { type: 'pause', at, machine };
       case 'slow':
-        this.agenda.add({ type: 'slow', at: end, machine, ticks: 0 });
+        this.timetable.add({ type: 'slow', at: end, machine, ticks: 0 });
         return { type: 'slow', at, machine, ticks: random.between(5, 250) };
       case 'jump':
         return { type: 'jump', at, machine, ticks: random.between(1, 5_000) };
       case 'drift': {
-        this.agenda.add({ type: 'drift', at: end, machine, millionths: 0 });
+        this.timetable.add({ type: 'drift', at: end, machine, millionths: 0 });
         const millionths = random.between(-500_000, 1_000_000);
         return { type: 'drift', at, machine, millionths };
       }
@@ -164,12 +164,12 @@ export class Chaos {
     const random = this.#random;
     const machine = this.#victim();
     if (random.chance(500)) {
-      this.agenda.add({ type: 'restart', at: end, machine });
+      this.timetable.add({ type: 'restart', at: end, machine });
       return { type: 'crash', at, machine, write: 'lost' };
     }
     const others = Array.from({ length: this.#swarm.world.nodes }, (_, i) => i);
     others.splice(machine, 1);
-    this.agenda.add({ type: 'mend', at: end, from: [machine], to: others });
+    this.timetable.add({ type: 'mend', at: end, from: [machine], to: others });
     return { type: 'cut', at, from: [machine], to: others, bothWays: true };
   }
 
@@ -178,7 +178,7 @@ export class Chaos {
     const random = this.#random;
     const client = random.between(0, this.#swarm.world.clients - 1);
     const texts = random.between(textsAtOnceMax / 4, textsAtOnceMax);
-    if (random.chance(500)) this.agenda.add({ type: 'vanish', at: end, client });
+    if (random.chance(500)) this.timetable.add({ type: 'vanish', at: end, client });
     return { type: 'flood', at, client, texts };
   }
 
@@ -215,7 +215,7 @@ export class Chaos {
     else from = [this.#victim()];
     const to = all.filter((i) => !from.includes(i));
     const bothWays = random.chance(600);
-    this.agenda.add({ type: 'mend', at: end, from, to });
+    this.timetable.add({ type: 'mend', at: end, from, to });
     return random.chance(500)
       ? { type: 'cut', at, from, to, bothWays }
       : { type: 'cut', at, from: to, to: from, bothWays };
@@ -235,7 +235,7 @@ export class Chaos {
       const begins = at + random.between(0, ticks);
       const lasts = at + ticks + random.between(1, ticks + 1) - begins;
       const [from, to] = random.chance(500) ? [machine, other] : [other, machine];
-      this.agenda.add({ type: 'clog', at: begins, from, to, ticks: lasts });
+      this.timetable.add({ type: 'clog', at: begins, from, to, ticks: lasts });
     }
     return null;
   }
@@ -246,7 +246,7 @@ export class Chaos {
     const random = this.#random;
     const [from, to] = this.#link();
     const everywhere = random.chance(500);
-    this.agenda.add({ type: 'unfilter', at: end });
+    this.timetable.add({ type: 'unfilter', at: end });
     const message = random.pick(names);
     return {
       type: 'filter',

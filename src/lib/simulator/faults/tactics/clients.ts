@@ -4,14 +4,14 @@ import type { Hunter } from './hunter.ts';
 
 /** While two replicas claim to lead, new clients read at each. A client that has seen the newer state is safe (R40). */
 export const sentryWith = (leasePerMille: number) => (hunter: Hunter) => {
-  const { random, agenda, simulation } = hunter;
+  const { random, timetable, simulation } = hunter;
   hunter.repeat(simulation.timing.heartbeatTicks, (at) => {
     const rivals = hunter.leaders();
     if (rivals.length < 2) return at;
     for (const client of rivals.map((machine) => hunter.sentryAt(machine))) {
       const read = random.chance(leasePerMille) ? 'lease' : 'index';
       const reads = simulation.clients.mayAsk(client) && random.chance(750);
-      agenda.add(
+      timetable.add(
         reads ? { type: 'query', at, client, key: 'k0', read } : { type: 'vanish', at, client },
       );
     }
@@ -24,7 +24,7 @@ export const sentryWith = (leasePerMille: number) => (hunter: Hunter) => {
  * usual clients wait for their timers then, so that short terms would pass without a request.
  */
 export function visit(hunter: Hunter): void {
-  const { random, timeout, machines, agenda, simulation } = hunter;
+  const { random, timeout, machines, timetable, simulation } = hunter;
   let writes = 0;
   const ask = (at: Ticks): null => {
     const leaders = hunter.leaders();
@@ -33,9 +33,9 @@ export function visit(hunter: Hunter): void {
       const client = hunter.sentryAt(machine);
       // Each write has its own key: many may stay without an answer, which would slow the check of the history.
       const command = { op: 'put', key: `s${++writes}`, value: 'sentry' } as const;
-      agenda.add({ type: 'vanish', at, client });
-      if (random.chance(600)) agenda.add({ type: 'request', at, client, command });
-      else agenda.add({ type: 'query', at, client, key: 'k0', read: 'index' });
+      timetable.add({ type: 'vanish', at, client });
+      if (random.chance(600)) timetable.add({ type: 'request', at, client, command });
+      else timetable.add({ type: 'query', at, client, key: 'k0', read: 'index' });
     }
     return null;
   };
@@ -44,7 +44,7 @@ export function visit(hunter: Hunter): void {
     if (elections === simulation.watch.leaders) return;
     elections = simulation.watch.leaders;
     for (let visits = random.between(0, 3); visits > 0; visits--) {
-      agenda.plan(simulation.queue.now + 1 + random.exponential(random.pick([0, 10, 30])), ask);
+      timetable.plan(simulation.queue.now + 1 + random.exponential(random.pick([0, 10, 30])), ask);
     }
   });
   hunter.repeat(random.pick([timeout / 10, timeout / 2]), (at) => ask(at) ?? at);

@@ -20,7 +20,7 @@ export function coup(hunter: Hunter): void {
  * leader. So logs differ in many ways after few events.
  */
 export function churn(hunter: Hunter): void {
-  const { random, machines, agenda, simulation } = hunter;
+  const { random, machines, timetable, simulation } = hunter;
   const lasts = random.pick([15, 30, 60, 120]);
   const gap = random.pick([1, 8, 14, 14]);
   const crashPerMille = random.pick([0, 0, 200, 500]);
@@ -31,11 +31,11 @@ export function churn(hunter: Hunter): void {
     const order = new Set([...deposed, ...random.shuffle(machines)]);
     const outside = hunter.dispensable([...order]).filter(() => random.chance(900));
     const inside = machines.filter((machine) => !outside.includes(machine));
-    agenda.add({ type: 'cut', at, from: outside, to: inside, bothWays: true });
-    agenda.add({ type: 'mend', at: end, from: outside, to: inside });
+    timetable.add({ type: 'cut', at, from: outside, to: inside, bothWays: true });
+    timetable.add({ type: 'mend', at: end, from: outside, to: inside });
     // The last timer finds no replica that still believes in the old leader.
     for (const [place, machine] of random.shuffle(inside).entries()) {
-      agenda.plan(at + place * gap + random.exponential(2), (due) =>
+      timetable.plan(at + place * gap + random.exponential(2), (due) =>
         longestTimerAt(simulation, machine, due),
       );
     }
@@ -43,7 +43,7 @@ export function churn(hunter: Hunter): void {
       const from = [...machines];
       const to = machines.filter(() => random.chance(700));
       const begin = random.chance(500) ? at : random.between(at, end);
-      agenda.add({
+      timetable.add({
         type: 'block',
         at: begin,
         from,
@@ -55,13 +55,13 @@ export function churn(hunter: Hunter): void {
     if (random.chance(crashPerMille)) {
       const machine = random.pick(machines);
       const crashAt = random.between(at, end);
-      agenda.add({
+      timetable.add({
         type: 'crash',
         at: crashAt,
         machine,
         write: random.pick(['lost', 'kept'] as const),
       });
-      agenda.add({ type: 'restart', at: crashAt + 1, machine });
+      timetable.add({ type: 'restart', at: crashAt + 1, machine });
     }
     return end;
   });
@@ -78,7 +78,7 @@ function longestTimerAt({ machines }: Simulation, machine: number, at: Ticks): S
  * forgets all that is not on its disk, and every phase of an election is interrupted now and then.
  */
 export function blackout(hunter: Hunter): void {
-  const { random, timeout, machines, agenda, simulation } = hunter;
+  const { random, timeout, machines, timetable, simulation } = hunter;
   const hitPerMille = random.pick([40, 100, 200]);
   let lastAt = 0;
   const strike = (at: Ticks): void => {
@@ -86,10 +86,10 @@ export function blackout(hunter: Hunter): void {
     const absent = hunter.dispensable(random.shuffle(machines)).filter(() => random.chance(850));
     const all = [...machines];
     if (random.chance(700))
-      agenda.add({ type: 'block', at, from: all, to: all, messages: null, ticks: 8 });
+      timetable.add({ type: 'block', at, from: all, to: all, messages: null, ticks: 8 });
     for (const machine of machines) {
-      agenda.add({ type: 'crash', at, machine, write: random.pick(['lost', 'kept'] as const) });
-      if (!absent.includes(machine)) agenda.add({ type: 'restart', at: at + 8, machine });
+      timetable.add({ type: 'crash', at, machine, write: random.pick(['lost', 'kept'] as const) });
+      if (!absent.includes(machine)) timetable.add({ type: 'restart', at: at + 8, machine });
     }
   };
   hunter.onNews(() => {
@@ -107,7 +107,7 @@ export function blackout(hunter: Hunter): void {
  * chooses its messages: for example the first entries of a new leader, or the precommit that follows a lock.
  */
 export function ambush(hunter: Hunter): void {
-  const { random, timeout, agenda, simulation } = hunter;
+  const { random, timeout, timetable, simulation } = hunter;
   const { messageNames } = simulation.options.harness;
   const chosen = messageNames.filter(() => random.chance(600));
   const crashPerMille = random.pick([0, 300, 700]);
@@ -122,21 +122,21 @@ export function ambush(hunter: Hunter): void {
     const others = hunter.othersThan(machine);
     const missed = others.slice(random.between(0, Math.ceil(others.length / 2)));
     if (!random.chance(crashPerMille)) return hunter.separate(machine, missed, at, end);
-    agenda.add({ type: 'block', at, from: [machine], to: missed, messages: null, ticks: 30 });
-    agenda.add({ type: 'crash', at, machine, write: random.pick(['lost', 'kept'] as const) });
-    agenda.add({ type: 'restart', at: random.pick([at + 1, end]), machine });
+    timetable.add({ type: 'block', at, from: [machine], to: missed, messages: null, ticks: 30 });
+    timetable.add({ type: 'crash', at, machine, write: random.pick(['lost', 'kept'] as const) });
+    timetable.add({ type: 'restart', at: random.pick([at + 1, end]), machine });
   });
 }
 
 /** Timers expire early, as if the network were slow for a moment. So terms change while their messages are under way. */
 export function haste(hunter: Hunter): void {
-  const { random, timeout, machines, agenda, simulation } = hunter;
+  const { random, timeout, machines, timetable, simulation } = hunter;
   hunter.repeat(random.pick([timeout / 60, timeout / 15, timeout / 4]), (at) => {
     const hurried = random.shuffle(machines).slice(random.between(0, machines.length - 1));
     for (const machine of hurried) {
       const timers = simulation.machines[machine]?.timers ?? [];
       if (timers.length === 0) continue;
-      agenda.add({ type: 'ring', at, machine, timer: random.pick(timers).name });
+      timetable.add({ type: 'ring', at, machine, timer: random.pick(timers).name });
     }
     return at;
   });

@@ -4,20 +4,20 @@ import type { MessageSummary } from '#protocols/contract/summary.ts';
 import type { Sent } from '../../packets.ts';
 import { Random } from '../../random.ts';
 import type { Simulation } from '../../simulation.ts';
-import type { Agenda } from '../agenda.ts';
+import type { Timetable } from '../timetable.ts';
 
 /** What a tactic can use. */
 export class Hunter {
   readonly simulation: Simulation;
-  readonly agenda: Agenda;
+  readonly timetable: Timetable;
   readonly random: Random;
   readonly machines: readonly number[];
   /** The longest election timeout. */
   readonly timeout: Ticks;
 
-  constructor(simulation: Simulation, agenda: Agenda, tactic: string) {
+  constructor(simulation: Simulation, timetable: Timetable, tactic: string) {
     this.simulation = simulation;
-    this.agenda = agenda;
+    this.timetable = timetable;
     this.random = new Random(simulation.options.world.seed, `tactics/${tactic}`);
     this.machines = simulation.machines.map((_, i) => i);
     this.timeout = simulation.timing.electionTicksMax;
@@ -26,7 +26,7 @@ export class Hunter {
   /** Calls `act` again and again. The pause has the mean `mean`, and begins at the tick that `act` returns. */
   repeat(mean: Ticks, act: (at: Ticks) => Ticks, from: Ticks = 0): void {
     const at = from + 1 + this.random.exponential(mean);
-    this.agenda.plan(at, () => {
+    this.timetable.plan(at, () => {
       this.repeat(mean, act, act(at));
       return null;
     });
@@ -87,7 +87,7 @@ export class Hunter {
   /** From `at` until `end`, nothing passes between `machine` and `others`. */
   separate(machine: number, others: readonly number[], at: Ticks, end: Ticks): void {
     const sides = { from: [machine], to: [...others] };
-    this.agenda.add({ type: 'cut', at, ...sides, bothWays: true });
-    this.agenda.add({ type: 'mend', at: end, ...sides });
+    this.timetable.add({ type: 'cut', at, ...sides, bothWays: true });
+    this.timetable.add({ type: 'mend', at: end, ...sides });
   }
 }

@@ -8,7 +8,7 @@ import type { Hunter } from './hunter.ts';
  * ends at some replicas only: one prepares or locks, and the others time out.
  */
 export function sieve(hunter: Hunter): void {
-  const { random, timeout, machines, agenda, simulation } = hunter;
+  const { random, timeout, machines, timetable, simulation } = hunter;
   const { messageNames } = simulation.options.harness;
   const lasts = random.pick([timeout / 10, timeout / 2, timeout, 2 * timeout]);
   const blockedPerMille = random.pick([150, 300, 500]);
@@ -19,7 +19,7 @@ export function sieve(hunter: Hunter): void {
     for (let blocks = random.between(1, 3); blocks > 0; blocks--) {
       const messages = messageNames.filter(() => random.chance(blockedPerMille));
       const from = random.chance(600) ? [...machines] : some();
-      agenda.add({ type: 'block', at, from, to: some(), messages, ticks });
+      timetable.add({ type: 'block', at, from, to: some(), messages, ticks });
     }
     return at + ticks;
   });
@@ -27,13 +27,13 @@ export function sieve(hunter: Hunter): void {
 
 /** Some links are slow for a moment, each time others. The delays stay below Δ, so a synchronous protocol allows them. */
 export function lag(hunter: Hunter): void {
-  const { random, machines, agenda, simulation } = hunter;
+  const { random, machines, timetable, simulation } = hunter;
   const ticksMax = Math.floor(delayBoundOf(simulation.timing) / 2);
   hunter.repeat(random.pick([0, ticksMax]), (at) => {
     const machine = random.pick(machines);
     for (const other of hunter.othersThan(machine).filter(() => random.chance(600))) {
       const [from, to] = random.chance(700) ? [machine, other] : [other, machine];
-      agenda.add({ type: 'clog', at, from, to, ticks: random.between(1, ticksMax) });
+      timetable.add({ type: 'clog', at, from, to, ticks: random.between(1, ticksMax) });
     }
     return at + ticksMax;
   });
@@ -44,7 +44,7 @@ export function lag(hunter: Hunter): void {
  * prepare or lock alone, and their commits or precommits are lost too. The next proposal has other witnesses.
  */
 export function witness(hunter: Hunter): void {
-  const { random, timeout, machines, agenda, simulation } = hunter;
+  const { random, timeout, machines, timetable, simulation } = hunter;
   const { messageNames, proposals } = simulation.options.harness;
   const votes = messageNames.filter((name) => !proposals.includes(name));
   const all = [...machines];
@@ -55,7 +55,7 @@ export function witness(hunter: Hunter): void {
     const at = simulation.queue.now + 1;
     if (at < readyAt || !proposals.includes(name)) return;
     readyAt = at + timeout / 10;
-    agenda.add({ type: 'unfilter', at });
+    timetable.add({ type: 'unfilter', at });
     const last = witnesses;
     witnesses = [];
     if (!random.chance(hitPerMille)) return;
@@ -67,8 +67,9 @@ export function witness(hunter: Hunter): void {
     const order = new Set([...next, ...random.shuffle(machines)]);
     witnesses = hunter.dispensable([...order].filter((machine) => !deaf.includes(machine)));
     const block = { type: 'block', at, ticks: random.between(timeout, 4 * timeout) } as const;
-    if (random.chance(850)) agenda.add({ ...block, from: all, to: deaf, messages: [...proposals] });
-    agenda.add({ ...block, from: witnesses, to: all, messages: votes });
+    if (random.chance(850))
+      timetable.add({ ...block, from: all, to: deaf, messages: [...proposals] });
+    timetable.add({ ...block, from: witnesses, to: all, messages: votes });
   });
 }
 
@@ -77,7 +78,7 @@ export function witness(hunter: Hunter): void {
  * protocols keep small decisions in memory for long. So the others also restart, or clients write long texts.
  */
 export function exile(hunter: Hunter): void {
-  const { random, timeout, machines, agenda, simulation } = hunter;
+  const { random, timeout, machines, timetable, simulation } = hunter;
   const { watch } = simulation;
   const hasLongTexts = !simulation.options.harness.protocol.instances && random.chance(150);
   let away: { machine: number; untilSnapshots: number; until: Ticks } | null = null;
@@ -87,21 +88,21 @@ export function exile(hunter: Hunter): void {
       const others = hunter.othersThan(machine);
       const untilSnapshots = watch.snapshotsTaken + others.length * random.between(2, 6);
       away = { machine, untilSnapshots, until: at + random.between(5, 40) * timeout };
-      agenda.add({ type: 'cut', at, from: [machine], to: others, bothWays: true });
+      timetable.add({ type: 'cut', at, from: [machine], to: others, bothWays: true });
       return at;
     }
     if (watch.snapshotsTaken < away.untilSnapshots && at < away.until) {
       if (hasLongTexts && simulation.clients.mayAsk(0)) {
-        agenda.add({ type: 'flood', at, client: 0, texts: 2 });
+        timetable.add({ type: 'flood', at, client: 0, texts: 2 });
       }
       return at;
     }
     const others = hunter.othersThan(away.machine);
     for (const machine of random.chance(700) ? others : []) {
-      agenda.add({ type: 'crash', at, machine, write: 'kept' });
-      agenda.add({ type: 'restart', at, machine });
+      timetable.add({ type: 'crash', at, machine, write: 'kept' });
+      timetable.add({ type: 'restart', at, machine });
     }
-    agenda.add({ type: 'mend', at, from: [away.machine], to: others });
+    timetable.add({ type: 'mend', at, from: [away.machine], to: others });
     away = null;
     return at + random.between(timeout / 4, 3 * timeout);
   });

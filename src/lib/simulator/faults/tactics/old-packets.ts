@@ -4,7 +4,7 @@ import type { Hunter } from './hunter.ts';
 
 /** A random stretch of the past of a path arrives again, between machines or between a machine and a client. */
 export function echo(hunter: Hunter): void {
-  const { random, timeout, machines, agenda, simulation } = hunter;
+  const { random, timeout, machines, timetable, simulation } = hunter;
   const clients = simulation.clients.endpoints(machines.length);
   hunter.repeat(random.between(timeout / 12, timeout / 2), (at) => {
     const machine = random.pick(machines);
@@ -12,7 +12,7 @@ export function echo(hunter: Hunter): void {
     const [from, to] = random.shuffle([machine, other]) as [number, number];
     const since = at - random.between(1, timeout * 2 ** random.between(0, 4));
     const until = Math.min(at - 1, since + random.exponential(timeout / 8));
-    if (since >= 0) agenda.add({ type: 'echo', at, from, to, since, until });
+    if (since >= 0) timetable.add({ type: 'echo', at, from, to, since, until });
     return at;
   });
 }
@@ -22,7 +22,7 @@ const aimedMax = 41;
 
 /** Old packets of one term arrive again, most often at a deposed leader. A newer term would only make it step down. */
 export function aim(hunter: Hunter): void {
-  const { random, timeout, machines, agenda, simulation } = hunter;
+  const { random, timeout, machines, timetable, simulation } = hunter;
   hunter.repeat(random.between(timeout / 12, timeout / 2), (at) => {
     const [newest, deposed] = hunter.leaders();
     const to = deposed ?? (random.chance(500) ? newest : undefined) ?? random.pick(machines);
@@ -39,7 +39,7 @@ export function aim(hunter: Hunter): void {
     const first = Math.max(0, last - random.between(0, aimedMax - 1));
     const since = (ofTerm[first] as Sent).at;
     const until = (ofTerm[last] as Sent).at;
-    agenda.add({ type: 'echo', at, from, to, since, until });
+    timetable.add({ type: 'echo', at, from, to, since, until });
     return at;
   });
 }
@@ -49,7 +49,7 @@ export function aim(hunter: Hunter): void {
  * equally likely, so that a rare vote is not lost among heartbeats.
  */
 export function mimic(hunter: Hunter): void {
-  const { random, agenda, simulation } = hunter;
+  const { random, timetable, simulation } = hunter;
   const hitPerMille = random.pick([100, 300, 700]);
   hunter.onNews((_, to) => {
     if (!random.chance(hitPerMille)) return;
@@ -60,7 +60,7 @@ export function mimic(hunter: Hunter): void {
       const names = past.map((sent) => hunter.summaryOf(sent).name);
       const name = random.pick([...new Set(names)]);
       const since = random.pick(past.filter((_, i) => names[i] === name)).at;
-      agenda.add({ type: 'echo', at, from, to, since, until: since });
+      timetable.add({ type: 'echo', at, from, to, since, until: since });
     }
   });
 }

@@ -4,7 +4,7 @@
  * through ordinary steps, so that a failing run can be played again and shrunk.
  */
 import type { Simulation } from '../../simulation.ts';
-import type { Agenda } from '../agenda.ts';
+import type { Timetable } from '../timetable.ts';
 import { sentryWith, visit } from './clients.ts';
 import { ambush, blackout, churn, coup, haste } from './elections.ts';
 import { Hunter } from './hunter.ts';
@@ -34,12 +34,12 @@ const acting: Partial<Record<Tactic, (hunter: Hunter) => void>> = {
   tangle,
 };
 
-/** Starts `tactics`. They put their steps on `agenda`. */
+/** Starts `tactics`. They put their steps on `timetable`. */
 export function startTactics(
   simulation: Simulation,
-  agenda: Agenda,
+  timetable: Timetable,
   tactics: readonly Tactic[],
 ): void {
   if (simulation.machines.length < 2) return;
-  for (const tactic of tactics) acting[tactic]?.(new Hunter(simulation, agenda, tactic));
+  for (const tactic of tactics) acting[tactic]?.(new Hunter(simulation, timetable, tactic));
 }

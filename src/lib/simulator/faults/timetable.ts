@@ -8,7 +8,7 @@ interface Planned {
   draw(at: Ticks): ScriptStep | null;
 }
 
-export class Agenda {
+export class Timetable {
   readonly #planned: Planned[] = [];
 
   /** Time of the next step. */

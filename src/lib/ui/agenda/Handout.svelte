@@ -11,7 +11,7 @@
   } from '#lib/ui/lessons/agenda-items.ts';
   import Title from '#lib/ui/site/Title.svelte';
   import Facts from './Facts.svelte';
-  import { factsOf, kindWords } from './facts.ts';
+  import { itemFacts, kindWords } from './facts.ts';
   import { printedQuestions, withLetters } from './handout.ts';
   import Paper from './Paper.svelte';
 
@@ -51,7 +51,7 @@
     {#if agenda.items.some(lessonIn)}In a lesson, L, A, B and so on are computers. L leads at first.{/if}
   </p>
   {#each agenda.items as item, index (index)}
-    {@const facts = factsOf(item)}
+    {@const facts = itemFacts(item)}
     {@const lesson = lessonIn(item)}
     <section>
       <p class="small soft">

@@ -5,7 +5,7 @@
   import { minutesOf, titleOf } from '#lib/ui/lessons/agenda-items.ts';
   import type { AgendaDraft, DraftRow } from './draft.svelte.ts';
   import Facts from './Facts.svelte';
-  import { factsOf, kindWords, orderWarning } from './facts.ts';
+  import { itemFacts, kindWords, orderWarning } from './facts.ts';
   import ItemProblem from './ItemProblem.svelte';
   import QuestionFields from './QuestionFields.svelte';
   import TextField from './TextField.svelte';
@@ -19,7 +19,7 @@
   }
   const { draft, row, index, onRemove }: Props = $props();
   const { item } = $derived(row);
-  const facts = $derived(factsOf(item));
+  const facts = $derived(itemFacts(item));
   const fault = $derived(faultOf(item));
   const warning = $derived(orderWarning(draft.agenda.items, index));
   const number = $derived(index + 1);

@@ -6,7 +6,7 @@
   import Page from '#lib/ui/site/Page.svelte';
   import { editCopy, startRoomWith } from './actions.ts';
   import Facts from './Facts.svelte';
-  import { factsOf, kindWords } from './facts.ts';
+  import { itemFacts, kindWords } from './facts.ts';
   import type { Homework } from './homework.svelte.ts';
   import ItemProblem from './ItemProblem.svelte';
 
@@ -44,7 +44,7 @@
     </div>
     <ol aria-label="Items">
       {#each agenda.items as item, index (index)}
-        {@const facts = factsOf(item)}
+        {@const facts = itemFacts(item)}
         <li>
           <p class="small soft">
             {`${index + 1}. ${kindWords[item.type]} · ${minutesOf(item)} min${standing.done.includes(index) ? ' · ✓ done' : ''}`}

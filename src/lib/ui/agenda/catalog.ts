@@ -4,7 +4,7 @@ import { agendaLimits, type AgendaItem } from '#lib/lessons/agenda.ts';
 import { chapters } from '#lib/lessons/chapters.ts';
 import { lessons } from '#lib/lessons/content/index.ts';
 import { titleOf } from '#lib/ui/lessons/agenda-items.ts';
-import { factsOf, type ItemFacts } from './facts.ts';
+import { itemFacts, type ItemFacts } from './facts.ts';
 
 export interface CatalogEntry {
   readonly item: AgendaItem;
@@ -18,7 +18,7 @@ export interface CatalogGroup {
 
 const entryOf = (item: AgendaItem, more: Partial<ItemFacts> = {}): CatalogEntry => ({
   item,
-  facts: { ...(factsOf(item) as ItemFacts), ...more },
+  facts: { ...(itemFacts(item) as ItemFacts), ...more },
 });
 
 export const lessonGroups: readonly CatalogGroup[] = chapters.map((title, number) => ({

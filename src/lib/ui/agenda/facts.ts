@@ -28,7 +28,7 @@ const protocolsIn = ({ steps }: Lesson) => [
 ];
 
 /** `null` for an own text, and for what this version does not have. */
-export function factsOf(item: AgendaItem): ItemFacts | null {
+export function itemFacts(item: AgendaItem): ItemFacts | null {
   const lesson = lessonIn(item);
   if (lesson) {
     return {
@@ -56,7 +56,7 @@ export function factsOf(item: AgendaItem): ItemFacts | null {
 /** A sentence if the item at `index` comes before a lesson that it assumes, or if that is missing; else empty. */
 export function orderWarning(items: readonly AgendaItem[], index: number): string {
   const item = items[index];
-  const assumes = (item && factsOf(item)?.assumes) ?? [];
+  const assumes = (item && itemFacts(item)?.assumes) ?? [];
   const warnings = assumes.flatMap((lesson) => {
     const place = items.findIndex((one) => lessonIn(one) === lesson);
     if (place >= 0 && place < index) return [];

@@ -1,0 +1,161 @@
+/** An own agenda: made in the page, passed on, played as homework, and led in a room. */
+import { readFile } from 'node:fs/promises';
+import type { Page } from '@playwright/test';
+import { oneList } from '#lib/lessons/content/one-list.ts';
+import { threeOfFive } from '#lib/lessons/content/three-of-five.ts';
+import { twoAreLeft } from '#lib/lessons/content/two-are-left.ts';
+import { agendaItems, makeAgenda, startAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
+import { expectAccessible } from '../helpers/axe.ts';
+import { expect, test } from '../helpers/fixtures.ts';
+import { answerOf, questionOf } from '../helpers/lessons.ts';
+import { expectArrived, joinRoom, lever, press } from '../helpers/room.ts';
+import { expectReadableWall } from '../helpers/wall.ts';
+
+const tap = (page: Page, name: string) => press(lever(page, name));
+const main = (page: Page) => page.getByRole('main');
+const now = (page: Page) => page.getByRole('region', { name: 'Now' });
+const phone = { width: 360, height: 720 };
+
+const sentence = `مرحبا 👋 {L} {${'a'.repeat(32)}} <b>quorum</b>`;
+const question = {
+  question: 'Wie viele von fünf sind eine Mehrheit?',
+  answers: ['Zwei', 'Drei {A}', 'Vier', 'Fünf'],
+  right: 1,
+  why: 'Mehr als die Hälfte.',
+  note: 'Erst schweigen.',
+};
+const scenario = 'Two stand for election at the same moment';
+
+async function saved(page: Page, button: string): Promise<Buffer> {
+  const [download] = await Promise.all([page.waitForEvent('download'), tap(page, button)]);
+  return readFile(await download.path());
+}
+
+test('an agenda is made in the page, and becomes a file, a handout, a link and homework', async ({
+  page,
+}) => {
+  await makeAgenda(page, 'Woche 3', [
+    { lesson: twoAreLeft.title },
+    question,
+    { sentence },
+    { scenario },
+  ]);
+  const items = agendaItems(page);
+  await expect(items.first()).toContainText(`It assumes “${oneList.title}”`);
+  await lever(page, 'Move item 3 up').press('Enter');
+  await page.keyboard.press('Alt+ArrowUp');
+  await tap(page, 'Remove item 3');
+  await tap(page, 'Undo the removal');
+  await expectAccessible(page);
+  await page.reload();
+  await expect(items.getByRole('heading')).toHaveText([
+    sentence,
+    twoAreLeft.title,
+    question.question,
+    scenario,
+  ]);
+  await expect(main(page)).toContainText(`4 items, ${twoAreLeft.minutes + 7} minutes`);
+
+  await tap(page, 'Handout');
+  await expect(main(page)).toContainText(questionOf(twoAreLeft, 0).text);
+  await expect(main(page)).not.toContainText(/\(right\)|Hälfte|schweigen/);
+  await press(page.getByRole('radio', { name: 'For the lecturer' }));
+  await expect(main(page)).toContainText(/Drei \{A\}\s*\(right\).*Hälfte.*schweigen/s);
+  await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
+  await expect(lever(page, 'Print')).toBeHidden();
+  await page.emulateMedia({ media: 'screen', colorScheme: 'light' });
+  await tap(page, 'Back');
+
+  const file = await saved(page, 'Save as a file');
+  await tap(page, 'Links and homework');
+  const link = await page.getByLabel('Link for students').inputValue();
+  await page.goto('/#/agendas');
+  const open = (buffer: Buffer) =>
+    page
+      .getByLabel('The file of an agenda')
+      .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
+  await open(file.subarray(0, 100));
+  await expect(page.getByRole('alert')).toContainText('or it is damaged');
+  await open(file);
+  await expect(main(page)).toContainText(/Somebody else wrote.*with a note/s);
+
+  await page.setViewportSize(phone);
+  await page.goto(link.slice(0, -9));
+  await expect(page.getByRole('alert')).toContainText('incomplete or damaged');
+  await page.goto(link);
+  await expect(main(page)).toContainText('Somebody else wrote');
+  await tap(page, 'Play it alone');
+  await expect(page.getByRole('heading', { name: sentence })).toHaveAttribute('dir', 'auto');
+  await tap(page, 'Next item');
+  const guess = answerOf(twoAreLeft, 0, 'wrong');
+  await tap(page, guess);
+  await page.reload();
+  await press(page.getByRole('button', { name: /: Crash$/ }));
+  await press(page.getByRole('button', { name: /: Write lunch/ }));
+  await expect(now(page)).toContainText('Waiting for');
+  await tap(page, 'Skip');
+  await tap(page, 'Next step');
+  await press(page.getByRole('button', { name: /: Restart$/ }));
+  await tap(page, 'See the verdict');
+  await tap(page, 'Next item');
+  await tap(page, 'Drei {A}');
+  await page.reload();
+  await expect(now(page)).toContainText(/your answer.*That is right.*Hälfte/s);
+  await expectAccessible(page);
+  await tap(page, 'Next item');
+  await tap(page, 'Next step');
+  await tap(page, 'Next step');
+  await tap(page, 'Finish');
+  await expect(main(page)).toContainText('4 of 4 items done. 1 of 1 answers right.');
+  const summary = String(await saved(page, 'Save'));
+  expect(summary).toContain(guess);
+  expect(summary).toContain('&lt;b&gt;quorum');
+});
+
+test('a room plays own items from the lobby, and a guest learns nothing before its time', async ({
+  context,
+  page: wall,
+}) => {
+  await makeAgenda(wall, 'Woche 3', [
+    question,
+    { sentence },
+    { scenario },
+    { lesson: threeOfFive.title },
+  ]);
+  const code = await startRoomWithAgenda(wall);
+  const ben = await context.newPage();
+  await ben.setViewportSize(phone);
+  await joinRoom(ben, { code, url: '' }, 'Ben');
+  await expectArrived(wall, 2);
+  await press(wall.getByRole('radio', { name: /Be a screen/ }));
+  await startAgenda(wall, { isScored: true });
+
+  await lever(ben, 'Drei {A}').waitFor();
+  const known = await ben.evaluate(() => JSON.stringify(globalThis.synod.screen?.lessons.workshop));
+  expect(known).toContain('"right":null');
+  expect(known).not.toMatch(/Hälfte|schweigen|quorum/);
+  await tap(ben, 'Drei {A}');
+  await tap(wall, 'Go on');
+  await expect(now(ben)).toContainText(/The right answer: Drei \{A\}.*Hälfte/s);
+  await expect(main(wall)).toContainText(/Right answers so far:\s+Ben\s+1/);
+  await expectReadableWall(wall);
+
+  await tap(wall, 'Next: Your sentence');
+  await expect(ben.getByRole('heading', { name: sentence })).toBeVisible();
+  await expectReadableWall(wall);
+  await tap(wall, `Next: ${scenario}`);
+  await expect(main(wall)).toContainText('Simulated in this page');
+  await tap(wall, 'Next step');
+  await expect(ben.getByRole('banner')).toContainText('step 2 of 3');
+  await expect(now(ben)).toContainText((await now(wall).textContent()) ?? 'no caption');
+  await expectReadableWall(wall);
+  await tap(wall, 'Next step');
+  await tap(wall, `Next: ${threeOfFive.title}`);
+  await expect(ben.getByRole('link', { name: 'Play it in a new tab' })).toHaveAttribute(
+    'href',
+    `#/lessons/${threeOfFive.id}`,
+  );
+  await tap(wall, 'Finish');
+  await expect(main(ben)).toContainText(question.question);
+  expect(await wall.evaluate(() => globalThis.synod.screen?.session.run)).toBeNull();
+});

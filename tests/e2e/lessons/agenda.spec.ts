@@ -7,7 +7,7 @@ import { twoAreLeft } from '#lib/lessons/content/two-are-left.ts';
 import { agendaItems, makeAgenda, startAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { answerOf, questionOf } from '../helpers/lessons.ts';
+import { answerOf, jumpToResult, questionOf } from '../helpers/lessons.ts';
 import { expectArrived, joinRoom, lever, press } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
@@ -92,8 +92,7 @@ test('an agenda is made in the page, and becomes a file, a handout, a link and h
   await page.reload();
   await press(page.getByRole('button', { name: /: Crash$/ }));
   await press(page.getByRole('button', { name: /: Write lunch/ }));
-  await expect(now(page)).toContainText('Waiting for');
-  await tap(page, 'Skip');
+  await jumpToResult(page);
   await tap(page, 'Next step');
   await press(page.getByRole('button', { name: /: Restart$/ }));
   await tap(page, 'See the verdict');
@@ -106,7 +105,7 @@ test('an agenda is made in the page, and becomes a file, a handout, a link and h
   await tap(page, 'Next step');
   await tap(page, 'Next step');
   await tap(page, 'Finish');
-  await expect(main(page)).toContainText('4 of 4 items done. 1 of 1 answers right.');
+  await expect(main(page)).toContainText('4 of 4 items done. 1 of 2 answers right.');
   const summary = String(await saved(page, 'Save'));
   expect(summary).toContain(guess);
   expect(summary).toContain('&lt;b&gt;quorum');

@@ -76,6 +76,6 @@
     <button class="quiet" type="button" onclick={() => homework.change({ isOpen: false })}>
       Overview
     </button>
-    <StepButtons {view} isAlone after={next} {onBack} {onNext} />
+    <StepButtons {view} after={next} {onBack} {onNext} />
   {/snippet}
 </LessonSlide>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checked, parseCommand, quickFor } from '#lib/ui/controls/commands.ts';
-import { keyAction, timeAction } from '#lib/ui/kit/keys.ts';
+import { clickerAction, keyAction, timeAction } from '#lib/ui/kit/keys.ts';
 import { readModes, type Served } from '#protocols/contract/client.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { nonEmpty } from '../../setup/present.ts';
@@ -72,6 +72,17 @@ describe('the command line', () => {
 });
 
 describe('keys', () => {
+  it('of a clicker work in a field too, but its arrows only on a wall and outside fields', () => {
+    const plain = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false, repeat: false };
+    const field = { tagName: 'INPUT' };
+    expect(clickerAction({ ...plain, key: 'PageDown' }, field, false)).toBe('next');
+    expect(clickerAction({ ...plain, key: 'PageDown', ctrlKey: true }, {}, true)).toBeNull();
+    expect(clickerAction({ ...plain, key: 'ArrowLeft' }, {}, true)).toBe('back');
+    expect(clickerAction({ ...plain, key: 'ArrowLeft' }, {}, false)).toBeNull();
+    expect(clickerAction({ ...plain, key: 'b' }, field, true)).toBeNull();
+    expect(clickerAction({ ...plain, key: 'F5' }, field, true)).toBe('ignore');
+  });
+
   const press = { key: 'f', ctrlKey: false, metaKey: false, altKey: false, repeat: false };
 
   it('act on the page', () => {

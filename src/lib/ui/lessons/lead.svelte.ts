@@ -92,12 +92,15 @@ export class Lead {
     const { id, facilitators, gossip, options } = this.#visit.session;
     if (conducting !== (this.#own?.conducting ?? null))
       this.#own = conducting && { conducting, obeying: new Obeying(this.#visit, conducting) };
+    if (!this.#own) {
+      this.desk = null;
+      return;
+    }
     const now = options.clock.now();
     const isOwner = this.owner === id;
     this.isConnected = isOwner || now - this.#heardAt < lostMs;
     this.isOwnerGone = !this.isConnected && !gossip.attendance.isHere(this.owner);
-    if (!this.#own) this.desk = null;
-    if (!this.#own || !isOwner) return;
+    if (!isOwner) return;
     const { desk } = this.#own.obeying;
     const isNew = !isSame(desk, this.desk);
     if (isNew) this.desk = desk;

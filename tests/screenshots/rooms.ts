@@ -86,6 +86,7 @@ const lessonRoom: Tour = async (context, camera) => {
   await lever(ben, 'No. Pizza has to wait.').waitFor();
   await camera.screen(ben, 'live-lesson-guest');
   await press(lever(ben, 'No. Pizza has to wait.'));
+  await press(lever(wall, 'Go on'));
   await lever(ben, 'Crash').waitFor();
   await camera.screen(wall, 'live-lesson-wall');
 };

@@ -17,7 +17,13 @@ const state = { commands: 7, page: 'a page' };
 const inPhase = (phase: LessonRun['phase'], turn = 1): LessonRun => ({ ...asking, phase, turn });
 
 function press(type: StepCommand, change: Partial<Situation>, seen = state) {
-  const usual = { isOn: true, isBusy: false, isPrepared: false, earlier: null, hasPageBefore: true };
+  const usual = {
+    isOn: true,
+    isBusy: false,
+    isPrepared: false,
+    earlier: null,
+    hasPageBefore: true,
+  };
   const now = { ...usual, state, stoodMs: 60_000, run: asking, progress: noProgress, ...change };
   return refusalOf({ type }, seen, now);
 }
@@ -75,7 +81,10 @@ describe('Back', () => {
   const voted = page(inPhase('voted'));
   const result = page(inPhase('result'));
   const other = page({ ...inPhase('verdict', 9), lesson: 'another-lesson' });
-  const pages = [page(asking), voted, voted, page(inPhase('watch')), result, other].reduce(withPage, []);
+  const pages = [page(asking), voted, voted, page(inPhase('watch')), result, other].reduce(
+    withPage,
+    [],
+  );
 
   test('goes through closed votes, results and verdicts, across lessons', () => {
     expect(pages).toEqual([voted, result, other]);

@@ -57,16 +57,17 @@
     {/each}
   </div>
   <button type="button" aria-keyshortcuts="PageUp" onclick={() => give('back')}>Back</button>
-  <button
-    class="primary next"
-    hidden={desk.wait === 'over' && !isLarge}
-    type="button"
-    aria-keyshortcuts="PageDown"
-    aria-disabled={!lead.isConnected || desk.wait !== null}
-    onclick={() => give('next')}
-  >
-    {desk.next}
-  </button>
+  {#if desk.wait !== 'over'}
+    <button
+      class="primary next"
+      type="button"
+      aria-keyshortcuts="PageDown"
+      aria-disabled={!lead.isConnected || desk.wait !== null}
+      onclick={() => give('next')}
+    >
+      {desk.next}
+    </button>
+  {/if}
 </div>
 
 <style>

@@ -194,9 +194,9 @@ export class Obeying {
     return { seconds, left: Math.max(0, seconds - passed) };
   }
 
-  #nextLabel({ run, earlier, progress, isOn }: Situation): string {
+  #nextLabel({ run, earlier, progress }: Situation): string {
     if (earlier) return 'Forward';
-    if (!run) return isOn ? 'The end' : 'Start the agenda';
+    if (!run) return 'Start the agenda';
     if (runsByItself(run)) return progress.isSlow ? 'Skip' : 'Wait for the result';
     switch (run.phase) {
       case 'ask':

@@ -1,12 +1,14 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import { invitationToRemote } from '#lib/ui/addresses/room-name.ts';
   import type { Orders } from '#lib/ui/facilitator/orders.ts';
   import Sheet from '#lib/ui/kit/Sheet.svelte';
+  import { media } from '#lib/ui/kit/styles/media.ts';
   import type { Lead } from '#lib/ui/lessons/lead.svelte.ts';
   import SecondDevice from '#lib/ui/people/SecondDevice.svelte';
   import type { RoomHeader } from '#lib/ui/status/header.ts';
 
-  /** The way to a remote: the founder pairs a phone, and a deputy can use the device that it has. */
+  /** The way to a remote: the founder pairs a phone, and a deputy can use its own phone. */
   interface Props {
     readonly header: RoomHeader;
     readonly actions: Pick<Orders, 'offerPairing' | 'confirmPairing' | 'endPairing'>;
@@ -16,6 +18,8 @@
   const { header, actions, lead, quiet = true }: Props = $props();
   const { isFounder, mayAddDeputy, pairing, facilitators } = $derived(header.facilitation);
   const hasHelp = $derived(facilitators.some(({ mine, isHere }) => !mine && isHere));
+  /** A larger screen may be at the projector, and a remote shows the notes. */
+  const phone = new MediaQuery(media.phone);
   let isOpen = $state(false);
 
   function open() {
@@ -33,7 +37,7 @@
   <button class:quiet type="button" aria-haspopup="dialog" onclick={open}>
     {hasHelp && quiet ? 'Remote' : 'Lead from your phone'}
   </button>
-{:else if header.facilitator && !header.group}
+{:else if header.facilitator && !header.group && phone.current}
   <button class:quiet type="button" onclick={() => lead.beRemote(true)}>Use as a remote</button>
 {/if}
 

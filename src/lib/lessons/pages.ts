@@ -10,12 +10,14 @@ export const pagesSchema = v.pipe(v.array(pageSchema), v.maxLength(pagesMax));
 export const isSamePage = (a: LessonRun, b: LessonRun | null): boolean =>
   a.lesson === b?.lesson && a.turn === b.turn && a.phase === b.phase;
 
+const withoutReplay = ({ replay: _replay, ...run }: LessonRun): LessonRun => run;
+
 /** `pages` with `page` at their end; the same array if it is there, or if it is no page to come back to. */
 export function withPage(pages: readonly LessonPage[], page: LessonPage): readonly LessonPage[] {
-  const { replay: _replay, ...run } = page.run;
+  const { run } = page;
   const isStill = ['voted', 'result', 'verdict'].includes(run.phase);
   if (!isStill || pages.some((one) => isSamePage(one.run, run))) return pages;
-  return [...pages, { ...page, run }].slice(-pagesMax);
+  return [...pages, { ...page, run: withoutReplay(run) }].slice(-pagesMax);
 }
 
 /**

@@ -64,6 +64,8 @@ export const upcoming = ({
 }: Pick<Workshop, 'agenda' | 'run'>): AgendaItem | undefined =>
   run?.place && agenda?.items[run.place.index + 1];
 
+const withoutEarlier = ({ earlier: _earlier, ...workshop }: Workshop): Workshop => workshop;
+
 /** What lessons need of the facilitator's screen. */
 export interface FacilitatorScreen {
   readonly orders: Orders;
@@ -255,7 +257,7 @@ export class Conducting {
 
   /** All screens show `page`, and the lesson waits. Without one, they show the lesson again. */
   showEarlier(page: LessonPage | undefined): void {
-    const { earlier: _earlier, ...workshop } = this.workshop;
+    const workshop = withoutEarlier(this.workshop);
     this.workshop = page ? { ...workshop, earlier: page } : workshop;
   }
 

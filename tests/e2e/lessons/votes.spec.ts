@@ -57,9 +57,8 @@ test('a question is asked again, and the files have names only for what was anno
   await expect(wall.getByRole('list', { name: 'Predictions' })).toHaveCount(0);
   await vote(cleo, right);
   await Promise.all([wall.reload(), cleo.reload()]);
-  await expect(wall.getByText(/1 of \d have answered/)).toBeVisible();
-  await vote(ben, right);
-  await expect(wall.getByText('2 of 2 have answered.')).toBeVisible();
+  // Ben does not answer again, so the vote cannot close by itself.
+  await expect(wall.getByText('1 of 2 have answered.')).toBeVisible();
   await tap(wall, 'Close the vote');
   for (const page of [wall, ben])
     await expect(page.getByRole('list', { name: 'Predictions' })).toContainText(wrong);
@@ -70,11 +69,11 @@ test('a question is asked again, and the files have names only for what was anno
   const byQuestion = await savedText(wall, 'Save by question');
   expect(byQuestion).toContain(`"${answerOf(whoTakesOver, 0, 'right')}","",1,""\r\n`);
   expect(byQuestion).toContain(`"${wrong}","no",2,0\r\n`);
-  expect(byQuestion).toContain(`"${right}","yes",0,2\r\n`);
+  expect(byQuestion).toContain(`"${right}","yes",0,1\r\n`);
   const { text } = questionOf(twoAreLeft, 0);
   expect((await savedText(wall, 'Save by person')).split('\r\n')).toEqual([
     `\uFEFF"Name","Right answers","2. ${text}","2. ${text} (asked again)"`,
-    `"Ben",1,"${wrong}","${right}"`,
+    `"Ben",0,"${wrong}",""`,
     `"Cleo",1,"${wrong}","${right}"`,
     '',
   ]);
@@ -86,7 +85,7 @@ test('a question is asked again, and the files have names only for what was anno
   file.on('request', (request) => requests.push(request.url()));
   const address = pathToFileURL(`${outputDir}/workshop.html`).href;
   await file.goto(address);
-  await expect(file.getByRole('row', { name: `${right} (right) 0 (0 %) 2 (100 %)` })).toBeVisible();
+  await expect(file.getByRole('row', { name: `${right} (right) 0 (0 %) 1 (100 %)` })).toBeVisible();
   await expect(file.getByRole('img', { name: /Ben: crashed/ })).toBeVisible();
   expect(requests).toEqual([address]);
   await expectAccessible(file);

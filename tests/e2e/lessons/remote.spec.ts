@@ -33,8 +33,9 @@ async function pairRemote(context: BrowserContext, wall: Page, code: string): Pr
   const remote = await context.newPage();
   await remote.setViewportSize(phone);
   await remote.goto(`/#/r/${code}?remote&device=${device}`);
-  const number = await remote.locator('[data-device-number]').innerText();
-  await expect(wall.locator('[data-device-number]')).toHaveText(number);
+  const number = remote.locator('[data-device-number]');
+  await expect(number).toBeVisible();
+  await expect(wall.locator('[data-device-number]')).toHaveText(await number.innerText());
   await tap(wall, 'Yes, the same');
   return remote;
 }

@@ -155,7 +155,8 @@ describe('honest guests', () => {
     const steps = 240;
     for (let step = 0; step < steps; step++) {
       const before = written.length;
-      for (const id of guests.filter((one) => writes.ownOf(one).writeInMs === 0))
+      // The first ten ignore their pause.
+      for (const id of guests.filter((one, i) => i < 10 || writes.ownOf(one).writeInMs === 0))
         writes.add(id, step, { key: 'k', value: '' });
       writes.look();
       for (let id = before + 1; id <= written.length; id++)

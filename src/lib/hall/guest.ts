@@ -146,13 +146,18 @@ export class HallGuest {
    * `hallLimits`, if the last one still waits, or if there is no host.
    */
   write({ key, value }: HallPut): boolean {
-    const { writes, isHostHeard } = this.#state;
+    const { writes, writeAt, isHostHeard } = this.#state;
     const put = { key, value };
     const id = Math.max(Date.now(), (writes[0]?.id ?? 0) + 1);
     if (!isHostHeard || this.#isWriting || !v.is(hallPutSchema, put)) return false;
-    if (!this.#host?.send({ type: 'write', id, put })) return false;
     this.#wroteAt = this.#options.clock.now();
-    const write: HallWrite = { ...put, id, outcome: { type: 'waiting' } };
+    // The host would refuse it too, and would take many such presses for a flood.
+    const isEarly = this.#wroteAt < writeAt;
+    if (!isEarly && !this.#host?.send({ type: 'write', id, put })) return false;
+    const outcome = isEarly
+      ? ({ type: 'refused', why: 'quota' } as const)
+      : ({ type: 'waiting' } as const);
+    const write: HallWrite = { ...put, id, outcome };
     this.#change({ writes: [write, ...writes].slice(0, writesMax) });
     return true;
   }

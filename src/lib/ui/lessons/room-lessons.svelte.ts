@@ -296,7 +296,8 @@ export class RoomLessons implements LessonActions {
     this.#participant = null;
     this.#version = 0;
     this.#visit.session.setSecret(false);
-    this.#visit.hall.show({ lesson: null, summary: null });
+    // A new bot knows no charter yet, and shares the hall of its tab.
+    if (this.#visit.session.isFacilitator) this.#visit.hall.show({ lesson: null, summary: null });
   }
 
   #conduct(conducting: Conducting, ms: number): void {

@@ -318,8 +318,10 @@ export class HallHost {
 
   #onMessage(visitor: Visitor, message: FromGuest): void {
     const { id: from, isWatching } = visitor.person;
+    // A lecturer's remote takes no part either, but it must be able to pair.
+    const isBarred = isWatching && message.type !== 'pair';
     if (message.type === 'status') this.#onStatus(visitor, message);
-    else if (isWatching || !visitor.isWelcomed) return visitor.refuse(this.#options.clock.now());
+    else if (isBarred || !visitor.isWelcomed) return visitor.refuse(this.#options.clock.now());
     else if (message.type === 'write') this.#writes.add(from, message.id, message.put);
     else this.#emit({ ...message, from });
     this.#tellSoon(visitor);

@@ -94,14 +94,19 @@ test('a phone pairs from the hall, and leads an own agenda with an own question'
   await shows(remote, 'The summary of the lessons');
 });
 
-/** Waits until the next step is possible. Then it presses the key twice, and holds it. */
-async function clickTwice(wall: Page, label: string): Promise<void> {
+/** Waits until the next step is possible, and holds the key down. */
+async function holdKey(wall: Page, label: string): Promise<void> {
   await wall.bringToFront();
   await expect(lever(wall, label)).toBeEnabled();
-  await wall.keyboard.press('PageDown');
   await wall.keyboard.down('PageDown');
   await wall.keyboard.down('PageDown');
   await wall.keyboard.up('PageDown');
+}
+
+/** Use it only where a second press must do nothing even after a stall. */
+async function clickTwice(wall: Page, label: string): Promise<void> {
+  await holdKey(wall, label);
+  await wall.keyboard.press('PageDown');
 }
 
 test('a clicker leads an own agenda; double presses skip nothing, and PageUp loses nothing', async ({
@@ -130,20 +135,21 @@ test('a clicker leads an own agenda; double presses skip nothing, and PageUp los
     )
     .toContainEqual(expect.stringContaining('Nobody has answered yet'));
   await tap(ben, 'Drei');
-  await clickTwice(wall, 'Go on');
+  await holdKey(wall, 'Go on');
   await clickTwice(wall, `Next: ${twoAreLeft.title}`);
   await tap(ben, answerOf(twoAreLeft, 0, 'right'));
   await expect(lever(wall, 'Go on')).toBeVisible();
   const epoch = () => wall.evaluate(() => globalThis.synod.screen?.session.run?.genesis.epoch);
 
+  await wall.bringToFront();
   await wall.keyboard.press('PageUp');
   for (const page of [wall, ben]) await shows(page, question);
   await wall.keyboard.press('F5');
   await wall.keyboard.press('PageDown');
   await shows(wall, '1 of 1 have answered');
-  await clickTwice(wall, 'Go on');
+  await holdKey(wall, 'Go on');
   await clickTwice(wall, 'Let a bot do it');
-  await clickTwice(wall, 'Next step');
+  await holdKey(wall, 'Next step');
   await expect(lever(wall, 'Let a bot do it')).toBeVisible();
   await wall.keyboard.press('PageUp');
   await expect(wall.getByRole('region', { name: 'Picture of the result' })).toBeVisible();

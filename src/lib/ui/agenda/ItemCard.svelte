@@ -40,11 +40,12 @@
     void move(event.key === 'ArrowUp' ? -1 : 1);
   }
 
+  const withUsualTime = ({ minutes: _minutes, ...rest }: AgendaItem): AgendaItem => rest;
+
   /** An empty field means the usual time. */
   function setMinutes({ valueAsNumber }: HTMLInputElement) {
-    const { minutes: _minutes, ...usual } = item;
     const minutes = Math.min(agendaLimits.minutesMax, Math.max(0, Math.round(valueAsNumber)));
-    change(Number.isNaN(minutes) ? usual : { ...usual, minutes });
+    change(Number.isNaN(minutes) ? withUsualTime(item) : { ...item, minutes });
   }
 </script>
 

@@ -23,7 +23,7 @@
     {#if item?.route}
       {@const href = `#/${item.route}`}
       {#if item.type === 'scenario'}
-        <h2>Look at the wall</h2>
+        <h2>Look at the lecturer’s screen</h2>
         <p>It shows a simulated cluster. No device in this room is a part of it.</p>
       {:else}
         <h2>Play this one alone</h2>

@@ -111,9 +111,9 @@ function waitsOf(replica: ReportedReplica): readonly SceneFact[] {
 
 function remarksOn(one: Seated, seated: readonly Seated[], { seen, result }: Sources): string[] {
   const { id, replica } = one;
-  const voters = agreed(seen.all, (other) => other.voters) ?? [id];
+  const voters = agreed(seen.all, (other) => other.voters) ?? [];
   const remarks = [
-    !voters.includes(id) && 'no seat',
+    voters.length > 0 && !voters.includes(id) && 'no seat',
     id === result?.leftOut && 'report left out',
     ...(isUp(replica)
       ? [

@@ -86,12 +86,7 @@ export const onlyOneSawIt: Lesson = {
         logs: 'executed',
         place: 'slot',
         era: 'view',
-        facts: factAbout(
-          [C],
-          ({ committed }) => committed > 0,
-          'yes',
-          `executed it in view ${C.term}`,
-        ),
+        facts: factAbout([C], ({ committed }) => committed > 0, 'yes', 'executed it in view 0'),
       }),
       result: ({ A }) =>
         A.log[0]?.includes('pizza')

@@ -6,8 +6,8 @@ import type { BrowserContext, Page } from '@playwright/test';
 import { invitationToHall } from '#lib/ui/addresses/room-name.ts';
 import { giveName } from '../../../e2e/helpers/room.ts';
 import { builtVersion } from '../../../e2e/helpers/upgrade.ts';
+import type { ScriptedPlace } from '../../../hall/scripted-line.ts';
 import { launch, type Tabs } from '../tabs.ts';
-import type { HallAddress } from './scripts.ts';
 import { countSocketBytes } from './usage.ts';
 
 const seatNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo'];
@@ -19,7 +19,7 @@ export const patienceMs = 90_000;
 
 export interface Lecture extends Tabs {
   readonly wall: Page;
-  readonly room: HallAddress;
+  readonly room: ScriptedPlace;
   /** Opens the link of the hall in a new tab, and resolves when the host has answered that guest. */
   enterHall(name: string): Promise<Page>;
 }

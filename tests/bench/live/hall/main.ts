@@ -65,8 +65,12 @@ async function enter(lecture: Lecture, scripts: readonly ScriptedGuest[]) {
   const phones = await Promise.all(guestNames.map((name) => lecture.enterHall(name)));
   const phonesAt = Date.now();
   await until(() => scripts.every(({ inAt }) => inAt !== null));
-  const lastAt = Math.max(phonesAt, ...scripts.map(({ inAt }) => inAt ?? Infinity));
-  return { phones, seconds: (lastAt - startedAt) / 1_000 };
+  const scriptsAt = Math.max(...scripts.map(({ inAt }) => inAt ?? Infinity));
+  const figures = {
+    scriptsInSeconds: (scriptsAt - startedAt) / 1_000,
+    allInSeconds: (Math.max(scriptsAt, phonesAt) - startedAt) / 1_000,
+  };
+  return { phones, figures };
 }
 
 /** Every scripted guest writes as often as its quota allows, while the seats commit. */
@@ -104,9 +108,9 @@ async function measure(
   await phase('beforeHall', commitAlone);
   await lecture.wall.evaluate(() => synod.screen?.orders.setHall(true));
   await phase('entry', async () => {
-    const { phones, seconds } = await enter(lecture, scripts);
+    const { phones, figures } = await enter(lecture, scripts);
     audience = { scripts, phones };
-    return { allInSeconds: seconds };
+    return figures;
   });
   await phase('withHall', () => commitBesideWrites(lecture, audience, options));
   await phase('questions', () => questions(lecture, audience, options.repeat));

@@ -94,8 +94,10 @@ async function measure(
 ): Promise<Row> {
   const row: Record<string, number> = {};
   const phase = async (title: string, run: () => Promise<Row>): Promise<void> => {
-    Object.assign(row, await withUsage(lecture, title, run));
-    options.said(`hall: ${title} done`);
+    const figures = await withUsage(lecture, title, run);
+    Object.assign(row, figures);
+    const [name, value] = Object.entries(figures)[0] ?? [];
+    options.said(`hall: ${title} done, ${name} is ${value?.toFixed(1)}`);
   };
   const without: number[] = [];
   const commitAlone = async (): Promise<Row> => {
@@ -116,6 +118,8 @@ async function measure(
   await phase('questions', () => questions(lecture, audience, options.repeat));
   for (const script of scripts) script.leave();
   for (const page of audience.phones) await page.close();
+  // The next epoch would give seats to guests who still seem to be there.
+  await lecture.wall.waitForFunction(() => synod.screen?.view?.hall.count === 0);
   await lecture.wall.evaluate(() => synod.screen?.lessons.conducting?.leave());
   await lecture.wall.waitForFunction(() => synod.screen?.session.conductor === null);
   await phase('afterHall', commitAlone);

@@ -84,7 +84,7 @@ function measure(pxMin: number): { faults: string[]; text: string } {
 }
 
 /** What the last row could not read or understand on `page` now. */
-export async function wallFaults(page: Page, unsaid: readonly RegExp[] = []): Promise<string[]> {
+async function wallFaults(page: Page, unsaid: readonly RegExp[]): Promise<string[]> {
   const { faults, text } = await page.evaluate(measure, textPxMin);
   const labels = [...forbidden, ...unsaid].flatMap((label) => label.exec(text)?.[0] ?? []);
   return [...faults, ...labels.map((label) => `label: ${label}`)];

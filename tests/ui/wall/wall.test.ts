@@ -121,7 +121,7 @@ describe('words', () => {
       i === 4 ? null : ({ text: 'soup', state: 'done' } as const),
     );
     const { lines } = wallGridOf({ title: '', note: '', facts: [{ head: '1', cells }] }, names);
-    expect(lines.map(({ head }) => head)).toEqual(['S0 and 29 more', 'S4']);
+    expect(lines.map(({ head }) => head)).toEqual(['30 computers', 'S4']);
   });
 });
 

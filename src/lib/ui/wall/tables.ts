@@ -1,6 +1,5 @@
 /** The tables that every protocol has on a wall, and how a table fits many seats. */
 import type { Instances } from '#protocols/contract/instances.ts';
-import { shortList } from '#lib/ui/kit/names.ts';
 import { instanceRows } from '#lib/ui/model/instances.ts';
 import type { SeatView } from '#lib/ui/model/seat.ts';
 import { colourOf } from '#lib/ui/model/values.ts';
@@ -89,10 +88,7 @@ export function wallGridOf({ facts }: WallTable, names: readonly string[]): Wall
   const lines = [...groups.values()]
     .sort((a, b) => b.length - a.length)
     .map((group) => ({
-      head: shortList(
-        group.map(({ head }) => head),
-        1,
-      ),
+      head: group.length > 1 ? `${group.length} computers` : (group[0]?.head ?? ''),
       cells: group[0]?.cells ?? [],
     }));
   return { heads: shown.map(({ head }) => head), lines, isBySeat: true };

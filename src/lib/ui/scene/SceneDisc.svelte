@@ -19,7 +19,7 @@
   const fill = $derived(isRunning ? eraColour(era ?? 1, 1) : 'var(--sunken)');
 </script>
 
-<svg viewBox="-16 -16 32 32">
+<svg viewBox="-16 -16 32 32" aria-hidden="true">
   {#if liar}<circle class="liar {liar}" r="17.5" />{/if}
   <circle class="body" class:down={!isRunning} class:leads={lead === 'leads'} r="15" {fill} />
   {#if !isRunning}

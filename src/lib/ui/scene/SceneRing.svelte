@@ -36,7 +36,7 @@
 </script>
 
 <div class="ring" class:many={side.length > 5} style:--columns={namesAcross(side.length)}>
-  <svg>
+  <svg aria-hidden="true">
     <marker
       id={head}
       viewBox="0 0 4 4"

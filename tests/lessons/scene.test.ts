@@ -24,7 +24,7 @@ describe('in a partition, after a read on the smaller side', () => {
     played.tick();
     playTo(played, ({ phase, step }) => phase === 'result' && step === 2);
     held = heldResultOf(played);
-    played.timeline.act(played.timeline.now + 1, [{ type: 'crash', machine: 2 }]);
+    played.timeline.act(played.timeline.now + 1, [{ type: 'crash', machine: 2, write: 'kept' }]);
     pass(played, 500);
     played.conductor.showAgain();
     later = heldResultOf(played);

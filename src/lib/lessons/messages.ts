@@ -347,3 +347,6 @@ export const lessonMessageSchemas = [
   ...commandMessageSchemas,
 ] as const;
 export type LessonMessage = Of<(typeof lessonMessageSchemas)[number]>;
+
+export const isLessonMessage = (message: { readonly type: string }): message is LessonMessage =>
+  lessonMessageSchemas.some(({ entries }) => entries.type.literal === message.type);

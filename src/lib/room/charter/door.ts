@@ -44,11 +44,12 @@ export function withGuestsAdmitted(door: Door, ids: readonly MemberId[]): Door {
   return { ...door, admittedGuests: packIds([...unpackIds(door.admittedGuests), ...ids]) };
 }
 
+const withoutHall = ({ hall: _hall, ...door }: Door): Door => door;
+
 /** Opens the hall, in which everybody is but the facilitators and `members`. `null` closes it. */
 export function withHall(door: Door, members: readonly MemberId[] | null): Door {
-  const { hall: _before, ...closed } = door;
-  if (members === null) return closed;
-  return { ...closed, hall: { members: [...new Set(members)].slice(0, broughtMax) } };
+  if (members === null) return withoutHall(door);
+  return { ...door, hall: { members: [...new Set(members)].slice(0, broughtMax) } };
 }
 
 /**

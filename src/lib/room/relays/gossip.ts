@@ -2,6 +2,7 @@
  * What pages tell each other besides consensus: the charter, which everybody forwards; what members say of themselves;
  * where epochs ended; and the states that new epochs start from.
  */
+import { isLessonMessage } from '#lib/lessons/messages.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { LinkFault } from '#lib/controls/link-fault.ts';
 import type { Eventually } from '#lib/host/crypto/signer.ts';
@@ -226,6 +227,10 @@ export class Gossip {
 
   /** Handles a message that the guard let pass. Resolves to what is wrong with it, `null` if nothing is. */
   async receive(from: MemberId, message: RoomMessage): Promise<string | null> {
+    if (isLessonMessage(message) || message.type === 'lookBack') {
+      this.#options.forScreens({ ...message, from });
+      return null;
+    }
     switch (message.type) {
       case 'charter':
         return this.keeper.offer(message.signed);
@@ -263,18 +268,6 @@ export class Gossip {
         return null;
       case 'faults':
         this.#options.declared(from, message.cluster, message.faults);
-        return null;
-      case 'lookBack':
-      case 'lesson':
-      case 'lessonReport':
-      case 'lessonVote':
-      case 'lessonOwn':
-      case 'lessonBallots':
-      case 'lessonAgenda':
-      case 'lessonCommand':
-      case 'lessonObeyed':
-      case 'lessonDesk':
-        this.#options.forScreens({ ...message, from });
         return null;
       case 'stepped':
         this.#options.steppedByHand();

@@ -64,12 +64,7 @@
   const onNext = () => (view.record ? homework.go(1) : alone.next());
 </script>
 
-{#snippet live()}<LivePicture
-    header={null}
-    picture={alone.picture}
-    look={view.look}
-    large={false}
-  />{/snippet}
+{#snippet live()}<LivePicture header={null} picture={alone.picture} look={view.look} />{/snippet}
 
 <LessonSlide {view} {actions} room={null} {live}>
   {#snippet foot()}

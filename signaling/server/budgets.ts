@@ -66,6 +66,11 @@ export interface SocketMeter {
   /** Bytes charged since the socket opened. */
   readonly charged: number;
   charge(bytes: number): void;
+  /**
+   * A facilitator's frame of `bytes` to one guest costs only its room, its address and the server. Otherwise a script
+   * with many keys could ask for so many answers that the facilitator has to wait.
+   */
+  refundAnswer(bytes: number): void;
   /** Charges a facilitator for a frame of `bytes` that goes to each of `guests`. `false`: it must be dropped. */
   takeToHall(bytes: number, guests: number): boolean;
   /** How long the socket has to wait for what was charged since the last call, in ms. */
@@ -188,6 +193,10 @@ class BucketMeter implements SocketMeter {
     const roomMs = this.#ofRoom ? shareMs(this.#ofRoom, now, bytes) : 0;
     if (roomMs > 0) increment(waits, 'room');
     this.#shareMs += Math.max(addressMs, roomMs);
+  }
+
+  refundAnswer(bytes: number): void {
+    spend(this.#ofMember.bytes, rates.bytesPerMember, this.budgets.now(), -(bytes + costs.frame));
   }
 
   /**

@@ -21,6 +21,7 @@ export function relay({ rooms, now }: ServerContext, guest: Guest, frame: Buffer
   if (room.hall.has(from) && !guest.meter.takeFrame()) return slowDown(guest, now());
   frame.write(from, 'hex');
   if (to !== wholeHall) {
+    if (room.hall.has(to) && isFacilitator(room, from)) guest.meter.refundAnswer(frame.length);
     increment(guest.counts.messages, room.hall.has(from) ? 'from-hall' : 'relayed');
     return rooms.pass(guest, to, { frame });
   }

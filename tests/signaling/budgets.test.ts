@@ -121,3 +121,14 @@ test('[T8] a room sends each guest no more than its budget, also from new socket
   const ana = member('hall', 'A', 'ana');
   expect([ana.takeToHall(16_384, 1_000), ana.takeWaitMs()]).toEqual([true, 0]);
 });
+
+test('[T8] a facilitator may answer every guest of a full hall twice a second for ever', () => {
+  const ana = member('hall', 'A', 'ana');
+  for (; now < 30_000; now += 500) {
+    for (let i = 0; i < signalingLimits.hallGuestsMax; i += 1) {
+      ana.refundAnswer(1_000);
+      ana.charge(1_000 + costs.frame);
+    }
+  }
+  expect(budgets.waits).toEqual(new Map());
+});

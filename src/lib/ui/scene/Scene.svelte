@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Scene } from '#lib/lessons/scene.ts';
-  import { namesAcross, sidesOf } from './layout.ts';
+  import { hasSparseLogs, namesAcross, sidesOf } from './layout.ts';
   import SceneRing from './SceneRing.svelte';
   import SceneSeats from './SceneSeats.svelte';
   import { sceneSentences } from './words.ts';
@@ -31,7 +31,11 @@
       </div>
     {/if}
     {#if hasTable || headline || eraWord || figures.length > 0}
-      <div class="details" class:with-logs={scene.logWords}>
+      <div
+        class="details"
+        class:with-logs={scene.logWords}
+        class:sparse={large && hasSparseLogs(scene)}
+      >
         {#if headline}<p class="headline">{headline}</p>{/if}
         {#if hasTable}<SceneSeats {scene} />{/if}
         {#if figures.length > 0}
@@ -180,9 +184,13 @@
       flex: 1.35;
     }
 
+    .sparse {
+      font-size: 1.3em;
+    }
+
     .alone {
       row-gap: 0.4em;
-      font-size: 1.15em;
+      font-size: 1.25em;
     }
   }
 </style>

@@ -56,3 +56,15 @@ export function sidesOf({ seats }: Scene): readonly (readonly PlacedSeat[])[] {
     });
   });
 }
+
+/** In characters: what still fits into one of five columns in larger type, on one line and on two. */
+const sparseEntryMax = 6;
+const sparseFactMax = 16;
+
+/** Whether its logs are so few and so short that a wall has room for larger type. */
+export function hasSparseLogs({ seats, logWords, headline }: Scene): boolean {
+  const isShort = ({ log, facts }: SceneSeat): boolean =>
+    log.every((entry) => (entry?.text.length ?? 0) <= sparseEntryMax) &&
+    facts.map(({ text }) => text).join('').length <= sparseFactMax;
+  return logWords?.place === '' && headline === '' && seats.length <= 5 && seats.every(isShort);
+}

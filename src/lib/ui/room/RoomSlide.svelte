@@ -153,7 +153,8 @@
   </main>
 {/if}
 
-{#if lesson && !lesson.isHidden && lesson.phase !== 'setup' && !isWall}
+<!-- It would cover the picture of a result. -->
+{#if lesson && !lesson.isHidden && !['setup', 'result'].includes(lesson.phase) && !isWall}
   <YouLead seats={view.seats} quorum={header.quorum} />
 {/if}
 <RoomSheets {sheet} {view} seats={picture.seats} {actions} onClose={() => (sheet = null)} />

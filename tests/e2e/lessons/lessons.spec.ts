@@ -175,7 +175,7 @@ async function holdingThePicture(wall: Page, phones: readonly Tab[]): Promise<vo
   await tap(cutOff, 'My replica’s view');
   await tap(cutOff, 'Controls');
   await tap(cutOff, 'Crash');
-  await expect(lever(cutOff, 'Restart')).toBeVisible();
+  await expect(lever(cutOff, 'Restart from its disk')).toBeVisible();
   await tap(cutOff, 'Back to the lesson');
   for (const page of [wall, cutOff]) await expectHeld(page, words);
   // A replay passes by itself, so the page notes that it has begun.

@@ -72,6 +72,12 @@
     font-size: max(var(--t-s), 0.82em);
   }
 
+  /* Without seats, one line has the whole wall. */
+  .large .details:only-child {
+    flex: initial;
+    font-size: 1.8em;
+  }
+
   .parts {
     display: flex;
     flex-direction: column;

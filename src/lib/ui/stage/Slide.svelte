@@ -124,6 +124,15 @@
         line-height: 1.2;
       }
 
+      /* A long title of the next lesson must not add a second line. */
+      footer :global(.next) {
+        display: block;
+        max-width: 16em;
+        overflow: hidden;
+        white-space: nowrap;
+        text-overflow: ellipsis;
+      }
+
       footer > :global(:is(.quiet, .tool)) {
         padding-inline: 0.5em;
         font-weight: var(--regular);

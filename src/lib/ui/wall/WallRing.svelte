@@ -117,7 +117,12 @@
         style:width="{labelWidth}em"
       >
         <bdi class="name ellipsis" class:large={labelWidth > 7} translate="no">{seat.name}</bdi>
-        {#if text}<span class="tone-{tone}" class:large={labelWidth > 10}>{text}</span>{/if}
+        {#if text}<span
+            class="tone-{tone}"
+            class:large={labelWidth > Math.max(10, 0.8 * text.length)}
+          >
+            {text}
+          </span>{/if}
       </div>
     {/each}
   {/if}

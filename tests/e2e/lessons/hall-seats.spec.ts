@@ -55,7 +55,8 @@ test('a guest on another device gets name and score only when the lecturer agree
   const link = `/${await startHall(wall)}`;
   const device = async () =>
     (await browser.newContext({ baseURL: new URL(wall.url()).origin })).newPage();
-  const [first, second] = [await device(), await device()];
+  const first = await device();
+  const second = await device();
   await enterHall(first, link, 'Ben');
   const agenda: Agenda = {
     version: 1,

@@ -249,7 +249,7 @@ test('a wall and three phones play three lessons, and take one file home', async
   await press(
     file
       .getByRole('listitem')
-      .filter({ hasText: /committed soup/ })
+      .filter({ hasText: /have committed soup/ })
       .getByRole('link'),
   );
   const moment = await opened;

@@ -152,7 +152,7 @@ describe('honest guests', () => {
     const submit = (_put: unknown, writer: MemberId) => written.push(writer);
     const writes = new HallWrites({ clock, writing: () => 'open', submit, changed() {} });
     const guests = Array.from({ length: 300 }, (_, i) => `${i}` as MemberId);
-    const steps = 240;
+    const steps = 960 / writeLimits.batchMax;
     for (let step = 0; step < steps; step++) {
       const before = written.length;
       // The first ten ignore their pause.

@@ -24,6 +24,8 @@ const sealBytes = 128;
 const packedBytesMax = signalingLimits.messageBytesMax - relayHeaderBytes - sealBytes;
 /** The picture of the running cluster is sent at most this often, in ms. */
 const clusterEveryMs = 1_000;
+/** Outside lessons, each person adds this to that pause: the hall shares its Wi-Fi with the seats. */
+const clusterMsPerPerson = 10;
 
 export interface BroadcasterOptions {
   readonly clock: Pick<Clock, 'now'>;
@@ -108,7 +110,8 @@ export class Broadcaster {
     // Pictures leave half of the budget to the next question.
     const mayDraw =
       spend(this.#bytes, byteRate, now, 0) === 0 && this.#bytes.tokens > byteRate.burst / 2;
-    const isOld = now - last.at >= clusterEveryMs;
+    const crowdMs = state.view.lesson ? 0 : state.people * clusterMsPerPerson;
+    const isOld = now - last.at >= clusterEveryMs + crowdMs;
     return mayDraw && isOld && !isSame(picturesOf(state), picturesOf(last.state));
   }
 

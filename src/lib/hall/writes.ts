@@ -1,6 +1,6 @@
 /**
  * The hall's writes, which the host's client sends to the cluster. They wait in one queue, one of each guest, and go
- * in small batches, one at a time. So the hall adds at most two commits a second, however large it is.
+ * in small batches, one at a time. So the hall adds at most one batch in two seconds, however large it is.
  */
 import type { Result } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
@@ -8,10 +8,10 @@ import type { Clock } from '#lib/tab/clock.ts';
 import type { HallOwn, HallPut, HallWriteOutcome, HallWriting } from './messages.ts';
 
 export const writeLimits = {
-  batchMax: 4,
-  batchEveryMs: 500,
+  batchMax: 8,
+  batchEveryMs: 2_000,
   /** Ten seconds of writes. */
-  queueMax: 80,
+  queueMax: 40,
   /** A guest's pause after a write. It grows when many write: see {@link HallWrites}. */
   pauseMsMin: 5_000,
   /** After this long a write in the queue is refused, and the outcome of one in the cluster is unknown. */

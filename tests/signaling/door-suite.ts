@@ -161,7 +161,10 @@ function codes(newBus: () => RoomBus): void {
 
   if (isFullSize) {
     test('[T8] right codes cost nothing, unless the room may be the guesser’s own', async () => {
-      const { one, code } = await meet(newBus, timeless);
+      const { anasTab, one, code } = await meet(newBus, timeless);
+      // As strangers, they would use up the room's budget for newcomers.
+      anasTab.carry(orderOf(code, ana, { entry: 'locked', admitted: [ben, cy, dee] }));
+      await anasTab.settle();
       // One member alone would use up its own budget.
       const inTurn = (i: number): Identity => (i % 2 === 0 ? cy : dee);
       const right = await repeat(one, burst + 1, (tab, i) => tab.join(code, inTurn(i)));

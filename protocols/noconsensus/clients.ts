@@ -4,8 +4,8 @@ import { executionOf } from '#protocols/contract/commands.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { merge } from './merging.ts';
-import { ancestorsMax, type MessageOf, type Version } from './messages.ts';
-import { compareStamps, hasRoomForClient } from './rules.ts';
+import type { MessageOf, Version } from './messages.ts';
+import { ancestorsAfter, compareStamps, hasRoomForClient } from './rules.ts';
 import { idOf, send, type Operation, type StoreStep } from './state.ts';
 
 /** Begins a request, or a retry of it. Every command but `put` reads its key first (Dynamo §4.5; NC4, NC6). */
@@ -65,8 +65,7 @@ function execute(step: StoreStep, request: StampedRequest, found: Version | unde
   }
   const { result, writes } = executionOf(command, () => found?.value ?? null);
   if (!writes[0]) return answer(step, request, result);
-  const ancestors = found ? [found.time, ...found.ancestors].slice(0, ancestorsMax) : [];
-  const version = { ...writes[0], time, client, seq, ancestors };
+  const version = { ...writes[0], time, client, seq, ancestors: ancestorsAfter(found) };
   const { bytes, byKey } = step.state.versions;
   if (!hasRoomForClient(bytes, version, byKey.get(version.key))) {
     return answer(step, request, { ok: false, error: 'state-full', value: found?.value ?? null });

@@ -13,15 +13,16 @@ export const ancestorsMax = 8;
 /** A request is named by its client and its number, at every replica and in every life of one. */
 const request = { client: clientIdSchema, seq: integerSchema };
 
+/** `time` is the client's time of day, in ms. Two writes can have the same. */
+const stamp = { time: integerSchema, ...request };
+
 export const versionSchema = v.strictObject({
   key: keyField.schema,
   /** `null`: a tombstone. */
   value: v.nullable(valueField.schema),
-  /** With `client` and `seq` its stamp: the client's time of day, in ms. */
-  time: integerSchema,
-  ...request,
-  /** The times of the last versions that it replaced where it was written, the newest first. Only screens use them. */
-  ancestors: v.pipe(v.array(integerSchema), v.maxLength(ancestorsMax)),
+  ...stamp,
+  /** The stamps of the last versions that it replaced where it was written, the newest first. Only screens use them. */
+  ancestors: v.pipe(v.array(v.strictObject(stamp)), v.maxLength(ancestorsMax)),
 });
 export type Version = Frozen<v.InferOutput<typeof versionSchema>>;
 export type Stamp = Pick<Version, 'time' | 'client' | 'seq'>;

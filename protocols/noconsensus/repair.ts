@@ -8,7 +8,7 @@ import { heartbeatTimer, send, type StoreStep } from './state.ts';
 import { versionsIn } from './versions.ts';
 
 /** Bytes of a version as JSON without its texts, with a share of the keys that a `Repair` names. */
-const frameBytesMax = 768;
+const frameBytesMax = 1_536;
 
 /** The first of `versions` that fit into one message. */
 function firstPart(versions: readonly Version[]): readonly Version[] {

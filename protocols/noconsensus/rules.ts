@@ -50,10 +50,21 @@ export function hasRoomForClient(bytes: number, version: Version, held?: Version
 /** NC8: twice the shares of `n` seats. Only a seat that breaks the rule above can fill a store so far (K11). */
 export const mergedBytesMax = (n: number): number => 2 * n * limits.stateBytesMax;
 
+/** NC9: the ancestors of a new version that follows `found`. */
+export function ancestorsAfter(found: Version | undefined): readonly Stamp[] {
+  if (!found) return [];
+  const { time, client, seq, ancestors } = found;
+  return [{ time, client, seq }, ...ancestors].slice(0, ancestorsMax);
+}
+
+export const isAncestor = (stamp: Stamp, { ancestors }: Version): boolean =>
+  ancestors.some((ancestor) => compareStamps(ancestor, stamp) === 0);
+
 /** NC9: whether `winner` was written without knowledge of `loser`. Beyond its last ancestors, nobody can tell. */
-export function isUnseen(loser: Version, { ancestors }: Version): boolean {
-  if (ancestors.includes(loser.time)) return false;
-  return ancestors.length < ancestorsMax || loser.time > Math.min(...ancestors);
+export function isUnseen(loser: Version, winner: Version): boolean {
+  if (isAncestor(loser, winner)) return false;
+  const { ancestors } = winner;
+  return ancestors.length < ancestorsMax || ancestors.some((one) => compareStamps(loser, one) > 0);
 }
 
 /** What a planted bug may replace. */

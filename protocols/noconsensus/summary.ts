@@ -9,6 +9,7 @@ import { entryCharactersMax } from '#protocols/contract/words.ts';
 import { isInherited } from './durable.ts';
 import { commandOf, lossesMax } from './merging.ts';
 import type { StoreMessage, Version } from './messages.ts';
+import { isAncestor } from './rules.ts';
 import type { StoreState } from './state.ts';
 import { newestMax } from './versions.ts';
 
@@ -21,6 +22,7 @@ const shownSchema = v.strictObject({
   /** `null` for a value that the epoch began with. */
   writer: v.nullable(replicaIdSchema),
   time: integerSchema,
+  seq: integerSchema,
 });
 export type ShownVersion = Frozen<v.InferOutput<typeof shownSchema>>;
 
@@ -53,6 +55,7 @@ const shown = (version: Version): ShownVersion => ({
   command: shortenCommand(commandOf(version)),
   writer: isInherited(version) ? null : ownerOf(version.client),
   time: version.time,
+  seq: version.seq,
 });
 
 export function summarize({ voters, versions, losses, taken }: StoreState): ReplicaSummary {
@@ -61,7 +64,7 @@ export function summarize({ voters, versions, losses, taken }: StoreState): Repl
     losses: losses.map(({ loser, winner }) => ({
       loser: shown(loser),
       winner: shown(winner),
-      isWinnerOlder: loser.time < winner.time && loser.ancestors.includes(winner.time),
+      isWinnerOlder: loser.time < winner.time && isAncestor(winner, loser),
     })),
     digest: versions.digests.reduce((sum, digest) => sum + digest),
     taken,

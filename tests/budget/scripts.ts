@@ -23,11 +23,10 @@ export const write: ScriptStep = {
   command: { op: 'put', key: 'a', value: 'b' },
 };
 
-/** Thirty-one replicas of PBFT, for a day. */
-export const wide = script(
-  { protocol: 'pbft', until: 86_000_000, steps: times(300, write) },
-  { nodes: 31 },
-);
+const writer: ScriptStep = { type: 'writer', at: 1, client: 0, pauseTicks: 1 };
+
+/** Thirty-one replicas of PBFT, for a day. Its client never stops: a cluster at rest would reach the end at once. */
+export const wide = script({ protocol: 'pbft', until: 86_000_000, steps: [writer] }, { nodes: 31 });
 
 export const start = { type: 'start', incarnation: 1, durable: [] };
 

@@ -146,28 +146,35 @@ describe('honest guests', () => {
     expect(host.puts).toEqual([{ key: 'lunch', value: 'soup', writer: ana.identity.id }]);
   });
 
-  test('300 who write as fast as they may stay within the quota of the hall, and all get through', () => {
-    const clock = new ManualClock();
-    const written: MemberId[] = [];
-    const submit = (_put: unknown, writer: MemberId) => written.push(writer);
-    const writes = new HallWrites({ clock, writing: () => 'open', submit, changed() {} });
-    const guests = Array.from({ length: 300 }, (_, i) => `${i}` as MemberId);
-    const steps = 960 / writeLimits.batchMax;
-    for (let step = 0; step < steps; step++) {
-      const before = written.length;
-      // The first ten ignore their pause.
-      for (const id of guests.filter((one, i) => i < 10 || writes.ownOf(one).writeInMs === 0))
-        writes.add(id, step, { key: 'k', value: '' });
-      writes.look();
-      for (let id = before + 1; id <= written.length; id++)
-        writes.settle(id, { index: id, result: { ok: true, value: null } });
-      clock.advance(writeLimits.batchEveryMs);
-    }
-    expect(written.length).toBeLessThanOrEqual(steps * writeLimits.batchMax);
-    const shares = guests.map((id) => written.filter((writer) => writer === id).length);
-    expect(Math.min(...shares)).toBeGreaterThanOrEqual(1);
-    expect(Math.max(...shares)).toBeLessThanOrEqual(5);
-  });
+  test.each([
+    { batchMs: writeLimits.batchEveryMs, least: 3, most: 4 },
+    // So slow that writes expire in the queue.
+    { batchMs: 2 * writeLimits.batchEveryMs, least: 2, most: 5 },
+  ])(
+    '300 eager writers share the quota, with a batch in $batchMs ms: each gets $least to $most of 960',
+    ({ batchMs, least, most }) => {
+      const clock = new ManualClock();
+      const written: MemberId[] = [];
+      const submit = (_put: unknown, writer: MemberId) => written.push(writer);
+      const writes = new HallWrites({ clock, writing: () => 'open', submit, changed() {} });
+      const guests = Array.from({ length: 300 }, (_, i) => `${i}` as MemberId);
+      const steps = 960 / writeLimits.batchMax;
+      for (let step = 0; step < steps; step++) {
+        const before = written.length;
+        // The first ten ignore their pause.
+        for (const id of guests.filter((one, i) => i < 10 || writes.ownOf(one).writeInMs === 0))
+          writes.add(id, step, { key: 'k', value: '' });
+        writes.look();
+        for (let id = before + 1; id <= written.length; id++)
+          writes.settle(id, { index: id, result: { ok: true, value: null } });
+        clock.advance(batchMs);
+      }
+      expect(written.length).toBeLessThanOrEqual(steps * writeLimits.batchMax);
+      const shares = guests.map((id) => written.filter((writer) => writer === id).length);
+      expect(Math.min(...shares)).toBeGreaterThanOrEqual(least);
+      expect(Math.max(...shares)).toBeLessThanOrEqual(most);
+    },
+  );
 });
 
 describe('a hostile server', () => {

@@ -15,7 +15,7 @@ import { Retries } from '#lib/lessons/retries.ts';
 import { rolesOf } from '#lib/lessons/run.ts';
 import { SimulatedLesson } from '#lib/ui/lessons/alone/simulated.ts';
 import { lessonView } from '#lib/ui/lessons/view.ts';
-import { nonEmpty } from '../setup/present.ts';
+import { nonEmpty, present } from '../setup/present.ts';
 import { isFullSize } from '../setup/size.ts';
 import { disagreements, heldResultOf, type HeldResult } from './held-picture.ts';
 import { pass, play, playTo } from './play.ts';
@@ -88,6 +88,35 @@ test('The storm says when a client really retries', () => {
   const { clientRetryTicks: retryTicks, flightTicks } = profiles.wifi;
   const after = seconds(ticksOfSilence({ retryTicks, flightTicks }));
   expect(theStorm.steps[1]?.say).toContain(`After ${after} without an answer`);
+});
+
+/** The leader's device stops for two seconds, as a busy phone may. */
+function stallLeader(played: SimulatedLesson): void {
+  const { timeline } = played;
+  const machine = timeline.last.replicas.findIndex(({ summary }) => summary?.role === 'leader');
+  timeline.act(timeline.now + 1, [{ type: 'pause', machine }]);
+  pass(played, 2_000);
+  timeline.act(timeline.now + 1, [{ type: 'wake', machine }]);
+}
+
+// After an election, the lying disk would also forget a term. Then two leaders share it, and the last copy stays.
+test('The disk that lied reaches its verdict although its leader stalls', async () => {
+  const played = await SimulatedLesson.open(theDiskThatLied, 1);
+  playTo(played, ({ phase }) => phase === 'watch');
+  stallLeader(played);
+  playTo(played, ({ phase }) => phase === 'verdict');
+  expect(played.run.results.filter(({ isExpected }) => !isExpected)).toEqual([]);
+});
+
+test('The storm names an election as the reason for more entries than attempts', async () => {
+  const played = await SimulatedLesson.open(theStorm, 1);
+  playTo(played, ({ step, phase }) => step === 2 && phase === 'watch');
+  pass(played, 2_000);
+  stallLeader(played);
+  playTo(played, ({ phase }) => phase === 'result');
+  const { text } = present(played.run.results.at(-1));
+  expect(Number(/became (\d+) entries/.exec(text)?.[1])).toBeGreaterThan(30);
+  expect(text).toContain('There was also an election');
 });
 
 test('an application makes a new request after each timeout, until its newest one is answered', () => {

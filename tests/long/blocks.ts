@@ -55,10 +55,16 @@ function tell(protocol: ProtocolName, { counts, seconds }: Decided, report: Repo
     looked: decisions,
     problems: failed.map(({ title, count }) => `${title}: ${count}`),
   });
+  // A replica that fetches a decided block or slot does not vote for it.
+  const fellBehind = apart.some(({ title, count }) => title === 'help to catch up' && count > 0);
+  const predicted = decisions * formula.all;
+  const hasAllProposals = kinds[0]?.count === decisions * (formula.perKind[0] ?? 0);
+  const isAsPredicted = fellBehind ? hasAllProposals && all <= predicted : all === predicted;
+  const how = fellBehind ? 'at most, because a replica fell behind' : 'exactly';
   report.verdict({
-    title: `${protocol}: ${formula.all} messages for each decision, exactly`,
+    title: `${protocol}: ${formula.all} messages for each decision, ${how}`,
     looked: decisions,
-    problems: all === decisions * formula.all ? [] : [measured],
+    problems: isAsPredicted ? [] : [measured],
   });
 }
 

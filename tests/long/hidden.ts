@@ -3,8 +3,6 @@
  * as much as possible. The leader uses its worker's clock, so there must be no election, and its own client's writes
  * must still commit.
  */
-import { lacking } from '../setup/programs.mjs';
-import { ServerProcess } from '../setup/server-process.ts';
 import { names } from './browser.ts';
 import { electionsInWords, startControl } from './control.ts';
 import type { LongOptions } from './main.ts';
@@ -13,7 +11,7 @@ import { spread, type Report } from './report.ts';
 import { Room } from './room.ts';
 import { sleep, until, type Tab } from './tab.ts';
 import { verify } from './verify.ts';
-import { RealWindow, type WindowTab } from './window.ts';
+import { inRealWindow, visibilityOf, type RealWindow, type WindowTab } from './window.ts';
 
 const replicas = 3;
 const load = { inFlight: 1, thinkMs: 50 };
@@ -47,8 +45,6 @@ async function startTimer(tab: Tab): Promise<void> {
 
 const ringsOf = (tab: Tab): Promise<number> =>
   tab.inPage((page) => (page as unknown as TimedPage).rings);
-
-const visibilityOf = (tab: Tab): Promise<string> => tab.inPage(() => document.visibilityState);
 
 async function watch(tab: Tab, minutes: number, report: Report): Promise<Look[]> {
   const looks: Look[] = [];
@@ -145,17 +141,5 @@ export async function hidden(options: LongOptions, report: Report): Promise<void
     'configuration',
     `${replicas} tabs, ${options.profile}, ${options.minutes} minutes`,
   );
-  const noScreen = lacking(['screen']);
-  if (noScreen) return report.stepAside(`it needs ${noScreen} to give a window a screen`);
-  const server = await ServerProcess.start();
-  try {
-    const window = await RealWindow.open();
-    try {
-      await lead(window, server.url, options, report);
-    } finally {
-      await window.close();
-    }
-  } finally {
-    await server.kill();
-  }
+  await inRealWindow(report, (window, url) => lead(window, url, options, report));
 }

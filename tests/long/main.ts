@@ -15,6 +15,7 @@ import { kills } from './kills.ts';
 import { leaderCrash } from './leader-crash.ts';
 import { lies } from './lies.ts';
 import { partition } from './partition.ts';
+import { crowdedPrinter, hiddenPrinter } from './printing.ts';
 import { recorded } from './recorded.ts';
 import { Report } from './report.ts';
 import { soak } from './soak.ts';
@@ -41,6 +42,8 @@ const checks: Readonly<Record<string, (options: LongOptions, report: Report) => 
   'leader-crash': leaderCrash,
   kills,
   hidden,
+  printer: crowdedPrinter,
+  'print-hidden': hiddenPrinter,
   partition,
   away,
   soak,
@@ -64,6 +67,8 @@ const usage = `Usage: npm run long -- <name> [options]
   leader-crash  crashes the leader's worker again and again, and times a write (--protocol raft --runs 100)
   kills         kills and restarts workers at random under load (--runs 1000)
   hidden        has a leader in a hidden tab of a real window (--minutes 6)
+  printer       lets everybody in a large room print, at its measured pace (--protocol raft --tabs 31 --minutes 6)
+  print-hidden  lets three people print in hidden tabs of a real window (--profile wifi --minutes 6)
   partition     cuts and disturbs links at random under load (--runs 60)
   soak          opens a thousand rooms of eight scripted members on one server, several times (--runs 4)
   fuzz          sends malformed messages to signaling, and hostile frames to Raft, PBFT and HotStuff (--runs 1000000)

@@ -5,8 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromiumLaunch } from '../setup/chromium.ts';
 import { end, lineOf, openDisplay, type Display } from '../setup/display.ts';
+import { lacking } from '../setup/programs.mjs';
+import { ServerProcess } from '../setup/server-process.ts';
 import { Cdp } from './cdp.ts';
 import { probeScript } from './probe/script.ts';
+import type { Report } from './report.ts';
 import { Tab, until } from './tab.ts';
 
 /** A tab of the window. */
@@ -72,5 +75,28 @@ export class RealWindow {
     await end(this.browser);
     await this.screen.close();
     await rm(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+}
+
+export const visibilityOf = (tab: Tab): Promise<string> =>
+  tab.inPage(() => document.visibilityState);
+
+/** Runs `check` with a window and a server at `url`. Without Xvfb, the report says that it was skipped. */
+export async function inRealWindow(
+  report: Report,
+  check: (window: RealWindow, url: string) => Promise<void>,
+): Promise<void> {
+  const noScreen = lacking(['screen']);
+  if (noScreen) return report.stepAside(`it needs ${noScreen} to give a window a screen`);
+  const server = await ServerProcess.start();
+  try {
+    const window = await RealWindow.open();
+    try {
+      await check(window, server.url);
+    } finally {
+      await window.close();
+    }
+  } finally {
+    await server.kill();
   }
 }

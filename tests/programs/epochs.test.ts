@@ -6,6 +6,7 @@ import { bankRules } from '#protocols/programs/bank/rules.ts';
 import { teller } from '#protocols/programs/bank/teller.ts';
 import { bankOf, type Bank } from '#protocols/programs/bank/texts.ts';
 import { lockRules } from '#protocols/programs/lock/rules.ts';
+import { sessionKey } from '#protocols/programs/lock/text.ts';
 import { amount } from '#lib/banking/game.ts';
 import { PrintingDesk } from '#lib/printing/desk.ts';
 import { tickMs, type PrintingDevice } from '#lib/printing/device.ts';
@@ -103,6 +104,25 @@ test.each(seeds)('[LKI2, LKI3, LK7, LK11] hold across epochs with and without da
   expect([faults, stuck.size]).toEqual([[], 0]);
   expect(pages).toBeGreaterThan(runTicks / 10_000);
   expect(refusedLines).toBeGreaterThan(0);
+});
+
+test('[LKI6] a device renews its session only while it has a seat', () => {
+  const world = new World(1);
+  const store = new WorstStore(world);
+  let seats = [r(0)];
+  const device = { ...printingDevice(world, new Device(store), 0), seats: () => seats };
+  const desk = new PrintingDesk(device, () => undefined);
+  desk.perform({ type: 'arrive' });
+  world.repeat(tickMs, () => desk.tick());
+  const isRenewedWith = (next: typeof seats): boolean => {
+    seats = next;
+    store.beginEpoch({ isEmpty: false });
+    world.pass(30_000);
+    const before = store.data.read(sessionKey(r(0)));
+    world.pass(30_000);
+    return store.data.read(sessionKey(r(0))) !== before;
+  };
+  expect([[r(0)], [r(1)], [r(0)]].map(isRenewedWith)).toEqual([true, false, true]);
 });
 
 test.each(seeds)('[SHI1 to SHI6] hold across epochs that carry their data: %i', (seed) => {

@@ -1,6 +1,7 @@
 /** Late answers, refused commands that still execute, and texts that a person has written into the lock's key. */
 import { expect, test } from 'vitest';
 import type { Result } from '#protocols/contract/client.ts';
+import { slowDisk } from '#protocols/contract/disk-fault.ts';
 import { PageProgram, type PageInput } from '#protocols/programs/lock/page.ts';
 import { lockRules } from '#protocols/programs/lock/rules.ts';
 import { SweeperProgram } from '#protocols/programs/lock/sessions.ts';
@@ -12,13 +13,20 @@ const seen = (text: string) =>
   ({ type: 'input', input: { type: 'seen', key: 'k', text } }) as const;
 const answer = (id: number, result: Result) => ({ type: 'answer', id, result }) as const;
 
-test('[LK4] a take that was refused, and executed later, gives a lease from its first sending', () => {
-  const holder = '00000000.a';
+const holder = '00000000.a';
+
+/** A program whose take of `free 7` is in flight since 0. */
+function taking() {
   const program = new PageProgram({ key: 'k', holder, ttl: 10_000, rules: lockRules });
   const at = (now: number, event: ProgramEvent<PageInput>) =>
     program.step(event, { now, timeOfDay: 0, random: 0 });
   at(0, seen('free 7'));
   at(0, { type: 'input', input: { type: 'print', isLocked: true, waitsAtRandom: false } });
+  return { program, at };
+}
+
+test('[LK4] a take that was refused, and executed later, gives a lease from its first sending', () => {
+  const { program, at } = taking();
   at(100, answer(1, { ok: false, error: 'too-many-in-flight', value: null }));
   at(1_100, { type: 'timer', timer: 'lock' });
   // A copy of the take executes just after this read. So a waiter may take over at 11,200.
@@ -38,6 +46,31 @@ test('[LKI6] a late answer does not make the sweeper forget a session that came 
   expect(sweeper.step({ type: 'timer', timer: 'k' })).toMatchObject([
     { command: { expected: '00000000.a 2 0', value: 'free 2' } },
   ]);
+});
+
+test('[LK14] a device whose answers come too late for a lease lets the next one print', () => {
+  const office = new TestOffice();
+  const leader = office.simulation.leader();
+  const hasty = (leader + 1) % 3;
+  const other = (leader + 2) % 3;
+  office.inject(
+    { type: 'clock', machine: hasty, clock: { rate: 10, offsetMs: 0 } },
+    { type: 'disk', machine: leader, disk: slowDisk(1_000) },
+    { type: 'disk', machine: other, disk: slowDisk(1_000) },
+  );
+  office.print(hasty);
+  office.until(() => office.lockAt(leader).type === 'held');
+  office.print(other);
+  office.until(() => office.desk(other).phase === 'done');
+  expect(office.desk(hasty).view).toMatchObject({ phase: 'lost', line: { number: 0 } });
+  expect(office.violated).toBeNull();
+});
+
+test('[LK14] after one late answer, a renewal still begins the page', () => {
+  const { program, at } = taking();
+  at(9_000, answer(1, { ok: true, value: `${holder} 8 0` }));
+  at(9_100, answer(2, { ok: true, value: `${holder} 8 1` }));
+  expect(program.phase).toBe('printing');
 });
 
 /** Returns the token of the page, after its lock is free again. */

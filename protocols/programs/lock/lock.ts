@@ -1,5 +1,5 @@
 /**
- * A lock with a time to live, as a part of a program: LK1 to LK8. Kubernetes elects its controllers this way
+ * A lock with a time to live, as a part of a program: LK1 to LK8, and LK14. Kubernetes elects its controllers this way
  * (`client-go/tools/leaderelection`). In etcd and ZooKeeper the leader ends a lease; here the waiter does.
  */
 import type { Result } from '#protocols/contract/client.ts';
@@ -55,6 +55,8 @@ export class Lock {
   #readsAt: Ticks | null = null;
   /** When an answer last showed the text of the key. */
   #confirmedAt: Ticks = -Infinity;
+  /** How many claims in a row were answered after their lease had ended. */
+  #lateClaims = 0;
   /** The random wait before a take (LK8), and the sighting for which it was drawn. */
   #draw: { readonly for: Sighting; readonly endsAt: Ticks } | null = null;
 
@@ -73,6 +75,11 @@ export class Lock {
     return own && now < own.until ? { token: own.held.token, until: own.until } : null;
   }
 
+  /** LK14: whether it has the key, but the answers come too late for a lease. An election can delay one answer. */
+  get isTooSlow(): boolean {
+    return this.#own !== null && this.#lateClaims >= 2;
+  }
+
   /** Takes in an event of its program. {@link step} must follow. */
   hear(event: ProgramEvent<unknown>, now: Ticks): void {
     if (event.type === 'answer' && event.id === this.#inFlight) this.#takeAnswer(event.result, now);
@@ -86,7 +93,10 @@ export class Lock {
 
   /** Sends the command that is due, or sets the timer for it. */
   step(moment: Moment): Effects {
-    if (!this.isWanted) this.#draw = null;
+    if (!this.isWanted) {
+      this.#draw = null;
+      this.#lateClaims = 0;
+    }
     if (this.#inFlight !== null) return [];
     const next = this.#next(moment);
     if (!next) return [{ type: 'clearTimer', timer }];
@@ -150,6 +160,7 @@ export class Lock {
     if (claim && result.value === heldText(claim.held)) {
       this.#own = { ...claim, until: rules.leaseEnd({ ...claim, answeredAt: now }, ttl) };
       this.#claim = null;
+      this.#lateClaims = this.leaseAt(now) ? 0 : this.#lateClaims + 1;
     } else if (this.#own && result.value !== heldText(this.#own.held)) this.#own = null;
     this.#readsAt = null;
     this.#confirmedAt = now;

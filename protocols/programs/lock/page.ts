@@ -17,7 +17,7 @@ export type PageInput =
   | { readonly type: 'cancel' }
   | KeySeen;
 
-/** `lost`: a check has found the lease over, and the page stays unfinished. */
+/** `lost`: a check has found the lease over, and the page stays unfinished. With line 0, it never began (LK14). */
 export type PagePhase = 'idle' | 'waiting' | 'printing' | 'done' | 'lost';
 
 export type PageOutput =
@@ -26,11 +26,13 @@ export type PageOutput =
 
 type Effects = readonly ProgramEffect<PageOutput>[];
 
+const noLine: PageLine = { number: 0, token: 0 };
+
 export class PageProgram implements Program<PageInput, PageOutput> {
   readonly lock: Lock;
   phase: PagePhase = 'idle';
   /** The line that it prepares, or the last one that it did. */
-  line: PageLine = { number: 0, token: 0 };
+  line = noLine;
   readonly #lineTicks: Ticks;
 
   constructor(setting: LockSetting) {
@@ -59,8 +61,13 @@ export class PageProgram implements Program<PageInput, PageOutput> {
   }
 
   #begin(now: Ticks): Effects {
-    const lease = this.phase === 'waiting' && this.lock.leaseAt(now);
-    return lease ? [...this.#become('printing'), this.#prepare(1, lease.token)] : [];
+    if (this.phase !== 'waiting') return [];
+    const lease = this.lock.leaseAt(now);
+    if (lease) return [...this.#become('printing'), this.#prepare(1, lease.token)];
+    // LK14: otherwise it would renew for ever, and nobody would print.
+    if (!this.lock.isTooSlow) return [];
+    this.line = noLine;
+    return this.#become('lost');
   }
 
   #prepare(number: number, token: number): Effects[number] {

@@ -20,7 +20,7 @@ export function readScript(file: string): Script {
 /** Events before the progress says anything about the rest: the first ones run in code that is not compiled yet. */
 const sampleEvents = 5_000;
 
-/** @throws OverBudget if the script needs more than `seconds` of processor time */
+/** @throws OverBudget if the script needs more than `seconds` of processor time, or if its beginning suggests so */
 export async function playScript(
   options: RunOptions,
   script: Script,
@@ -29,7 +29,7 @@ export async function playScript(
   const budgetMs = 1_000 * seconds;
   const progress = progressPrinter('Simulating');
   const tooLong = new OverBudget(
-    `The script needs more than ${seconds} s. To allow more, add --seconds ${100 * seconds}.`,
+    `The script probably needs more than ${seconds} s. To allow more, add --seconds ${100 * seconds}.`,
   );
   const trial = new AbortController();
   let begun = processorNow();

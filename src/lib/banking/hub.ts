@@ -27,11 +27,20 @@ import {
   type ShownTransfer,
 } from './messages.ts';
 import { commonCluster, isPayer, transfersAfter, votesAfter } from './reports.ts';
-import { Way } from './way.ts';
+import { Way, type KnownEpochs } from './way.ts';
 
 export interface HubDevice extends BankingDevice {
   readonly say: (account: number, message: BankingMessage) => void;
   readonly tellAll: (message: BankingMessageOf<'bankBoard'>) => void;
+  /** Only a hub that can load again needs it. */
+  readonly disk?: HubDisk;
+}
+
+/** SH5: a bank may start empty before the hub's tab loads again, or while it does. */
+export interface HubDisk {
+  /** Empty unless the last `keep` was for this ledger. */
+  kept(ledger: number): KnownEpochs;
+  keep(ledger: number, epochs: KnownEpochs): void;
 }
 
 interface Heard {
@@ -138,10 +147,12 @@ export class Hub {
   }
 
   #openWay(): Way {
-    const { now, say } = this.#device;
+    const { now, say, disk } = this.#device;
     const ledger = ledgerOf(this.#game, this.#device);
     const carriersOf = (bank: Bank): number[] => this.#membersOf(bank);
-    return new Way({ ledger, firstId: firstId(this.#device), now, carriersOf, say });
+    const kept = disk?.kept(ledger.number) ?? [];
+    const keep = (epochs: KnownEpochs): void => disk?.keep(ledger.number, epochs);
+    return new Way({ ledger, firstId: firstId(this.#device), now, carriersOf, say, kept, keep });
   }
 
   #run<Output>(routine: Routine<Output>, output: (output: Output) => void) {

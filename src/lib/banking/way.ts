@@ -68,6 +68,9 @@ export function destinationOf(
   return before && isNextStep(before, value, sender) ? bank : null;
 }
 
+/** SH5: pairs of an account, and the last epoch in which its bank still had this ledger. */
+export type KnownEpochs = readonly (readonly [account: number, epoch: number])[];
+
 export interface WayOptions {
   readonly ledger: { readonly number: number; readonly accounts: number };
   readonly firstId: number;
@@ -75,6 +78,9 @@ export interface WayOptions {
   /** The accounts whose phones are in `bank`, and are heard. */
   readonly carriersOf: (bank: Bank) => readonly number[];
   readonly say: (carrier: number, errand: BankingMessageOf<'bankErrand'>) => void;
+  /** What `keep` got for this ledger before the hub's tab loaded again. */
+  readonly kept: KnownEpochs;
+  readonly keep: (epochs: KnownEpochs) => void;
 }
 
 type Answer = (result: CarriedResult, epoch: BankEpoch) => void;
@@ -89,8 +95,9 @@ export class Way {
   readonly #options: WayOptions;
   /** By id, the oldest first. */
   readonly #errands = new Map<number, Errand>();
-  /** The newest epoch that each account has named. */
-  readonly #epochs = new Map<number, number>();
+  /** See {@link KnownEpochs}. */
+  readonly #epochs: Map<number, number>;
+  readonly #openedAt: number;
   /** The accounts that have said that their bank started empty. They carry nothing more. */
   readonly #sawEmpty = new Set<number>();
   /** Once it has a bank, nothing travels. */
@@ -104,6 +111,8 @@ export class Way {
   constructor(options: WayOptions) {
     this.#options = options;
     this.#nextId = options.firstId;
+    this.#epochs = new Map(options.kept);
+    this.#openedAt = options.now();
   }
 
   conditionOf(bank: Bank): BankCondition {
@@ -144,13 +153,23 @@ export class Way {
 
   /** SH5. A bank counts as empty only if most of its people say so. Otherwise one liar could end the step for all. */
   onEpoch(from: number, { number, isCarried }: BankEpoch): void {
-    const known = this.#epochs.get(from) ?? number;
-    this.#epochs.set(from, Math.max(known, number));
+    const known = this.#epochs.get(from);
     // An epoch that was not seen may have been empty.
-    if (number > known + (isCarried ? 1 : 0)) this.#sawEmpty.add(from);
-    const people = this.#options.carriersOf(bankOf(from));
+    if (known !== undefined && number > known + (isCarried ? 1 : 0)) this.#sawEmpty.add(from);
+    else if (known === undefined || number > known) {
+      this.#epochs.set(from, number);
+      this.#options.keep([...this.#epochs]);
+    }
+    const people = this.#peopleOf(bankOf(from));
     const agreeing = people.filter((account) => this.#sawEmpty.has(account));
     if (2 * agreeing.length > people.length) this.#emptied.add(bankOf(from));
+  }
+
+  /** After a reload, the first who is heard again must not count as the whole bank. */
+  #peopleOf(bank: Bank): number[] {
+    const { carriersOf, kept, now } = this.#options;
+    const awaited = now() - this.#openedAt < silentMs ? kept.map(([account]) => account) : [];
+    return [...new Set([...carriersOf(bank), ...awaited.filter((one) => bankOf(one) === bank)])];
   }
 
   /**

@@ -13,6 +13,7 @@ import type { HallIdentity, HallLine, HallLineEvent, HallStore } from './line.ts
 import {
   hallPutSchema,
   type HallCluster,
+  type HallLoss,
   type HallOwn,
   type HallPut,
   type HallWriteOutcome,
@@ -34,6 +35,8 @@ export interface HallGuestOptions {
 export interface HallWrite extends HallPut {
   readonly id: number;
   readonly outcome: HallWriteOutcome;
+  /** Only if it was overwritten unseen: the `id` of its loss. The words stay in the cluster, where they can be hidden. */
+  readonly lossId?: string;
 }
 
 export interface HallGuestState {
@@ -109,6 +112,8 @@ export class HallGuest {
   /** It waits for a host. */
   #pairingCode: string | null = null;
   #stored = '';
+  /** The id of each loss that the host has named last. */
+  #lossIds: ReadonlySet<string> = new Set();
 
   constructor(options: HallGuestOptions) {
     this.#options = options;
@@ -223,12 +228,23 @@ export class HallGuest {
     const { people } = message;
     if (message.type === 'state') {
       const { hostName, isBlank, writing, view, cluster } = message;
-      return this.#change({ hostName, isBlank, writing, view, cluster, people });
+      const writes = cluster ? this.#withLosses(cluster.losses) : this.#state.writes;
+      return this.#change({ hostName, isBlank, writing, view, cluster, people, writes });
     }
     const { view } = this.#state;
     const { progress } = message;
     const lesson = view.lesson && progress && { ...view.lesson, progress };
     this.#change({ people, view: lesson ? { ...view, lesson } : view });
+  }
+
+  /** A loss that was known before a write was sent is not that write's. */
+  #withLosses(losses: readonly HallLoss[]): readonly HallWrite[] {
+    const fresh = losses.filter(({ id }) => !this.#lossIds.has(id));
+    this.#lossIds = new Set(losses.map(({ id }) => id));
+    return this.#state.writes.map((write) => {
+      const loss = fresh.find((one) => isLossOf(write, one));
+      return loss ? { ...write, lossId: loss.id } : write;
+    });
   }
 
   #onOwn({ name, votes, loweredHand, write, writeInMs }: HallOwn): void {
@@ -296,5 +312,11 @@ export class HallGuest {
     void this.#options.store?.put(recordKey(this.#room), kept);
   }
 }
+
+const isLossOf = ({ key, value, outcome }: HallWrite, loss: HallLoss): boolean =>
+  outcome.type !== 'refused' && isShownAs(key, loss.key) && isShownAs(value, loss.value);
+
+const isShownAs = (whole: string, shown: string): boolean =>
+  shown.endsWith('…') ? whole.startsWith(shown.slice(0, -1)) : whole === shown;
 
 const recordKey = ({ code }: RoomName): string => `hall-guest/${code}`;

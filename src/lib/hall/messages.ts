@@ -16,6 +16,9 @@ export const hallLimits = {
   /** The store's entries that the hall sees, and the characters of each key and value. */
   entriesMax: 12,
   shownCharactersMax: 100,
+  /** The lost writes that the hall hears of, and the characters that say what each lost to. */
+  lossesMax: 12,
+  winnerCharactersMax: 400,
 } as const;
 
 type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
@@ -88,6 +91,17 @@ export type HallOwn = Of<typeof ownSchema>;
 
 // From the host to all.
 
+/** A put of the host's client that was overwritten unseen. Long texts end with `…`. */
+const lossSchema = v.strictObject({
+  key: shownText,
+  value: shownText,
+  /** It tells this loss from an earlier one of the same put. */
+  id: textSchema(40),
+  /** `Ana’s “pizza”` */
+  winner: textSchema(hallLimits.winnerCharactersMax),
+});
+export type HallLoss = Of<typeof lossSchema>;
+
 const clusterSchema = v.strictObject({
   /** As people call it. */
   protocol: textSchema(64),
@@ -101,6 +115,8 @@ const clusterSchema = v.strictObject({
   total: integerSchema,
   /** Whether the cluster has no consensus. Then other replicas may hold other entries. */
   isUnordered: v.boolean(),
+  /** The newest first. Each guest looks for its own. */
+  losses: v.pipe(v.array(lossSchema), v.maxLength(hallLimits.lossesMax)),
 });
 /** The running cluster, as the host's tab sees it. */
 export type HallCluster = Of<typeof clusterSchema>;

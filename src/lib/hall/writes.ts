@@ -10,7 +10,7 @@ import type { HallOwn, HallPut, HallWriteOutcome, HallWriting } from './messages
 export const writeLimits = {
   batchMax: 8,
   batchEveryMs: 2_000,
-  /** Ten seconds of writes. */
+  /** Ten seconds of writes. Beyond that, only a guest whose turn has come gets in. */
   queueMax: 40,
   /** A guest's pause after a write. It grows when many write: see {@link HallWrites}. */
   pauseMsMin: 5_000,
@@ -40,11 +40,21 @@ interface GuestWrite {
   outcome: HallWriteOutcome;
 }
 
-/** With n writers, each pauses as long as n writes take. So a script gets no more than a person. */
+interface Writer {
+  readonly last: GuestWrite;
+  pausedUntil: number;
+  /** When it first found the hall too busy since its last write was submitted; `null` if it has not. */
+  waitsSince: number | null;
+}
+
+/**
+ * With n writers, each pauses as long as n writes take. So a script gets no more than a person. A guest who finds the
+ * hall too busy gets a turn, and then goes before all who began to wait later. So nobody is refused for ever.
+ */
 export class HallWrites {
   readonly #options: HallWritesOptions;
-  /** By recent writer: its last write, and when its pause ends. */
-  readonly #writers = new Map<MemberId, { last: GuestWrite; pausedUntil: number }>();
+  /** The guests who wrote recently, or tried to. */
+  readonly #writers = new Map<MemberId, Writer>();
   #queue: GuestWrite[] = [];
   /** By the id of the answer. The client repeats them until it has one, so they block the next batch. */
   readonly #submitted = new Map<number, GuestWrite>();
@@ -65,13 +75,15 @@ export class HallWrites {
   /** Queues or refuses a write. While one of this guest waits, no other counts. */
   add(guest: MemberId, id: number, put: HallPut): void {
     const now = this.#options.clock.now();
-    const { last, pausedUntil = now } = this.#writers.get(guest) ?? {};
-    if (last?.id === id || last?.outcome.type === 'waiting') return;
-    const why = this.#refusal(now < pausedUntil);
+    const known = this.#writers.get(guest);
+    if (known?.last.id === id || known?.last.outcome.type === 'waiting') return;
+    const why = this.#refusal(known, now);
     const outcome: HallWriteOutcome = why ? { type: 'refused', why } : { type: 'waiting' };
-    const write = { guest, id, put, at: now, outcome };
-    this.#writers.set(guest, { last: write, pausedUntil: this.#pauseEnd(why, pausedUntil) });
-    if (!why) this.#queue.push(write);
+    const last = { guest, id, put, at: now, outcome };
+    const writer = { pausedUntil: now, waitsSince: null, ...known, last };
+    this.#writers.set(guest, writer);
+    if (why === 'busy') this.#giveTurn(writer, now);
+    if (why === null) this.#enqueue(writer, now);
     this.look();
   }
 
@@ -104,23 +116,35 @@ export class HallWrites {
     const isDue = this.#submitted.size === 0 && now - this.#submittedAt >= writeLimits.batchEveryMs;
     for (const write of isDue ? this.#queue.splice(0, writeLimits.batchMax) : []) {
       this.#submittedAt = write.at = now;
+      this.#writerOf(write).waitsSince = null;
       this.#submitted.set(submit(write.put, write.guest), write);
     }
   }
 
-  #refusal(isPaused: boolean): Refusal | null {
+  #refusal(writer: Writer | undefined, now: number): Refusal | null {
     const writing = this.#options.writing();
     if (writing !== 'open') return writing;
-    if (isPaused) return 'quota';
-    return this.#queue.length < writeLimits.queueMax ? null : 'busy';
+    if (writer && now < writer.pausedUntil) return 'quota';
+    const hasTurn = writer !== undefined && writer.waitsSince !== null;
+    return hasTurn || this.#queue.length < writeLimits.queueMax ? null : 'busy';
   }
 
-  #pauseEnd(why: Refusal | null, before: number): number {
-    const now = this.#options.clock.now();
-    const roundMs = this.#writers.size * msPerWrite;
-    if (why === null) return now + Math.max(writeLimits.pauseMsMin, roundMs);
-    // Those who were turned away come back before those who got through, and not all at once.
-    return why === 'busy' ? now + Math.random() * roundMs : before;
+  #enqueue(writer: Writer, now: number): void {
+    writer.pausedUntil = now + Math.max(writeLimits.pauseMsMin, this.#writers.size * msPerWrite);
+    const since = (write: GuestWrite): number => this.#writerOf(write).waitsSince ?? write.at;
+    this.#queue = [...this.#queue, writer.last].toSorted((a, b) => since(a) - since(b));
+  }
+
+  /** The guest pauses for as long as one write of each who waits takes. */
+  #giveTurn(writer: Writer, now: number): void {
+    writer.waitsSince ??= writer.last.at;
+    const waiting = [...this.#writers.values()].filter(({ waitsSince }) => waitsSince !== null);
+    writer.pausedUntil = now + waiting.length * msPerWrite;
+  }
+
+  /** A guest counts as a writer for longer than its write can be in the queue. */
+  #writerOf({ guest }: GuestWrite): Writer {
+    return this.#writers.get(guest) as Writer;
   }
 
   #expire(now: number, writing: HallWriting): void {
@@ -128,7 +152,10 @@ export class HallWrites {
     const why = writing === 'open' ? 'busy' : writing;
     const refused = this.#queue.filter((write) => writing !== 'open' || isLate(write));
     this.#queue = this.#queue.filter((write) => !refused.includes(write));
-    for (const write of refused) this.#end(write, { type: 'refused', why });
+    for (const write of refused) {
+      if (why === 'busy') this.#giveTurn(this.#writerOf(write), now);
+      this.#end(write, { type: 'refused', why });
+    }
     for (const write of this.#submitted.values()) {
       if (write.outcome.type === 'waiting' && isLate(write)) this.#end(write, { type: 'unknown' });
     }

@@ -55,6 +55,7 @@ export class PrintingDesk {
   readonly #page: PageProgram;
   readonly #runner: ProgramRunner<PageInput, PageOutput>;
   #session: ProgramRunner<KeySeen, never> | null = null;
+  #hasArrived = false;
   #lever: 'off' | 'set' | 'wakes on next page' = 'off';
   #heard: readonly WatchEvent[] = [];
   #lines: Slip['lines'] = [];
@@ -128,10 +129,8 @@ export class PrintingDesk {
         this.#lever = 'wakes on next page';
         return;
       case 'arrive':
-        this.#session ??= this.#device.run(
-          new SessionProgram(this.#lockSetting(sessionKey(this.#device.self))),
-          () => undefined,
-        );
+        this.#hasArrived = true;
+        return this.#followSeat();
     }
   }
 
@@ -150,6 +149,7 @@ export class PrintingDesk {
 
   tick(): void {
     this.#follow();
+    this.#followSeat();
     const { at, repeatsLeft } = this.#sent;
     const isWaiting = this.#isWaiting;
     const isDue = this.#device.now() - at >= repeatMs;
@@ -189,6 +189,19 @@ export class PrintingDesk {
   #follow(): void {
     if (this.sight.isPolling) this.sight.follow(this.phase === 'waiting' ? [printerKey] : []);
     else this.sight.follow([printerKey, sessionKey(this.#device.self)]);
+  }
+
+  /** Only a seat has a session. Nobody would read the renewals of another device. */
+  #followSeat(): void {
+    if (this.sight.isPolling) {
+      this.#session?.end();
+      this.#session = null;
+    } else if (this.#hasArrived) {
+      this.#session ??= this.#device.run(
+        new SessionProgram(this.#lockSetting(sessionKey(this.#device.self))),
+        () => undefined,
+      );
+    }
   }
 
   #onOutput(output: PageOutput): void {

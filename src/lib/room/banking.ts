@@ -1,10 +1,11 @@
 /** One tab's part in two banks: the hub, a phone, or only a screen. `simulator/banking` does the same alone. */
+import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { bankRules } from '#protocols/programs/bank/rules.ts';
 import { bankOf } from '#protocols/programs/bank/texts.ts';
 import { openingBoard } from '#lib/banking/board.ts';
 import { silentMs, lookMs, type BankingDevice } from '#lib/banking/device.ts';
-import { Hub } from '#lib/banking/hub.ts';
+import { Hub, type HubDisk } from '#lib/banking/hub.ts';
 import {
   isBankingMessage,
   type BankingMessage,
@@ -13,9 +14,32 @@ import {
 } from '#lib/banking/messages.ts';
 import { Phone, type PhoneDevice } from '#lib/banking/phone.ts';
 import type { TimerHandle } from '#lib/tab/clock.ts';
+import { tabNotes } from '#lib/tab/storage/site-data.ts';
 import type { Visit } from './entry/room-entry.ts';
 import { runProgram } from './programs.ts';
 import type { RoomSession, SessionNews } from './session.ts';
+
+const noteSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.strictObject({
+    startedAt: v.number(),
+    ledger: v.number(),
+    epochs: v.array(v.strictTuple([v.number(), v.number()])),
+  }),
+);
+
+function diskOf({ tab, startedAt }: BanksOrder): HubDisk {
+  const key = `synod-banks/${tab}`;
+  return {
+    kept(ledger) {
+      const note = v.safeParse(noteSchema, tabNotes.get(key));
+      if (!note.success || note.output.startedAt !== startedAt) return [];
+      return note.output.ledger === ledger ? note.output.epochs : [];
+    },
+    keep: (ledger, epochs) => void tabNotes.set(key, JSON.stringify({ startedAt, ledger, epochs })),
+  };
+}
 
 /** It follows the orders with one hub and one start. All its messages travel in the big room. */
 export class RoomBanking {
@@ -123,6 +147,7 @@ export class RoomBanking {
       {
         ...this.#device(),
         now: () => options.clock.now() + differenceMs,
+        disk: diskOf(this.#order),
         say: (account, message) => gossip.say(people[account] as MemberId, message),
         tellAll: (message) => {
           gossip.tellAll(message);

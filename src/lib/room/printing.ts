@@ -147,7 +147,7 @@ export class RoomPrinting {
     const now = options.clock.now();
     this.#timer = options.clock.setTimeout(() => this.#tick(), tickMs);
     // In a lesson, a step says when sessions open.
-    if (conductor === null && desk && !desk.sight.isPolling) desk.perform({ type: 'arrive' });
+    if (conductor === null) desk?.perform({ type: 'arrive' });
     desk?.tick();
     if (office) {
       office.tick();

@@ -43,7 +43,7 @@ async function run(protocol: ProtocolName, nodes: number, room: 'idle' | 'printi
     const command = { op: 'put', key: 'lunch', value: String(at) } as const;
     simulation.inject({ type: 'request', at, client: people, command });
     for (const desk of printing?.desks ?? []) {
-      if (!desk.sight.isPolling) desk.perform({ type: 'arrive' });
+      desk.perform({ type: 'arrive' });
       desk.perform({ type: 'print' });
     }
   }

@@ -75,18 +75,26 @@ export async function view<Part extends keyof RoomView>(page: Page, part: Part) 
 export const memberId = (page: Page): Promise<string> =>
   page.evaluate(() => globalThis.synod.screen?.session.id ?? 'none');
 
+/** The number of the epoch that this tab runs, also if its screen does not show it. */
+export const epochOf = (page: Page): Promise<number | undefined> =>
+  page.evaluate(() => globalThis.synod.screen?.session.run?.genesis.epoch);
+
 export async function seat(page: Page, name: string): Promise<SeatView> {
   const found = (await view(page, 'seats')).find((one) => one.name === name);
   if (!found) throw new Error(`${name} has no seat`);
   return found;
 }
 
-/** The committed part of each log, as this screen shows it, oldest entry first: `3/2 put a = 1`. */
-async function committedLogs(page: Page): Promise<string[][]> {
-  const seats = await view(page, 'seats');
+/**
+ * The committed part of each log, as each screen shows it, oldest entry first: `3/2 put a = 1`. All begin after the
+ * newest snapshot, because a replica that was sent a snapshot never held the entries before it.
+ */
+async function committedLogs(pages: readonly Page[]): Promise<string[][]> {
+  const seats = (await Promise.all(pages.map((page) => view(page, 'seats')))).flat();
+  const compacted = Math.max(...seats.map(({ summary }) => summary?.snapshotIndex ?? 0));
   return seats.map(({ summary }) =>
     (summary?.log ?? [])
-      .filter(({ index }) => index <= (summary?.commitIndex ?? 0))
+      .filter(({ index }) => index > compacted && index <= (summary?.commitIndex ?? 0))
       .map(({ index, term, batch }) => `${index}/${term} ${batchText(batch)}`),
   );
 }
@@ -95,7 +103,7 @@ async function committedLogs(page: Page): Promise<string[][]> {
 export async function expectSameLogs(pages: readonly Page[]): Promise<string[]> {
   let log: string[] = [];
   const look = async (): Promise<string> => {
-    const logs = (await Promise.all(pages.map(committedLogs))).flat();
+    const logs = await committedLogs(pages);
     const ends = (await Promise.all(pages.map(nodes))).flat();
     log = logs[0] ?? [];
     const same = logs.every((other) => other.join('\n') === log.join('\n'));

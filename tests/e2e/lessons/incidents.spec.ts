@@ -77,7 +77,10 @@ test('[DKS4] tabs that retry with new requests multiply the entries of slow disk
   await expect(wall.getByText('leads, slow disk')).toBeVisible();
   await expectReadableWall(wall);
   await press(lever(phone, actLabel(theStorm, 2)));
-  await expect(now(wall)).toContainText(/3 writes became [1-3]\d entries/);
+  // About one entry for each of the 30 attempts, unless a stall causes an election while they wait.
+  await expect(now(wall)).toContainText(
+    /3 writes became ([1-3]\d entries\. The cluster|\d{2,} entries\. There was also an election)/,
+  );
   await expectReadableWall(wall);
 });
 

@@ -8,6 +8,7 @@ import { enterHall, startHall } from '../helpers/hall.ts';
 import { answerOf, questionOf } from '../helpers/lessons.ts';
 import { pairRemote } from '../helpers/remote.ts';
 import { expectEpoch, giveName, lever, press } from '../helpers/room.ts';
+import { epochOf } from '../helpers/screen.ts';
 
 const phone = { width: 360, height: 720 };
 const question = 'Wie viele von fünf bilden ein Quorum?';
@@ -60,6 +61,8 @@ test('a phone pairs from the hall, and leads an own agenda with an own question'
 
   await tap(remote, `Next: ${twoAreLeft.title}`);
   await shows(wall, questionOf(twoAreLeft, 0).text);
+  // The lesson's cluster starts a moment after its question, and a new epoch ends a freeze.
+  await expect.poll(() => epochOf(remote)).toBe(1);
   await tap(remote, 'Freeze');
   await expect(lever(wall, 'Unfreeze')).toBeVisible();
   await tap(remote, 'Unfreeze');
@@ -161,7 +164,6 @@ test('a clicker leads an own agenda; double presses skip nothing, and PageUp los
   await clickTwice(wall, `Next: ${twoAreLeft.title}`);
   await tap(ben, answerOf(twoAreLeft, 0, 'right'));
   await expect(lever(wall, 'Go on')).toBeVisible();
-  const epoch = () => wall.evaluate(() => globalThis.synod.screen?.session.run?.genesis.epoch);
 
   await wall.bringToFront();
   await wall.keyboard.press('PageUp');
@@ -176,10 +178,10 @@ test('a clicker leads an own agenda; double presses skip nothing, and PageUp los
   await wall.keyboard.press('PageUp');
   await expect(wall.getByRole('region', { name: 'Picture of the result' })).toBeVisible();
   await expect(wall.getByRole('list', { name: 'Predictions' })).toContainText('right');
-  expect(await epoch()).toBe(1);
+  expect(await epochOf(wall)).toBe(1);
 
   await press(wall.getByRole('button', { name: /^Play again \(\d+ s\)$/ }));
   await press(wall.getByRole('button', { name: /^Restart the step\? About \d+ s$/ }));
-  await expect.poll(epoch).toBe(2);
+  await expect.poll(() => epochOf(wall)).toBe(2);
   await expect(lever(wall, 'Let a bot do it')).toBeVisible();
 });

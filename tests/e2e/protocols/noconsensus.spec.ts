@@ -31,6 +31,20 @@ async function buy({ name, page }: Tab): Promise<void> {
   await expect(commandLine(page, 'cas car').first()).toContainText('written');
 }
 
+/**
+ * Writes `tea = green`. No stall of the test may let the true clocks catch up, so the lead is an hour. Then the lie ends,
+ * because a guest without a seat may write through this replica, and would get the same lead.
+ */
+async function writeAhead(page: Page): Promise<void> {
+  await press(control(page, 'Lie…'));
+  await press(page.getByRole('radio', { name: /^Stamp your writes an hour ahead/ }));
+  await press(lever(page, 'Start lying'));
+  await expect(control(page, 'Stop lying')).toBeVisible();
+  await write(page, 'tea', 'green');
+  await press(control(page, 'Stop lying'));
+  await expect(control(page, 'Lie…')).toBeVisible();
+}
+
 test('[NCS1] [NCS2] both sides answer and sell the car, become equal, and fail the check', async () => {
   const { tabs } = await begin({ protocol: 'noconsensus' });
   const ana = at(tabs, 0);
@@ -85,11 +99,7 @@ test('[NC2] a stamp that is ahead beats a later write, and a guest without a sea
   await write(gus.page, 'cake', 'plum');
   await expect(copies(ana.page)).toContainText('by Gus');
 
-  // No stall of the test may let the true clocks catch up, so the lead is an hour.
-  await press(control(ben.page, 'Lie…'));
-  await press(ben.page.getByRole('radio', { name: /^Stamp your writes an hour ahead/ }));
-  await press(lever(ben.page, 'Start lying'));
-  await write(ben.page, 'tea', 'green');
+  await writeAhead(ben.page);
   await waitCommitted([ana, ...room.tabs.slice(2)], 'tea', 'green');
   await write(gus.page, 'tea', 'black');
   await expect(gus.page.getByRole('status', { name: 'My lost writes' })).toContainText(
@@ -128,11 +138,13 @@ test('[NCS3] [NC10] with majorities a lone seat waits; a disk outlasts a crash; 
   await expect(stored(ben.page, 'side')).toHaveCount(0);
 });
 
-test('the hall is told that it sees one copy, and never that the cluster has agreed', async ({
+test('[NC9] the hall is told that it sees one copy, and a guest that its write is lost', async ({
   context,
   page: wall,
 }) => {
   const link = await startHall(wall);
+  const ben = await context.newPage();
+  await enterHall(ben, link, 'Ben');
   await wall.evaluate(() => globalThis.synod.screen?.orders.chooseProtocol('noconsensus'));
   await wall.evaluate(() => globalThis.synod.screen?.orders.addBots(3));
   await press(wall.getByRole('button', { name: /^Start (?!without)/ }));
@@ -140,13 +152,26 @@ test('the hall is told that it sees one copy, and never that the cluster has agr
   const guest = await context.newPage();
   await guest.setViewportSize({ width: 360, height: 640 });
   await enterHall(guest, link, 'Cleo');
-  await guest.getByLabel('Key').fill('lunch');
-  await guest.getByLabel('Value').fill('soup');
-  await press(lever(guest, 'Write'));
-  await expect(guest.getByRole('list', { name: 'Your writes' })).toContainText('may overwrite it');
-  await expect(guest.getByRole('region', { name: 'What one replica holds' })).toContainText(
-    /may hold other values.*lunch = soup/s,
+  const writes = guest.getByRole('list', { name: 'Your writes' });
+  const copy = guest.getByRole('region', { name: 'What one replica holds' });
+  const put = async (key: string, value: string): Promise<void> => {
+    await expect(guest.getByText('You can write once in')).toBeVisible();
+    await guest.getByLabel('Key').fill(key);
+    await guest.getByLabel('Value').fill(value);
+    await press(lever(guest, 'Write'));
+  };
+  await put('lunch', 'soup');
+  await expect(writes).toContainText('may overwrite it');
+  await expect(copy).toContainText(/may hold other values.*lunch = soup/s);
+
+  // Ben has got a seat with the start.
+  await writeAhead(ben);
+  await expect(copy).toContainText('tea = green');
+  await put('tea', 'black');
+  await expect(writes).toContainText(
+    /tea = black\s+Written, and then lost to .?Ben.?’s “green”, an older write.*lunch = soup\s+Written\./s,
   );
+  await expect(copy).toContainText('tea = green');
   await expect(guest.locator('body')).not.toContainText(/agree|leads/);
   await expectAccessible(guest);
 });

@@ -8,9 +8,16 @@ import { at, joinAnew, lever, openLink, openLobby, press } from '../helpers/room
 import { expectReadableWall, projector } from '../helpers/wall.ts';
 
 const tap = (page: Page, name: string) => press(lever(page, name));
+const tabTo = (page: Page, name: string) => byKeyboard(lever(page, name), 40);
 const now = (page: Page): Locator => page.getByRole('region', { name: 'Now' });
 const account = (page: Page): Locator => page.getByRole('region', { name: 'Your account' });
 const bank = (page: Page, name: string): Locator => page.getByRole('group', { name, exact: true });
+
+const countPresent = (page: Page) =>
+  page.evaluate(() => {
+    const accounts = globalThis.synod.screen?.banks.game?.view.board.accounts ?? [];
+    return accounts.filter(({ isHere }) => isHere).length;
+  });
 
 /** Presses the lead's buttons, each once its scene is there. */
 async function goThrough(page: Page, ...steps: readonly (readonly [string, string])[]) {
@@ -32,21 +39,22 @@ test('[SHS1, SHS4, SHS7] two groups are banks, and a helper settles the transfer
   const cleo = page(2);
   const dan = page(3);
   const eva = page(4);
-  await tap(wall, 'Two banks');
+  // The first round and the end are played by keyboard.
+  await tabTo(wall, 'Two banks');
   const second = wall.getByRole('radiogroup', { name: 'Protocol of Hill Bank' });
   await press(second.getByRole('radio', { name: 'Zab' }));
-  await tap(wall, 'Open the banks');
+  await tabTo(wall, 'Open the banks');
   await wall.setViewportSize(projector);
   await ben.setViewportSize({ width: 360, height: 640 });
   await expect(bank(wall, 'River Bank')).toContainText(/Raft.*Ben.*Dan/s);
   await expect(bank(wall, 'Hill Bank')).toContainText(/Zab.*Cleo.*Eva/s);
-  await tap(ben, 'Yes, always');
+  await tabTo(ben, 'Yes, always');
   await expect(now(wall)).toContainText('1 prediction so far');
   await expectReadableWall(wall);
 
-  await tap(wall, 'Try it');
+  await tabTo(wall, 'Try it');
   await expect(lever(ben, 'Pay 10 to')).toBeEnabled();
-  await tap(ben, 'Pay 10 to');
+  await tabTo(ben, 'Pay 10 to');
   await expect(account(ben)).toContainText(/You paid .?Cleo/);
   await expect(bank(wall, 'River Bank')).toContainText(/Ben.?\s*90/);
   await expect(bank(wall, 'Hill Bank')).toContainText(/Cleo.?\s*110/);
@@ -95,11 +103,11 @@ test('[SHS1, SHS4, SHS7] two groups are banks, and a helper settles the transfer
   await expect(bank(wall, 'Hill Bank')).toContainText(/Cleo.?\s*90.*Eva.?\s*110/s);
   await expect(wall.getByRole('definition')).toHaveText(['400', '400']);
 
-  await tap(eva, 'Controls');
-  await tap(eva, 'Back to the banks');
+  await tabTo(eva, 'Controls');
+  await tabTo(eva, 'Back to the banks');
   await expect(account(eva)).toContainText('110');
-  await tap(wall, 'End the game');
-  await tap(wall, 'Close both banks?');
+  await tabTo(wall, 'End the game');
+  await tabTo(wall, 'Close both banks?');
   await expect(account(eva)).toHaveCount(0);
   await expect(lever(wall, 'Two banks')).toBeVisible();
 });
@@ -143,6 +151,8 @@ test('five people under Raft and PBFT: a remote, a latecomer, reloads, a takeove
     ['Try it', 'The teller alone decides'],
     ['Next', 'a record in the bank’s log'],
   );
+  // The scene before had the same button, and the remote shows a new scene first.
+  await expect(now(ben)).toContainText('a record in the bank’s log');
   // A reload ends Ben's teller after both holds, and Dan's phone goes on.
   const pay = ben.getByRole('button', { name: /^Pay 10/ });
   await expect(pay).toBeEnabled();
@@ -156,6 +166,8 @@ test('five people under Raft and PBFT: a remote, a latecomer, reloads, a takeove
   await wall.close();
   await tap(remote, 'Connect the banks here');
   await expect(now(remote)).toContainText('No account is held');
+  // The next people are chosen among those whom the new hub has heard.
+  await expect.poll(() => countPresent(remote)).toBe(5);
   await tap(remote, 'Again with other people');
   await expect(now(dan)).toContainText(/Cleo.? walks away again/);
   await expect(remote.getByRole('definition')).toHaveText(['500', '500']);
@@ -173,6 +185,8 @@ test('five people under Raft and PBFT: a remote, a latecomer, reloads, a takeove
     const plain = { protocol: 'raft', profile: 'wifi', bug: null, switches: [] } as const;
     await orders?.newEpoch({ ...plain, seats, state: 'empty' });
   });
+  await expect(now(remote)).toContainText('River Bank has started empty');
+  await remote.reload();
   await expect(now(remote)).toContainText('River Bank has started empty');
   await goThrough(
     remote,

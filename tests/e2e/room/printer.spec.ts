@@ -5,8 +5,10 @@ import { expectAccessible } from '../helpers/axe.ts';
 import { order, setClockRate } from '../helpers/controls.ts';
 import { epochsOf, type EpochRoom } from '../helpers/epochs.ts';
 import { expect, test } from '../helpers/fixtures.ts';
+import { byKeyboard } from '../helpers/keyboard.ts';
 import { desk, lastPage, now, tap } from '../helpers/printer.ts';
 import { at, joinRoom, lever, loadUntil, press } from '../helpers/room.ts';
+import { epochOf } from '../helpers/screen.ts';
 
 const beginEpoch = epochsOf(4);
 
@@ -56,6 +58,19 @@ for (const protocol of ['raft', 'pbft'] as const) {
   });
 }
 
+test('by keyboard, the facilitator turns fencing on, a guest prints, and the printer is put away', async () => {
+  const [ana, ben] = await openPrinter(await beginEpoch());
+  const tabsMax = 40;
+  await byKeyboard(lever(ana, 'Printer'), tabsMax);
+  await byKeyboard(ana.getByRole('radio', { name: 'Lock', exact: true }));
+  await ana.keyboard.press('ArrowRight');
+  await expect(now(ben)).toContainText('The printer refuses');
+  await byKeyboard(lever(ben, 'Print my page'), tabsMax);
+  await expect(desk(ben)).toContainText('Your page is sent');
+  await byKeyboard(lever(ana, 'Put the printer away'));
+  await expect(desk(ben)).toHaveCount(0);
+});
+
 test('[LK7, LK11] tickets and watches go on in an epoch that carries its data, and begin anew in an empty one', async () => {
   const [ana, ben, , dan] = await openPrinter(await beginEpoch());
   const newEpoch = (state: 'carried' | 'empty') =>
@@ -66,8 +81,6 @@ test('[LK7, LK11] tickets and watches go on in an epoch that carries its data, a
       await orders?.switchPrinter({ guard: 'fencing' });
       await orders?.newEpoch({ ...plan, state: chosen });
     }, state);
-  const epochOf = (page: Page) =>
-    page.evaluate(() => globalThis.synod.screen?.session.run?.genesis.epoch ?? 0);
   const print = async (page: number, ticket: number): Promise<void> => {
     await expect.poll(() => epochOf(ben)).toBe(await epochOf(ana));
     await expect(lever(ben, 'Print my page')).toBeEnabled();

@@ -8,6 +8,7 @@ import {
   expectDone,
   openRoom,
   press,
+  steadyPace,
   stored,
   waitForLeader,
   without,
@@ -36,7 +37,7 @@ const nextPicture = (page: Page): Promise<void> =>
 test('an old leader and its dropped entry are seen again while writes go on, on one screen and on all', async ({
   context,
 }) => {
-  const { tabs } = await openRoom(context, 3);
+  const { tabs } = await openRoom(context, 3, { profile: steadyPace });
   const facilitator = at(tabs, 0);
   const old = await waitForLeader(tabs);
   // Both at once: a leader without links steps down after one election timeout, and then appends nothing.

@@ -1,5 +1,6 @@
 /** What a room measures: its messages beside theory, and its clients' histories. */
 import type { Locator, Page } from '@playwright/test';
+import type { TreeSummary } from '#protocols/hotstuff/summary.ts';
 import { timers } from '#protocols/raft/state.ts';
 import { control } from '../helpers/controls.ts';
 import { epochsOf } from '../helpers/epochs.ts';
@@ -67,6 +68,28 @@ function stopTimers(timer: string): void {
  */
 async function ruleOutTimeouts(tabs: readonly Tab[]): Promise<void> {
   for (const { page } of tabs) await page.evaluate(stopTimers, timers.commitNews);
+}
+
+/**
+ * Runs in the page, under HotStuff. Freezes its replica and its client, and lets no timer expire. A message is delivered
+ * once the replica has voted for the blocks before it. Theory counts such a run: a replica that gets a certificate
+ * before its block does not vote for that block, and a busy machine causes that.
+ */
+function deliverInOrderOfViews(): void {
+  const { screen } = globalThis.synod;
+  const run = screen?.session.run;
+  if (!run) throw new Error('this tab is in no running room');
+  run.setFrozen(true);
+  const looking = setInterval(() => {
+    if (run !== screen.session.run) return clearInterval(looking);
+    const own = screen.view?.seats.find(({ mine }) => mine)?.summary;
+    const voted = (own?.detail as TreeSummary | undefined)?.vote?.view ?? 0;
+    const due = (run.waiting?.messages ?? []).filter(({ what }) => {
+      if (typeof what === 'string' || what.term === null) return true;
+      return what.term <= (what.name === 'PROPOSAL' ? voted + 1 : voted);
+    });
+    if (due.length > 0) run.step({ type: 'deliver', ids: due.map(({ id }) => id) });
+  }, 20);
 }
 
 /** Nothing is sent again, so every replica must be up before the first message. */
@@ -153,7 +176,7 @@ test('[PS1] 24 messages for each slot of four replicas of PBFT, by kind, on ever
 
 test('[CS26] six messages for each block of four replicas, on every screen, beside the cost of PBFT', async () => {
   const { tabs } = await begin({ protocol: 'hotstuff' });
-  await ruleOutTimeouts(tabs);
+  for (const { page } of tabs) await page.evaluate(deliverInOrderOfViews);
   await expectFrozen(tabs);
   await writeInTurn(tabs);
   for (const { page } of tabs) {
@@ -165,6 +188,7 @@ test('[CS26] six messages for each block of four replicas, on every screen, besi
     await expect(apart(sheet, 'Basic HotStuff')).toHaveText('8(n − 1) = 24');
     await expect(apart(sheet, 'sent again')).toHaveText('0');
     await expect(apart(sheet, 'timeouts')).toHaveText('0');
+    await expect(apart(sheet, 'help to catch up')).toHaveText('0');
     await page.keyboard.press('Escape');
   }
 });

@@ -15,7 +15,7 @@ import {
 import type { ProgramCommand } from '#protocols/programs/program.ts';
 import { bankingLimits } from '#lib/banking/messages.ts';
 import { RoomTime } from '#lib/banking/room-time.ts';
-import { destinationOf, Way, wayLimits } from '#lib/banking/way.ts';
+import { destinationOf, Way, wayLimits, type KnownEpochs } from '#lib/banking/way.ts';
 import { present } from '../../setup/present.ts';
 
 const ledger = { number: 7, accounts: 64 };
@@ -41,7 +41,7 @@ const cas = (key: string, expected: string | null, value: string): ProgramComman
 });
 const commit = recordText({ state: 'commit', timestamp: 5 });
 
-function openWay(carriers: readonly number[] = [1, 3]) {
+function openWay(carriers: readonly number[] = [1, 3], disk = { kept: [] as KnownEpochs }) {
   const errands: { carrier: number; id: number }[] = [];
   const answers: (string | null)[] = [];
   const time = { now: 0 };
@@ -51,6 +51,8 @@ function openWay(carriers: readonly number[] = [1, 3]) {
     now: () => time.now,
     carriersOf: () => carriers,
     say: (carrier, { id }) => errands.push({ carrier, id }),
+    kept: disk.kept,
+    keep: (epochs) => (disk.kept = epochs),
   });
   const ask = (sender: number): void =>
     way.carry(sender, get(account), ({ value }) => answers.push(value));
@@ -168,6 +170,20 @@ test('[SH5] one of two carriers cannot end the step, and carries nothing after i
   expect(errands.map(({ carrier }) => carrier)).toEqual([1, 3]);
   expect([answers, way.conditionOf(1)]).toEqual([['from 3'], 'sound']);
   way.onEpoch(3, empty);
+  expect(way.conditionOf(1)).toBe('emptied');
+});
+
+test('[SH5] after a reload of the hub, an empty bank is still empty, and one liar still cannot say so', () => {
+  const disk = { kept: [] };
+  const empty = { number: 2, isCarried: false };
+  const before = openWay([1, 3], disk).way;
+  for (const from of [1, 3]) before.onEpoch(from, { number: 1, isCarried: false });
+  before.onEpoch(1, empty);
+  const { way, errands, ask } = openWay([1], disk);
+  way.onEpoch(1, empty);
+  ask(0);
+  expect([errands, way.conditionOf(1)]).toEqual([[], 'sound']);
+  way.onEpoch(3, { number: 3, isCarried: true });
   expect(way.conditionOf(1)).toBe('emptied');
 });
 

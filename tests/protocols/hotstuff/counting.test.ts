@@ -6,6 +6,7 @@ import {
   hotStuffHarness,
   jolteonHarness,
 } from '#protocols/hotstuff/testing/index.ts';
+import { injectInto } from '../fixtures/driving.ts';
 import { HotStuffWorld } from './world.ts';
 import { size } from '../../setup/size.ts';
 
@@ -49,6 +50,26 @@ describe.each([
     },
   );
 });
+
+test.each([
+  ['chained', hotStuffHarness],
+  ['Jolteon', jolteonHarness],
+])(
+  '[CS26] %s: a replica fetches a block that was overtaken, and does not vote for it',
+  (_name, harness) => {
+    const world = new HotStuffWorld(4, { harness });
+    // Replica 1 proposes the first block. The link loses nothing, and is free again long before a timeout.
+    injectInto(world.simulation, { type: 'clog', from: 1, to: 0, ticks: 20 });
+    world.write();
+    world.run(2_000);
+    const { PROPOSAL = 0, VOTE, help, timeout } = sorted(world);
+    expect(PROPOSAL).toBe(3 * decidedIn(world));
+    expect(VOTE).toBeLessThan(PROPOSAL);
+    expect(help).toBeGreaterThan(0);
+    expect(timeout).toBeUndefined();
+    expect(new Set(world.digests()).size).toBe(1);
+  },
+);
 
 test('[C21] failed views are counted apart, and add to the cost of the blocks between them', () => {
   const world = new HotStuffWorld(4);

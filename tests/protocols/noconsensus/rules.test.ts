@@ -251,6 +251,16 @@ test('[NC9] a write is lost only if the winner was written without knowledge of 
   expect(a.replica.state.losses).toEqual([]);
 });
 
+test('[NC9] a write is lost also if its time is that of a write which the winner knew', () => {
+  const a = new Seat(0);
+  const b = new Seat(1);
+  carry(a, b, a.ask(1, { op: 'put', key: 'lunch', value: 'tea' }, 1));
+  // Its client's clock was set back, so only the number rises.
+  a.ask(1, { op: 'put', key: 'lunch', value: 'soup' }, 2);
+  carry(b, a, b.put(3, 'pizza'));
+  expect(a.replica.state.losses).toMatchObject([{ loser: { value: 'soup' } }]);
+});
+
 test('[NC10] no client can end the epoch, or write without a stamp', () => {
   const request = { client: c(0), seq: 1, ackedBelow: 1, command: put('x', '1') };
   const isTaken = (message: object) => v.is(noConsensus.clientMessage, message);

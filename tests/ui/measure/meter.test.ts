@@ -138,7 +138,9 @@ describe.each([3, 4, 5, 7])('%i replicas', (n) => {
     room.world.crash(r(n - 1));
     const before = room.look().all;
     room.send(8, 60);
-    expect(room.look().all - before).toBe(8 * 2 * (n - 1 + n - 2));
+    const view = room.look();
+    expect(view.all - before).toBe(8 * 2 * (n - 1 + n - 2));
+    expect(comparedSentence(view, crashTerms)).toContain('down, cut off, or behind the others.');
   });
 });
 

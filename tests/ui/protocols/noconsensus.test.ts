@@ -56,7 +56,14 @@ test('[NC10] a seat that is not heard yet is no possible leader', () => {
 test('[NC9] a lost write is listed once, and its writer reads that it is theirs', () => {
   expect(lostWrites(seatsAt(90), unknownPeople)).toEqual([]);
   expect(lostWrites(seatsAt(520), unknownPeople)).toEqual([
-    { text: 'lunch: Your “soup” lost to S1’s “pizza”.', isMine: true },
+    {
+      text: 'lunch: Your “soup” lost to S1’s “pizza”.',
+      isMine: true,
+      key: 'lunch',
+      value: 'soup',
+      id: expect.any(String),
+      winner: 'S1’s “pizza”',
+    },
   ]);
 });
 

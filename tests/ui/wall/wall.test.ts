@@ -1,6 +1,7 @@
 /** What a wall shows of a running cluster. */
 import { describe, expect, test } from 'vitest';
-import { quietWorld, stepsAt } from '#protocols/checking/schedule.ts';
+import { quietWorld, stepsAt, type Script } from '#protocols/checking/schedule.ts';
+import { logTailMax, type ReplicaSummary } from '#protocols/contract/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { jargonIn } from '#lib/lessons/jargon.ts';
 import { simulatedPicture } from '#lib/ui/alone/picture.ts';
@@ -26,21 +27,23 @@ const cutTo = (...peers: number[]) => ({
   faults: peers.map((peer) => faultOf(peer, { cut: 'both' })),
 });
 
-/** The pictures of four replicas that get one command. With `lie`, the first one tells it. */
+/** The pictures of four replicas. */
+async function picturesOf(protocol: ProtocolName, steps: Script['steps'], until: number) {
+  const world = { ...quietWorld, nodes: 4, clients: 4, pace: 'wifi' } as const;
+  const timeline = await played({ title: '', protocol, bug: null, world, steps, until });
+  const cast = { genesis: timeline.genesis, name: timeline.story.name, self: null };
+  return timeline.frames.map((frame) => ({ at: frame.at, picture: simulatedPicture(frame, cast) }));
+}
+
+/** They get one command. With `lie`, the first one tells it. */
 async function momentsOf(protocol: ProtocolName, lie?: string) {
   const behaviour = { what: lie ?? '', to: [2], with: [], when: null };
   const steps = [
     ...(lie ? stepsAt(0, { type: 'turn', machine: 0, behaviour }) : []),
     ...stepsAt(100, put(2, 'pizza')),
   ];
-  const world = { ...quietWorld, nodes: 4, clients: 4, pace: 'wifi' } as const;
-  const timeline = await played({ title: '', protocol, bug: null, world, steps, until: 6_000 });
-  const cast = { genesis: timeline.genesis, name: timeline.story.name, self: null };
-  return timeline.frames.map((frame, at) => ({
-    at,
-    sent: 0,
-    picture: simulatedPicture(frame, cast),
-  }));
+  const pictures = await picturesOf(protocol, steps, 6_000);
+  return pictures.map(({ picture }, at) => ({ at, sent: 0, picture }));
 }
 
 async function tablesOf(protocol: ProtocolName, seats: readonly SeatView[]) {
@@ -123,6 +126,46 @@ describe('words', () => {
     );
     const { lines } = wallGridOf({ title: '', note: '', facts: [{ head: '1', cells }] }, names);
     expect(lines.map(({ head }) => head)).toEqual(['30 computers', 'S4']);
+  });
+});
+
+describe('the table', () => {
+  // The pause lets a checkpoint become stable before the next command. Then the logs of PBFT have no entry left.
+  test.each(sampled(withLog))(
+    '%s: is never empty once a command is final, also just after a checkpoint',
+    async (protocol) => {
+      const steps = stepsAt(100, { type: 'writer', client: 0, pauseTicks: 500 });
+      const later = (await picturesOf(protocol, steps, 20_000)).filter(({ at }) => at > 5_000);
+      for (const { at, picture } of nonEmpty(later)) {
+        for (const { facts } of nonEmpty(await tablesOf(protocol, picture.seats))) {
+          expect(facts, `at tick ${at}`).not.toEqual([]);
+        }
+      }
+    },
+  );
+
+  const logsOf = (...summaries: readonly Partial<ReplicaSummary>[]) => {
+    const seats = summaries.map((one, i) => seatOf(i, { summary: summaryOf(one) }));
+    const facts = { seats, people: unknownPeople, switches: [], knows, isAsked: false };
+    return logsTable(facts, screenOf('raft'));
+  };
+
+  test('says who has replaced its whole log with a snapshot', () => {
+    const compacted = { log: [], lastIndex: 16, commitIndex: 16, snapshotIndex: 16 };
+    const { facts, note } = logsOf(compacted, compacted, { log: [], lastIndex: 0 });
+    const snapshot = { text: 'snapshot', state: 'done' };
+    expect(facts.map(({ cells }) => cells)).toEqual([[snapshot, snapshot, null]]);
+    expect(note).toContain('A snapshot keeps only the result');
+  });
+
+  test('says “No command yet” only if it sees the whole log', () => {
+    const noopsUpTo = (lastIndex: number) => {
+      const noop = (index: number) => ({ ...entryOf(index, 1), kind: 'noop', batch: {} }) as const;
+      const log = Array.from({ length: lastIndex }, (_, i) => noop(i + 1)).slice(-logTailMax);
+      return logsOf({ log, lastIndex }).note;
+    };
+    expect(noopsUpTo(logTailMax)).toBe('No command yet.');
+    expect(noopsUpTo(logTailMax + 1)).toBe('No new command.');
   });
 });
 

@@ -17,8 +17,8 @@
   <h1>{onGoOn ? 'This run is very long' : 'Opening the run'}</h1>
   <p class="number" role="status">
     {#if onGoOn}
-      It needs more than {budgets.simulation.pageMs / 1_000} seconds to simulate. So far, {percent} %
-      is done.
+      It probably needs more than {budgets.simulation.pageMs / 1_000} seconds to simulate. So far, {percent}
+      % is done.
     {:else}
       Simulating: {percent} %
     {/if}

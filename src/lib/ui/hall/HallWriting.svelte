@@ -2,7 +2,7 @@
   import type { HallGuestState } from '#lib/hall/guest.ts';
   import { hallLimits, type HallPut } from '#lib/hall/messages.ts';
   import { writeLimits } from '#lib/hall/writes.ts';
-  import { closedWords, outcomeWords } from './words.ts';
+  import { closedWords, writeWords } from './words.ts';
 
   /** A guest's writes to the cluster: the form, the quota, and the real answers. */
   interface Props {
@@ -11,7 +11,7 @@
     readonly onWrite: (put: HallPut) => boolean;
   }
   const { now, onWrite }: Props = $props();
-  const { writing, writeAt, writes, isHostHeard } = $derived(now);
+  const { writing, writeAt, writes, isHostHeard, cluster } = $derived(now);
   const id = $props.id();
 
   let key = $state('');
@@ -73,7 +73,7 @@
       {#each writes.slice(0, 2) as write (write.id)}
         <li class="small">
           <span class="mono" translate="no"><bdi>{write.key}</bdi> = <bdi>{write.value}</bdi></span>
-          {outcomeWords(write.outcome)}
+          <span class:tone-fail={write.lossId !== undefined}>{writeWords(write, cluster)}</span>
         </li>
       {/each}
     </ol>

@@ -1,6 +1,6 @@
 /** The sentences of a guest's screen in the hall. */
-import type { HallGuestState } from '#lib/hall/guest.ts';
-import type { HallWriteOutcome, HallWriting } from '#lib/hall/messages.ts';
+import type { HallGuestState, HallWrite } from '#lib/hall/guest.ts';
+import type { HallCluster, HallWriteOutcome, HallWriting } from '#lib/hall/messages.ts';
 import type { SignalingState } from '#lib/room/entry/signaling-client.ts';
 import { resultWords } from '#lib/ui/model/story/result-words.ts';
 
@@ -44,7 +44,13 @@ const refusalWords = {
   busy: 'Too many others are writing. Try again soon.',
 } as const;
 
-export function outcomeWords(outcome: HallWriteOutcome): string {
+export function writeWords({ outcome, lossId }: HallWrite, cluster: HallCluster | null): string {
+  if (lossId === undefined) return outcomeWords(outcome);
+  const loss = cluster?.losses.find(({ id }) => id === lossId);
+  return `Written, and then lost to ${loss?.winner ?? 'another write'}.`;
+}
+
+function outcomeWords(outcome: HallWriteOutcome): string {
   switch (outcome.type) {
     case 'waiting':
       return 'Waiting for the cluster…';

@@ -75,7 +75,7 @@
   </dl>
   <p class="soft small">
     Every replica counts the messages that it really sends to others. Nothing is estimated. Theory
-    assumes that all replicas are up.
+    assumes that all replicas are up, and that none falls behind.
   </p>
 </section>
 

@@ -176,5 +176,5 @@ export function comparedSentence(
     return `${rate(perRound)} ${entries} on average shared a round of messages, and its cost. Theory predicts ${inWords(least)}.`;
   }
   const said = [...new Set([inWords(least), inWords(most)])].join('; ');
-  return `Theory predicts ${said}. Replicas that are down or cut off do not answer.`;
+  return `Theory predicts ${said}. A replica sends fewer messages while it is down, cut off, or behind the others.`;
 }

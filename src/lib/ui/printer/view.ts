@@ -84,7 +84,12 @@ export function deskSentences(desk: DeskView, people: PrintingPeople): readonly 
     case 'waiting':
       return ['You wait for the printer', lockSentence(desk, people)];
     case 'lost':
-      return ['Your lease has ended', `Your program noticed it after line ${line.number}.`];
+      return [
+        'Your lease has ended',
+        line.number > 0
+          ? `Your program noticed it after line ${line.number}.`
+          : 'The answers came too late for your clock. So your program gives the lock back.',
+      ];
     case 'done':
       return ['Your page is sent', lockSentence(desk, people)];
     case 'idle':

@@ -6,6 +6,7 @@ import type { Terms } from '#protocols/contract/terms.ts';
 import type { Component } from 'svelte';
 import type { StageClock } from '#lib/ui/time/clock.ts';
 import type { RunOfPictures } from '#lib/ui/time/run.ts';
+import type { People } from '#lib/ui/model/people-context.ts';
 import type { SeatView, SeatProgress } from '#lib/ui/model/seat.ts';
 import type { WallPart } from './wall-table.ts';
 
@@ -14,8 +15,8 @@ export interface ProtocolPicture {
   readonly closeUp: () => Promise<{ readonly default: Component<CloseUpProps> }>;
   /** With clients and no log: loads the table that takes the place of the logs. */
   readonly copies: () => Promise<{ readonly default: Component<CopiesProps> }>;
-  /** With clients and no log: loads the own writes that were lost. People without a seat see them too. */
-  readonly losses: () => Promise<{ readonly default: Component<LossesProps> }>;
+  /** With clients and no log: loads what finds the lost writes, so that their writers can be told. */
+  readonly losses: () => Promise<{ readonly lostWrites: LostWritesOf }>;
   /** Loads the picture for a wall: fewer facts, in whole words. */
   readonly wall: () => Promise<WallPart>;
   /** Without clients: loads what a person sees of the own replica, and does with it, below the input. */
@@ -42,7 +43,22 @@ export interface MineProps extends Pick<CloseUpProps, 'seats' | 'switches'> {
   readonly operate: (operation: OperatorRequest) => void;
 }
 
-export type LossesProps = Pick<CopiesProps, 'seats'>;
+/** A write that was answered, and then overwritten unseen. */
+export interface LostWrite {
+  /** `lunch: Your “soup” lost to Ana’s “pizza”.` */
+  readonly text: string;
+  readonly isMine: boolean;
+  /** Long texts end with `…`. A `value` of `null` is a delete. */
+  readonly key: string;
+  readonly value: string | null;
+  /** No other write of its client has it. At most 40 characters. */
+  readonly id: string;
+  /** What it lost to, for any reader: `Ana’s “pizza”`. */
+  readonly winner: string;
+}
+
+/** The newest first. */
+export type LostWritesOf = (seats: readonly SeatView[], people: People) => readonly LostWrite[];
 
 export interface CopiesProps {
   readonly seats: readonly SeatView[];

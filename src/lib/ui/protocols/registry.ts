@@ -51,7 +51,7 @@ const pictures: Readonly<Record<string, Partial<ProtocolPicture>>> = {
   noconsensus: {
     copies: () => import('./noconsensus/Copies.svelte'),
     wall: () => import('./noconsensus/wall.ts'),
-    losses: () => import('./noconsensus/MyLosses.svelte'),
+    losses: () => import('./noconsensus/copies.ts'),
   },
   own: { closeUp: () => import('./own/Breaches.svelte'), wall: () => import('./own/wall.ts') },
   generals: {

@@ -1,28 +1,41 @@
 /** What the hall sees of the running cluster outside lessons: the host's own view, after its filter. */
+import { shorten } from '#protocols/contract/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { hallLimits, type HallCluster } from '#lib/hall/messages.ts';
+import { hallLimits, type HallCluster, type HallLoss } from '#lib/hall/messages.ts';
 import { sceneLimits, type Scene, type SceneSeat } from '#lib/lessons/scenes/scene.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
 import type { TimerHandle } from '#lib/tab/clock.ts';
+import type { People } from '#lib/ui/model/people-context.ts';
 import { isAlive, type SeatView } from '#lib/ui/model/seat.ts';
+import type { LostWrite, LostWritesOf } from '#lib/ui/protocols/protocol-screen.ts';
+import { screenOf } from '#lib/ui/protocols/registry.ts';
 import type { RoomView } from './view.ts';
 
 const everyMs = 1_000;
 
+const ignore = (): void => undefined;
+
 type Seen = Pick<RoomView, 'header' | 'seats' | 'store'> & {
   /** It takes the place of the seats. */
   readonly printer: Scene | null;
+  readonly people: People;
 };
 
 /** Shows the hall `seen()` once a second, while this tab is its host. Returns a function that stops this. */
 export function showInHall({ hall, session }: Visit, seen: () => Seen): () => void {
   const { clock } = session.options;
   let timer: TimerHandle | null = null;
+  let lostWrites: LostWritesOf | null = null;
   const show = (): void => {
     timer = null;
     // A bot's screen has the hall of its tab.
     if (!hall.isHost || !session.isFacilitator) return;
-    hall.showCluster(hallClusterOf(seen()));
+    const now = seen();
+    const { losses } = screenOf(now.header.protocol);
+    // The page has its own note for a part that does not load.
+    if (losses && !lostWrites) losses().then((part) => (lostWrites = part.lostWrites), ignore);
+    const lost = losses && lostWrites ? lostWrites(now.seats, now.people) : [];
+    hall.showCluster(hallClusterOf(now, lost));
     timer = clock.setTimeout(show, everyMs);
   };
   const stop = hall.listen(({ type }) => type === 'changed' && timer === null && show());
@@ -34,7 +47,8 @@ export function showInHall({ hall, session }: Visit, seen: () => Seen): () => vo
 }
 
 /** `null` before the first epoch. */
-export function hallClusterOf({ header, seats, store, printer }: Seen): HallCluster | null {
+function hallClusterOf(seen: Seen, lost: readonly LostWrite[]): HallCluster | null {
+  const { header, seats, store, printer } = seen;
   if (seats.length === 0) return null;
   const newest = store.entries.slice(0, hallLimits.entriesMax);
   return {
@@ -43,14 +57,18 @@ export function hallClusterOf({ header, seats, store, printer }: Seen): HallClus
     entries: newest.map(({ key, value }) => [shortened(key), shortened(value)]),
     total: store.total,
     isUnordered: protocolNamed(header.protocol).isUnordered === true,
+    losses: lost.flatMap(hallLossOf).slice(0, hallLimits.lossesMax),
   };
 }
 
-function shortened(text: string): string {
-  const { shownCharactersMax } = hallLimits;
-  if (text.length <= shownCharactersMax) return text;
-  return `${text.slice(0, shownCharactersMax - 1).toWellFormed()}…`;
+/** The hall only puts, and only through this tab's client. */
+function hallLossOf({ isMine, key, value, id, winner }: LostWrite): HallLoss[] {
+  if (!isMine || value === null) return [];
+  const words = shorten(winner, hallLimits.winnerCharactersMax);
+  return [{ key: shortened(key), value: shortened(value), id, winner: words }];
 }
+
+const shortened = (text: string): string => shorten(text, hallLimits.shownCharactersMax);
 
 /** A seat leads only if a quorum says so (T4). Of more seats than a scene can draw, it has only the sentence. */
 function sceneOf(seats: readonly SeatView[], quorum: number): Scene {

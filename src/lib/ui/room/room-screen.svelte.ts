@@ -126,6 +126,7 @@ export class RoomScreen {
       showInHall(visit, () => ({
         ...this.#filter()(this.#picture()),
         printer: this.printer.hallScene,
+        people: this.named,
       })),
     );
     this.#redraw.soon();

@@ -11,7 +11,7 @@ import {
   type WallFacts,
   type WallTable,
 } from '#lib/ui/protocols/wall-table.ts';
-import { logRows, notStoredAt, type LogCell } from '#lib/ui/stage/log/logs.ts';
+import { logRows, notStoredAt, type LogCell, type LogRow } from '#lib/ui/stage/log/logs.ts';
 import { logTailMax } from '#protocols/contract/summary.ts';
 
 const factsMax = 7;
@@ -40,7 +40,7 @@ export function logsTable(given: WallFacts, { terms, instances }: ProtocolScreen
   function cellOf(cell: LogCell, seat: SeatView | undefined, index: number): WallCell | null {
     if (cell.kind === 'none' || !seat) return null;
     const state = cell.committed ? 'done' : 'open';
-    if (cell.kind === 'older') return wordCell('…', state);
+    if (cell.kind === 'older') return wordCell(isCompacted(seat, index) ? 'snapshot' : '…', state);
     const { kind, batch } = cell.entry;
     if (kind === 'noop') return hasNoops ? wordCell('no-op', state) : null;
     const notStored = notStoredAt(seat, index);
@@ -48,15 +48,32 @@ export function logsTable(given: WallFacts, { terms, instances }: ProtocolScreen
       return wordCell(notStored === 'only in memory' ? 'not on disk' : 'lost', 'fault');
     return kind === 'config' ? wordCell('new members', state) : batchCell(batch, state);
   }
-  const facts = logRows(seats, logTailMax)
-    .filter(({ versions }) => versions.some(({ kind }) => hasNoops || kind !== 'noop'))
-    .slice(-factsMax)
-    .map(({ index, cells }) => ({
-      head: knows(terms.entry) ? `${index}` : '',
-      cells: cells.map((cell, i) => cellOf(cell, seats[i], index)),
-    }));
-  const note = facts.length > 0 ? 'Solid: final. Dashed: not final yet.' : 'No command yet.';
-  return { title: 'The log of each computer', facts, note };
+  const rows = logRows(seats, logTailMax);
+  const known = rows.filter(({ versions }) =>
+    versions.some(({ kind }) => hasNoops || kind !== 'noop'),
+  );
+  // Just after a checkpoint, no log has an entry left. One row still shows how far each has come.
+  const forgotten = rows.findLast(({ versions }) => versions.length === 0);
+  const shown = known.length === 0 && forgotten ? [forgotten] : known.slice(-factsMax);
+  const facts = shown.map(({ index, cells }) => ({
+    head: knows(terms.entry) ? `${index}` : '',
+    cells: cells.map((cell, i) => cellOf(cell, seats[i], index)),
+  }));
+  return { title: 'The log of each computer', facts, note: noteOn(shown, rows, seats) };
+}
+
+const isCompacted = ({ summary }: SeatView, index: number): boolean =>
+  index <= (summary?.snapshotIndex ?? 0);
+
+/** The sentences below the table. `rows` are the newest rows of the logs, and the table has those in `shown`. */
+function noteOn(shown: readonly LogRow[], rows: readonly LogRow[], seats: readonly SeatView[]) {
+  const [oldest] = shown;
+  if (!oldest) return (rows[0]?.index ?? 1) === 1 ? 'No command yet.' : 'No new command.';
+  const hasSnapshot = seats.some(
+    (seat, i) => oldest.cells[i]?.kind === 'older' && isCompacted(seat, oldest.index),
+  );
+  const key = 'Solid: final. Dashed: not final yet.';
+  return hasSnapshot ? `${key} A snapshot keeps only the result of old commands.` : key;
 }
 
 export interface WallLine {

@@ -29,7 +29,8 @@ export const theDiskThatLied: Lesson = {
   steps: [
     {
       title: 'Write',
-      cluster: { protocol: 'raft', seats: 3 },
+      // At a faster pace, a short stall causes an election, and the lying disk forgets that term too.
+      cluster: { protocol: 'raft', seats: 3, pace: 'lecture' },
       ask: {
         given:
           'One of three disks lies: it says “stored”, but keeps the write in memory. The other two disks are good, and all replicas follow Raft.',

@@ -35,6 +35,12 @@ function entriesSoFar(seen: Seen): readonly number[] {
   return [...earlier, entriesIn(seen)];
 }
 
+/** The disks use up two thirds of the election timeout, so a short delay in a real room is enough for an election. */
+const moralOf = ({ events }: Seen): string =>
+  events('becameLeader').length > 0
+    ? 'There was also an election, so requests went to a new leader, which may store them again.'
+    : 'The cluster got the most work when it was slowest.';
+
 /** Everybody writes once. Each timeout is `growth` times as long as the one before. */
 function writing(
   food: string,
@@ -133,7 +139,7 @@ export const theStorm: Lesson = {
       ...writing('tea', 1),
       settles: true,
       result: (seen) => ({
-        text: `${writers} writes became ${entriesIn(seen)} entries. The cluster got the most work when it was slowest.`,
+        text: `${writers} writes became ${entriesIn(seen)} entries. ${moralOf(seen)}`,
         isExpected: entriesIn(seen) > (writers * attemptsMax) / 2,
         figure: seen.L.committed,
       }),

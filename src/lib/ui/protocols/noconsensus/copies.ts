@@ -8,6 +8,7 @@ import { keepTextsOf } from '#lib/ui/model/foreign/kept.ts';
 import { inSentence } from '#lib/ui/model/foreign/tags.ts';
 import type { People } from '#lib/ui/model/people-context.ts';
 import type { SeatView } from '#lib/ui/model/seat.ts';
+import type { LostWrite } from '#lib/ui/protocols/protocol-screen.ts';
 
 export interface ShownWrite {
   readonly key: string;
@@ -73,15 +74,12 @@ export function equalitySentence(seats: readonly SeatView[]): string {
     : `All ${heard.length} copies are equal.`;
 }
 
-export interface LostWrite {
-  readonly text: string;
-  readonly isMine: boolean;
-}
-
 const wordOf = ({ value }: ShownWrite): string => (value === null ? 'delete' : inSentence(value));
 
 /** No clock that a person sets is so far ahead, and a console can write any stamp. */
 const aheadMsMax = 86_400_000;
+
+const byName = (write: ShownWrite): string => `${write.by}’s “${wordOf(write)}”`;
 
 /** Why a write lost to an earlier one: one of the two clocks is wrong (NC2). */
 function clockWords(aheadMs: number): string {
@@ -93,16 +91,22 @@ function clockWords(aheadMs: number): string {
 export function lostWrites(seats: readonly SeatView[], people: People): LostWrite[] {
   const all = seats.flatMap(({ summary }) => detailOf(summary)?.losses ?? []);
   const byLoser = new Map(all.map((loss) => [JSON.stringify(loss.loser), loss]));
-  const newest = [...byLoser.values()].sort((a, b) => b.loser.time - a.loser.time);
+  const newest = [...byLoser.values()].sort(
+    (a, b) => b.loser.time - a.loser.time || b.loser.seq - a.loser.seq,
+  );
   return newest.map((loss) => {
     const loser = shownWrite(loss.loser, seats, people);
     const winner = shownWrite(loss.winner, seats, people);
-    const lost = `${loser.isMine ? 'Your' : `${loser.by}’s`} “${wordOf(loser)}”`;
-    const won = `${winner.isMine ? 'your' : `${winner.by}’s`} “${wordOf(winner)}”`;
+    const lost = loser.isMine ? `Your “${wordOf(loser)}”` : byName(loser);
+    const won = winner.isMine ? `your “${wordOf(winner)}”` : byName(winner);
     const why = loss.isWinnerOlder ? clockWords(loss.winner.time - loss.loser.time) : '';
     return {
       text: `${inSentence(loser.key)}: ${lost} lost to ${won}${why}.`,
       isMine: loser.isMine,
+      key: loser.key,
+      value: loser.value,
+      id: `${loss.loser.time}/${loss.loser.seq}`,
+      winner: byName(winner) + why,
     };
   });
 }

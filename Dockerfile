@@ -2,15 +2,13 @@
 
 FROM node:22-slim AS build
 WORKDIR /synod
-COPY package.json package-lock.json .npmrc ./
-RUN npm ci
 COPY . .
 RUN npm run build
 
 FROM node:22-slim
 WORKDIR /synod
 COPY package.json package-lock.json .npmrc ./
-RUN npm ci --omit=dev && npm cache clean --force
+RUN npm ci --omit=dev --ignore-scripts && npm cache clean --force
 # The server shares its ids and keys with the protocols.
 COPY protocols/contract protocols/contract
 COPY signaling signaling

@@ -1,9 +1,8 @@
 import { createHash } from 'node:crypto';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
-import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
+import { readFileSync, writeFileSync } from 'node:fs';
 import adapter from '@sveltejs/adapter-static';
-import { buildVersionNow, filesAt } from './src/cli/setup.mjs';
+import { buildVersionNow } from './src/cli/setup/build.mjs';
+import { filesAt } from './src/cli/setup/files.mjs';
 
 const page = 'build/index.html';
 const version = buildVersionNow();
@@ -29,25 +28,6 @@ function listFiles() {
 }
 
 /**
- * Writes a .gz and a .br beside each file, for servers that send compressed files. For TypeScript, Brotli's best quality
- * would take ten seconds and save a tenth, so that file gets a lower one.
- *
- * @param {import('@sveltejs/kit').Builder} builder
- */
-async function compressFiles(builder) {
-  const paths = filesAt('build').filter((path) => path.includes('/types.worker'));
-  const large = paths.map((path) => ({ path, bytes: readFileSync(path) }));
-  for (const path of paths) rmSync(path);
-  await builder.compress(dirname(page));
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 9 };
-  for (const { path, bytes } of large) {
-    writeFileSync(path, bytes);
-    writeFileSync(`${path}.gz`, gzipSync(bytes));
-    writeFileSync(`${path}.br`, brotliCompressSync(bytes, { params }));
-  }
-}
-
-/**
  * One page that routes in the browser by the address's hash. SvelteKit's fallback page looks for its files at the
  * host's root. This adapter makes those addresses relative, so the page works under any path.
  */
@@ -65,7 +45,6 @@ const anyPath = {
       hashes.reduce((html, [before = '', after = '']) => html.replace(before, after), moved),
     );
     listFiles();
-    await compressFiles(builder);
   },
 };
 

@@ -24,6 +24,8 @@ const emptyServerPages: Plugin = {
 };
 
 const onDemand = onDemandPlugins();
+/** A slow machine is no reason for a warning. */
+const checks = { bundlerTimings: false };
 
 export default defineConfig({
   plugins: [
@@ -55,13 +57,18 @@ export default defineConfig({
       ],
     },
   },
-  worker: { format: 'es', plugins: () => [onDemand.worker, withoutReasonsPlugin()] },
+  worker: {
+    format: 'es',
+    plugins: () => [onDemand.worker, withoutReasonsPlugin()],
+    // Workers share modules, and one worker needs at once what another loads on demand.
+    rolldownOptions: { checks: { ...checks, ineffectiveDynamicImport: false } },
+  },
   define: {
     __VERSION__: JSON.stringify(svelteConfig.kit?.version?.name),
     __CODE_VERSION__: JSON.stringify(codeVersionNow()),
   },
   // The code of a room is one chunk. Every room needs all of it, so splitting it would save nothing.
-  build: { chunkSizeWarningLimit: 700, reportCompressedSize: false },
+  build: { chunkSizeWarningLimit: 700, reportCompressedSize: false, rolldownOptions: { checks } },
   // Listed here, because Vite finds the packages that only a worker imports too late, and then reloads the page.
   optimizeDeps: {
     include: [

@@ -4,7 +4,7 @@ import { Worker } from 'node:worker_threads';
 import { mebibytes, OverBudget } from '#lib/budget/limits.ts';
 import type { FromThread, Thread } from '#lib/budget/supervisor.ts';
 import type { Now } from '#lib/budget/time.ts';
-import { asksForHelp } from './setup.mjs';
+import { asksForHelp } from './setup/terminal.mjs';
 
 /** The command line or its file is invalid; the message is a sentence that says why. */
 export class BadArguments extends Error {}

@@ -1,5 +1,9 @@
 /** `npm start`: prepares a fresh clone and starts the server. Arguments go to signaling/main.ts. */
-import { asksForHelp, ensureBuild, ensureDependencies, ensureNode } from './setup.mjs';
+import { ensureBuild } from './setup/build.mjs';
+import { ensureNode } from './setup/node-version.mjs';
+import { ensurePackages } from './setup/packages.mjs';
+import { asksForHelp } from './setup/terminal.mjs';
+import { registerTypeScript } from './setup/typescript.mjs';
 
 // npm passes a signal to its shell, but not every shell passes it to this process. Without this check, the server would
 // keep its port after npm has ended, even if that happens during the build.
@@ -12,9 +16,8 @@ if (process.env['npm_lifecycle_event'] === 'start') {
 }
 
 ensureNode();
-ensureDependencies();
-if (!asksForHelp(process.argv)) ensureBuild();
+await ensurePackages('start');
+if (!asksForHelp(process.argv)) await ensureBuild();
+await registerTypeScript();
 // In this process, so that signals reach the server itself.
-// @ts-expect-error It has no types, and exports nothing.
-await import('@oxc-node/core/register');
 await import('#signaling/main.ts');

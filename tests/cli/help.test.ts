@@ -8,7 +8,10 @@ import { size } from '../setup/size.ts';
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as {
   scripts: Record<string, string>;
 };
-const ours = Object.entries(scripts).filter(([, line]) => line.startsWith('node '));
+const ours = Object.entries(scripts).filter(
+  // Only npm runs `postinstall`.
+  ([name, line]) => line.startsWith('node ') && name !== 'postinstall',
+);
 
 test('package.json has commands of our own', () => {
   expect(ours.map(([name]) => name)).toEqual(expect.arrayContaining(['start', 'test', 'simulate']));
@@ -20,7 +23,7 @@ const asked = size({
   full: ours,
 });
 
-test.for(asked)('%s --help prints its usage', { timeout: 120_000 }, async ([name, line]) => {
+test.for(asked)('%s --help prints its usage', async ([name, line]) => {
   const [, ...args] = line.split(' ');
   const { stdout } = await promisify(execFile)(process.execPath, [...args, '--help']);
   expect(stdout).toMatch(new RegExp(`^(Usage:| +) npm (run )?${name}\\b`, 'm'));

@@ -1,6 +1,6 @@
 /** The server and the browser that the commands for pictures share. */
 import { chromium, type BrowserContext, type BrowserContextOptions } from '@playwright/test';
-import { ensureBuild } from '#cli/setup.mjs';
+import { ensureBuild } from '#cli/setup/build.mjs';
 import { patienceMs } from '../e2e/helpers/patience.ts';
 import { ensureChromium } from '../setup/programs.mjs';
 import { ServerProcess } from '../setup/server-process.ts';
@@ -14,7 +14,7 @@ export async function withBrowser<Result>(
   work: (newVisitor: NewVisitor) => Promise<Result>,
 ): Promise<Result> {
   if (url === undefined) {
-    ensureBuild();
+    await ensureBuild();
     const server = await ServerProcess.start();
     return withBrowser(server.url, work).finally(() => server.kill());
   }

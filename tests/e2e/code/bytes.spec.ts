@@ -1,6 +1,6 @@
 /** The editor, TypeScript and the sandbox are large, so only somebody who opens them gets them. */
 import { readFileSync } from 'node:fs';
-import { filesAt } from '#cli/setup.mjs';
+import { filesAt } from '#cli/setup/files.mjs';
 import { election, onDemandFiles, outcomeOf, setText } from '../helpers/code.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { follow } from '../helpers/links.ts';

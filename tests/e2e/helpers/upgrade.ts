@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { filesAt } from '#cli/setup.mjs';
+import { filesAt } from '#cli/setup/files.mjs';
 import { createSite } from '#signaling/network/site.ts';
 import { createSignaling } from '#signaling/server/server.ts';
 import { freePort } from '../../setup/server-process.ts';

@@ -1,5 +1,5 @@
 /** After one visit, all that a person does alone works without a network. */
-import { filesAt } from '#cli/setup.mjs';
+import { filesAt } from '#cli/setup/files.mjs';
 import { onDemandFiles } from '../helpers/code.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadAnew } from '../helpers/links.ts';

@@ -1,0 +1,17 @@
+/** `npm run build`: the page for a release. It works on a fresh clone. */
+import { build } from './setup/build.mjs';
+import { ensureNode } from './setup/node-version.mjs';
+import { ensurePackages } from './setup/packages.mjs';
+import { asksForHelp } from './setup/terminal.mjs';
+
+const help = `Usage: npm run build
+
+Writes the page into the folder "build", with the best compression. signaling/hosting/README.md says how to serve it.`;
+
+if (asksForHelp(process.argv)) {
+  console.log(help);
+} else {
+  ensureNode();
+  await ensurePackages('start');
+  await build('release');
+}

@@ -1,0 +1,56 @@
+/** Writes a .gz and a .br beside each file of a build, for servers that send compressed files. */
+import { readFile, writeFile } from 'node:fs/promises';
+import { promisify } from 'node:util';
+import { brotliCompress, constants, gzip } from 'node:zlib';
+import { filesAt } from './files.mjs';
+
+/**
+ * `release` makes the files about a tenth smaller than `quick`, and takes more than ten times as long.
+ * @typedef {'quick' | 'release'} Compression
+ */
+
+const levels = { quick: { gzip: 6, brotli: 5 }, release: { gzip: 9, brotli: 11 } };
+/** For a larger file, such as TypeScript itself, Brotli's best level alone would take ten seconds. */
+const large = { bytes: 2_000_000, brotli: 9 };
+const compressible = /\.(html|js|json|css|svg|wasm|txt)$/;
+
+/**
+ * @param {Uint8Array} bytes
+ * @param {Compression} compression
+ */
+export function brotliOf(bytes, compression) {
+  const { brotli } = levels[compression];
+  const quality = bytes.length > large.bytes ? Math.min(brotli, large.brotli) : brotli;
+  const params = {
+    [constants.BROTLI_PARAM_QUALITY]: quality,
+    [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
+  };
+  return promisify(brotliCompress)(bytes, { params });
+}
+
+/**
+ * @param {string} file
+ * @param {Compression} compression
+ */
+async function compressFile(file, compression) {
+  const bytes = await readFile(file);
+  await writeFile(`${file}.gz`, await promisify(gzip)(bytes, { level: levels[compression].gzip }));
+  await writeFile(`${file}.br`, await brotliOf(bytes, compression));
+}
+
+/**
+ * `index.html.br` is written last, so it shows that the folder is complete.
+ * @param {string} folder absolute
+ * @param {Compression} compression
+ */
+export async function compressFolder(folder, compression) {
+  const page = `${folder}/index.html`;
+  const waiting = filesAt(folder).filter((file) => compressible.test(file) && file !== page);
+  // As many files at once as Node has threads for zlib. A system may allow only 256 open files.
+  const threads = Array.from({ length: 4 }, async () => {
+    for (let file = waiting.pop(); file; file = waiting.pop())
+      await compressFile(file, compression);
+  });
+  await Promise.all(threads);
+  await compressFile(page, compression);
+}

@@ -1,0 +1,27 @@
+/** The project's files, with the same paths and in the same order on every system. */
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+export const root = fileURLToPath(new URL('../../..', import.meta.url));
+
+/**
+ * The names in a folder, sorted. Hidden ones are left out, such as the `.DS_Store` of macOS.
+ * @param {string} folder absolute, or from the project's folder
+ */
+export const namesIn = (folder) =>
+  readdirSync(resolve(root, folder))
+    .filter((name) => !name.startsWith('.'))
+    .sort();
+
+/**
+ * The files at or below `path`, without hidden ones; none if it does not exist. Each is `path`, followed by names
+ * with `/` between them.
+ * @param {string} path absolute, or from the project's folder
+ * @returns {string[]}
+ */
+export function filesAt(path) {
+  if (!existsSync(resolve(root, path))) return [];
+  if (!statSync(resolve(root, path)).isDirectory()) return [path];
+  return namesIn(path).flatMap((name) => filesAt(`${path}/${name}`));
+}

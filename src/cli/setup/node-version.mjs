@@ -1,0 +1,40 @@
+/** The versions of Node that Synod promises. `engines` in package.json is the only list of them. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from './files.mjs';
+import { giveUp } from './terminal.mjs';
+
+/** @type {string} Alternatives of the forms `^20.19.0` and `>=24.0.0`, with `||` between them. */
+const range = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).engines.node;
+
+const promised = [...range.matchAll(/(\^|>=)(\d+)\.(\d+)/g)].map(([, operator, major, minor]) => ({
+  major: Number(major),
+  minor: Number(minor),
+  includesLaterMajors: operator === '>=',
+}));
+
+/**
+ * @param {string} version such as `22.12.0`
+ * @returns {string | null} a sentence if Synod does not run on this version
+ */
+export function nodeRefusal(version) {
+  const [major = 0, minor = 0] = version.split('.').map(Number);
+  const isPromised = promised.some((first) =>
+    major === first.major ? minor >= first.minor : major > first.major && first.includesLaterMajors,
+  );
+  if (isPromised) return null;
+  const names = promised.map((first) =>
+    first.includesLaterMajors
+      ? `${first.major} or later`
+      : `${first.major} (from ${first.major}.${first.minor})`,
+  );
+  return (
+    `Synod needs one of these versions of Node: ${names.join(', ')}. This is ${version}. ` +
+    'Get one from https://nodejs.org, then run this again.'
+  );
+}
+
+export function ensureNode() {
+  const refusal = nodeRefusal(process.versions.node);
+  if (refusal !== null) giveUp(refusal);
+}

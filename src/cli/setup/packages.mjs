@@ -1,0 +1,134 @@
+/** Keeps node_modules complete, and right for this system. */
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from './files.mjs';
+import { giveUp, run, stage } from './terminal.mjs';
+
+/**
+ * `start` needs the `dependencies` of package.json, which build the page and serve it. `test` needs all packages.
+ * @typedef {'start' | 'test'} Purpose
+ */
+/**
+ * An entry of package-lock.json.
+ * @typedef {object} Locked
+ * @property {string} [version]
+ * @property {boolean} [dev]
+ * @property {boolean} [optional]
+ * @property {string[]} [os]
+ * @property {string[]} [cpu]
+ * @property {string[]} [libc]
+ */
+/** @typedef {{ os: string, cpu: string, libc: string }} System */
+
+/** The list of all installed files. It is written last, so an interrupted installation lacks it. */
+const fileRecord = 'node_modules/.synod-files.json';
+
+/**
+ * @param {string} file
+ * @returns {unknown} `null` if the file is missing or damaged
+ */
+function readJson(file) {
+  try {
+    return JSON.parse(readFileSync(file, 'utf8'));
+  } catch {
+    return null;
+  }
+}
+
+/** @returns {System} */
+function thisSystem() {
+  const system = { os: process.platform, cpu: process.arch, libc: '' };
+  if (system.os !== 'linux') return system;
+  const { header } = /** @type {{ header: object }} */ (process.report.getReport());
+  return { ...system, libc: 'glibcVersionRuntime' in header ? 'glibc' : 'musl' };
+}
+
+/**
+ * A native program comes as one optional package for each system. The package of this system is not optional.
+ * @param {Locked} locked
+ * @param {System} system
+ */
+function isNeededOn({ optional, os, cpu, libc }, system) {
+  if (!os) return !optional;
+  /** @type {(names: string[] | undefined, name: string) => boolean} */
+  const allows = (names, name) => names?.includes(name) ?? true;
+  return allows(os, system.os) && allows(cpu, system.cpu) && allows(libc, system.libc);
+}
+
+/**
+ * Lists the installed files, so that a later command notices if one is gone.
+ * @param {string} project its folder
+ */
+export function recordFiles(project) {
+  /** @type {(folder: string) => string[]} */
+  const filesIn = (folder) =>
+    readdirSync(join(project, folder), { withFileTypes: true })
+      // Tools keep their caches in hidden folders.
+      .filter(({ name }) => !name.startsWith('.') || name === '.bin')
+      .flatMap((entry) => {
+        const path = `${folder}/${entry.name}`;
+        return entry.isDirectory() ? filesIn(path) : [path];
+      });
+  writeFileSync(join(project, fileRecord), JSON.stringify(filesIn('node_modules')));
+}
+
+/**
+ * What npm must do so that the packages for `purpose` are there.
+ * @param {string} project its folder
+ * @param {Purpose} purpose
+ * @param {System} system
+ * @returns {{ title: string, args: string[] } | null} `null` if nothing is missing
+ */
+export function installationFor(project, purpose, system) {
+  const lock = /** @type {{ packages: Record<string, Locked> } | null} */ (
+    readJson(join(project, 'package-lock.json'))
+  );
+  if (!lock) return giveUp('package-lock.json is missing or damaged. Restore it with Git.');
+  const needed = Object.entries(lock.packages)
+    .filter(([path, locked]) => path !== '' && isNeededOn(locked, system))
+    .map(([path, { dev = false, version }]) => {
+      const found = /** @type {Locked | null} */ (readJson(join(project, path, 'package.json')));
+      return { dev, isThere: found !== null, isRight: found?.version === version };
+    });
+  const files = /** @type {string[] | null} */ (readJson(join(project, fileRecord)));
+  const canStart =
+    needed.every(({ dev, isRight }) => dev || isRight) &&
+    files !== null &&
+    files.every((file) => existsSync(join(project, file)));
+
+  if (canStart) {
+    if (purpose === 'start' || needed.every(({ isRight }) => isRight)) return null;
+    // `npm ci` would first delete the packages that a running server uses, and Windows refuses that.
+    const args = ['install', '--no-save', '--include=dev'];
+    return { title: 'Installing the packages for tests', args };
+  }
+  const title = existsSync(join(project, 'node_modules'))
+    ? 'The packages are incomplete, out of date or for another system. Installing them again'
+    : 'Installing packages';
+  const includesDev = purpose === 'test' || needed.some(({ dev, isThere }) => dev && isThere);
+  return { title, args: ['ci', includesDev ? '--include=dev' : '--omit=dev'] };
+}
+
+/** @param {Purpose} purpose */
+export async function ensurePackages(purpose) {
+  const installation = installationFor(root, purpose, thisSystem());
+  if (!installation) return;
+  const command = ['npm', ...installation.args, '--include=optional'].join(' ');
+  await stage(installation.title, () => {
+    const record = join(root, fileRecord);
+    const before = readJson(record);
+    rmSync(record, { force: true });
+    // On Windows, npm is a .cmd file, which only a shell can start.
+    if (!run(`${command} --no-progress --loglevel=error`, [], { shell: true })) {
+      // npm undoes a failed `install`. So `npm start` still works after `npm test` has found no network.
+      if (installation.args.includes('install')) writeFileSync(record, JSON.stringify(before));
+      giveUp(`"${command}" failed. See the error above.`);
+    }
+    // npm may be told to run no scripts, and then `postinstall` has not done this.
+    recordFiles(root);
+    // npm succeeds even if it could not get an optional package.
+    if (installationFor(root, 'start', thisSystem())) {
+      giveUp(`npm left out a package for this system. "${command} --loglevel=verbose" says why.`);
+    }
+  });
+}

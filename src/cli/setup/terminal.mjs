@@ -1,0 +1,48 @@
+/**
+ * What the setup of a fresh clone prints and runs. The files of this folder use only Node, because the packages may not
+ * be installed yet. Every slow stage prints a line, and every error says what to do.
+ */
+import { spawnSync } from 'node:child_process';
+import { root } from './files.mjs';
+
+/** @param {readonly string[]} args */
+export const asksForHelp = (args) => args.includes('--help') || args.includes('-h');
+
+/** @param {string} line */
+export const say = (line) => console.log(`- ${line}`);
+
+/** @param {number} start from `performance.now()` */
+export const secondsSince = (start) => Math.round((performance.now() - start) / 1_000);
+
+/**
+ * Prints one line for a stage: its title at once, and its time when `work` has ended.
+ * @param {string} title
+ * @param {() => unknown} work
+ */
+export async function stage(title, work) {
+  const start = performance.now();
+  process.stdout.write(`- ${title} ... `);
+  await work();
+  console.log(`${secondsSince(start)} s`);
+}
+
+/**
+ * Ends the process with a sentence that says what to do.
+ * @param {string} sentence
+ * @returns {never}
+ */
+export function giveUp(sentence) {
+  console.error(`\n${sentence}`);
+  process.exit(1);
+}
+
+/**
+ * Runs a command in the project's folder. Only its errors and warnings are shown.
+ * @param {string} command
+ * @param {readonly string[]} args
+ * @param {import('node:child_process').SpawnSyncOptions} [options]
+ * @returns {boolean} whether it succeeded
+ */
+export const run = (command, args, options) =>
+  spawnSync(command, args, { cwd: root, stdio: ['ignore', 'ignore', 'inherit'], ...options })
+    .status === 0;

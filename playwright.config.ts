@@ -3,6 +3,11 @@ import { patienceMs } from './tests/e2e/helpers/patience.ts';
 import { lightLaunch } from './tests/setup/chromium.ts';
 import { size } from './tests/setup/size.ts';
 
+// Playwright and the browsers would ask a proxy for the servers on this machine, and these tests talk to no others.
+for (const name of Object.keys(process.env)) {
+  if (/(^|_)proxy$/i.test(name)) Reflect.deleteProperty(process.env, name);
+}
+
 /** Free ports chosen by `npm test`; fixed ones when Playwright is started by hand. */
 const builtPort = Number(process.env['SYNOD_E2E_PORT'] ?? 4273);
 const devPort = Number(process.env['SYNOD_E2E_DEV_PORT'] ?? 4274);

@@ -12,6 +12,8 @@ const args = [
   '--disable-quic',
   '--disable-component-update',
   '--disable-sync',
+  // A proxy cannot reach the servers of the tests.
+  '--no-proxy-server',
 ];
 
 const launch = (executablePath: string | undefined, args: readonly string[]) => ({
@@ -22,8 +24,11 @@ const launch = (executablePath: string | undefined, args: readonly string[]) => 
 /** The whole browser, with a process for each tab. */
 export const chromiumLaunch = launch(find('chromium'), args);
 
+/** A person who names a browser gets that one in all tests. */
+const lightest = process.env['SYNOD_CHROMIUM'] || (find('headless') ?? find('chromium'));
+
 /** Without windows and menus, and with one process for all tabs of a site. Takes half the processor time. */
-export const lightLaunch = launch(find('headless') ?? find('chromium'), [
+export const lightLaunch = launch(lightest, [
   ...args,
   '--process-per-site',
   '--disable-gpu',

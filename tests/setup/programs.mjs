@@ -2,8 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { homedir } from 'node:os';
 import { delimiter, isAbsolute, join } from 'node:path';
-import { giveUp, run, runPackage, say } from '#cli/setup.mjs';
+import { root } from '#cli/setup/files.mjs';
+import { giveUp, run, say } from '#cli/setup/terminal.mjs';
 
 /**
  * @typedef {object} Program
@@ -13,9 +15,21 @@ import { giveUp, run, runPackage, say } from '#cli/setup.mjs';
  * @property {string} [ask] an option with which it prints something and ends; default `--version`
  */
 
-const chromeOnWindows = ['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA'].map((name) =>
-  join(process.env[name] ?? '/', 'Google/Chrome/Application/chrome.exe'),
-);
+/**
+ * The command-line program of an installed package.
+ * @param {string} file inside node_modules
+ */
+export const packageProgram = (file) => join(root, 'node_modules', file);
+
+/** @param {string} app */
+const onMac = (app) =>
+  ['/', homedir()].map((folder) => join(folder, `Applications/${app}.app/Contents/MacOS/${app}`));
+
+/** @param {string} file */
+const onWindows = (file) =>
+  ['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA'].map((name) =>
+    join(process.env[name] ?? '/', file),
+  );
 
 const programs = {
   chromium: {
@@ -24,9 +38,11 @@ const programs = {
       'chromium-browser',
       'google-chrome',
       'google-chrome-stable',
-      '/Applications/Chromium.app/Contents/MacOS/Chromium',
-      '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-      ...chromeOnWindows,
+      'microsoft-edge',
+      'microsoft-edge-stable',
+      ...['Chromium', 'Google Chrome', 'Microsoft Edge'].flatMap(onMac),
+      ...onWindows('Google/Chrome/Application/chrome.exe'),
+      ...onWindows('Microsoft/Edge/Application/msedge.exe'),
     ],
     debian: 'chromium',
     elsewhere: 'chromium',
@@ -50,7 +66,7 @@ const programs = {
 /** @typedef {keyof typeof programs} Name */
 export const everything = /** @type {Name[]} */ (Object.keys(programs));
 
-/** Shell commands for each package manager to install packages without questions. */
+/** Shell commands for each package manager to install packages: `install` without questions, and `byHand` for a person. */
 const managers = [
   {
     program: 'apt-get',
@@ -65,10 +81,11 @@ const managers = [
       export DEBIAN_FRONTEND=noninteractive
       apt-get -qq update`,
     install: 'apt-get -qq -o DPkg::Lock::Timeout=60 install -y --no-install-recommends',
+    byHand: 'apt-get install',
   },
-  { program: 'dnf', prepare: '', install: 'dnf install -y' },
-  { program: 'apk', prepare: '', install: 'apk add' },
-  { program: 'pacman', prepare: '', install: 'pacman -Sy --noconfirm' },
+  { program: 'dnf', prepare: '', install: 'dnf install -y', byHand: 'dnf install' },
+  { program: 'apk', prepare: '', install: 'apk add', byHand: 'apk add' },
+  { program: 'pacman', prepare: '', install: 'pacman -Sy --noconfirm', byHand: 'pacman -S' },
 ];
 
 const downloadMs = 5 * 60_000;
@@ -95,22 +112,23 @@ function answers(path, option = '--version') {
 const playwrightsChromium = () =>
   createRequire(import.meta.url)('@playwright/test').chromium.executablePath();
 
+/** @type {Map<Name, string>} */
+const found = new Map();
+
 /**
- * The path of a program: from SYNOD_CHROMIUM, SYNOD_REDIS and so on, or the first that runs. Stores it in the same
- * variable for child processes.
+ * The path of a program: from SYNOD_CHROMIUM, SYNOD_REDIS and so on, or the first that runs.
  * @param {Name} name
  * @returns {string | undefined}
  */
 export function find(name) {
-  const variable = `SYNOD_${name.toUpperCase()}`;
-  const named = process.env[variable];
-  if (named) return named;
+  const known = process.env[`SYNOD_${name.toUpperCase()}`] || found.get(name);
+  if (known) return known;
   /** @type {Program} */
   const { names, ask } = programs[name];
   const places = names.flatMap(placesOf);
   if (name === 'chromium') places.push(playwrightsChromium());
   const path = places.find((place) => answers(place, ask));
-  if (path) process.env[variable] = path;
+  if (path) found.set(name, path);
   return path;
 }
 
@@ -124,10 +142,12 @@ export const lacking = (names) =>
     .map((name) => programs[name].debian)
     .join(', ');
 
+const findManager = () => managers.find(({ program }) => placesOf(program).some(existsSync));
+
 /** The prefix for commands that need root; `null` if we may not run them. */
 function asRoot() {
   if (process.getuid?.() === 0) return [];
-  return run('sudo', ['-n', 'true'], { quiet: true }) ? ['sudo', '-n'] : null;
+  return run('sudo', ['-n', 'true'], { stdio: 'ignore' }) ? ['sudo', '-n'] : null;
 }
 
 /**
@@ -135,7 +155,7 @@ function asRoot() {
  * @param {readonly Name[]} names
  */
 export function install(names) {
-  const manager = managers.find(({ program }) => placesOf(program).some(existsSync));
+  const manager = findManager();
   if (!manager) return;
   const packages = names
     .filter((name) => !find(name))
@@ -149,27 +169,46 @@ export function install(names) {
   say(`Installing ${packages.join(', ')} with ${manager.program}.`);
   const script = `${manager.prepare}
     for package in ${packages.join(' ')}; do
-      ${manager.install} $package > /dev/null || echo "- $package could not be installed."
+      ${manager.install} $package > /dev/null || echo "- $package could not be installed." >&2
     done`;
   const [command = '', ...args] = [...prefix, 'sh', '-c', script];
   run(command, args);
 }
 
-/**
- * The path of a working Chromium, which all tests with tabs need. Installs one if necessary.
- * @returns {string}
- */
-export function ensureChromium() {
+/** Whether there is a working Chromium, Chrome or Edge, which all tests with tabs need. Tries to install one first. */
+export function provideChromium() {
   if (!find('chromium')) install(['chromium', 'headless']);
   if (!find('chromium')) {
     say("No Chromium on this machine; fetching Playwright's (a few minutes at most).");
-    const options = { quiet: true, timeoutMs: downloadMs };
-    runPackage('@playwright/test/cli.js', ['install', '--no-shell', 'chromium'], options);
+    const args = [packageProgram('@playwright/test/cli.js'), 'install', '--no-shell', 'chromium'];
+    run(process.execPath, args, { stdio: 'ignore', timeout: downloadMs });
   }
   const path = find('chromium');
-  if (path && answers(path)) return path;
-  return giveUp(
-    `There is no Chromium for the tests${path ? ` at ${path}` : ''}. Install Chromium or Chrome, or set its path: ` +
-      'SYNOD_CHROMIUM=/path/to/chrome npm test. Tests without a browser: npm test -- --only lint,types,unit',
-  );
+  if (!path || !answers(path)) return false;
+  say(`Browser: ${path}`);
+  return true;
+}
+
+function chromiumInstallation() {
+  if (process.platform === 'darwin') return 'brew install --cask google-chrome';
+  if (process.platform === 'win32') return 'winget install Google.Chrome';
+  const manager = findManager();
+  if (!manager) return 'npx playwright install chromium';
+  return `${process.getuid?.() === 0 ? '' : 'sudo '}${manager.byHand} chromium`;
+}
+
+/** What to tell a person after {@link provideChromium} has failed: sentences, and the command that installs a browser. */
+export function missingChromium() {
+  const path = find('chromium');
+  const reason = path
+    ? `No browser runs at ${path}. Correct SYNOD_CHROMIUM, or remove it and install a browser:`
+    : 'There is no Chromium, Chrome or Edge. Set SYNOD_CHROMIUM to the path of one, or install one:';
+  return { reason, command: chromiumInstallation() };
+}
+
+/** For commands that can do nothing without a browser. */
+export function ensureChromium() {
+  if (provideChromium()) return;
+  const { reason, command } = missingChromium();
+  giveUp(`${reason}\n    ${command}`);
 }

@@ -1,23 +1,39 @@
-/** Lets Node import components and modules with runes, compiled as for a server. Use it with `--import`, after the loader of TypeScript. */
-import { readFile } from 'node:fs/promises';
-import { register } from 'node:module';
+/**
+ * Lets Node import components and modules with runes, compiled as for a server. Use it with `--import`, after the loader
+ * of TypeScript. It reads its files and removes their types itself, because the order of two loaders depends on Node's version.
+ */
+import { readFileSync } from 'node:fs';
+import nodeModule from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 
-// Node loads this file again in the thread of its loaders.
-if (isMainThread) register(import.meta.url, import.meta.url);
+/** The compilers are large, so they are loaded on first use. A hook in the main thread cannot wait for an `import`. */
+const require = nodeModule.createRequire(import.meta.url);
 
-/** @param {import('node:module').LoadFnOutput} loaded */
-const textOf = ({ source }) =>
-  typeof source === 'string' ? source : new TextDecoder().decode(source);
+/** @param {string} filename */
+function compiled(filename) {
+  /** @type {typeof import('svelte/compiler')} */
+  const { compile, compileModule } = require('svelte/compiler');
+  const source = readFileSync(filename, 'utf8');
+  const options = /** @type {const} */ ({ filename, generate: 'server' });
+  if (filename.endsWith('.svelte')) return compile(source, { ...options, runes: true });
+  /** @type {typeof import('sucrase')} */
+  const { transform } = require('sucrase');
+  const { code } = transform(source, { transforms: ['typescript'], disableESTransforms: true });
+  return compileModule(code, options);
+}
 
 /** @type {import('node:module').LoadHook} */
-export async function load(url, context, nextLoad) {
+export function load(url, context, nextLoad) {
   if (!/\.svelte(\.ts)?$/.test(url)) return nextLoad(url, context);
-  const { compile, compileModule } = await import('svelte/compiler');
-  const options = /** @type {const} */ ({ filename: fileURLToPath(url), generate: 'server' });
-  const { js } = url.endsWith('.svelte')
-    ? compile(await readFile(options.filename, 'utf8'), { ...options, runes: true })
-    : compileModule(textOf(await nextLoad(url, context)), options);
-  return { format: 'module', source: js.code, shortCircuit: true };
+  return { format: 'module', source: compiled(fileURLToPath(url)).js.code, shortCircuit: true };
+}
+
+// Node 26 warns of `register`, and `registerHooks` has faults in earlier versions.
+if (Number.parseInt(process.versions.node) >= 26) {
+  // @ts-expect-error Our types are those of Node 20.
+  nodeModule.registerHooks({ load });
+} else if (isMainThread) {
+  // Node loads this file again in the thread of its loaders.
+  nodeModule.register(import.meta.url, import.meta.url);
 }

@@ -1,45 +1,30 @@
 /** `npm test` and `npm run test:all`. Both work on a fresh clone, and end with the line `N passed, N failed`. */
-import { parseArgs } from 'node:util';
-import { buildPage, checkTypes, lint, playwright, vitest } from './checks.mjs';
-import { ensureChromium, everything, install, lacking } from './programs.mjs';
-import { ensureDependencies, ensureNode, giveUp, runPackage, say } from '#cli/setup.mjs';
+import { ensureNode } from '#cli/setup/node-version.mjs';
+import { ensurePackages } from '#cli/setup/packages.mjs';
+import { giveUp, say, secondsSince } from '#cli/setup/terminal.mjs';
+import { everything, install, lacking, missingChromium, provideChromium } from './programs.mjs';
+import {
+  buildPage,
+  checkTypes,
+  lint,
+  playwright,
+  syncSvelteKit,
+  vitest,
+} from './runner/checks.mjs';
+import { help, optionsOf } from './runner/options.mjs';
+import { countOf, summaryOf } from './runner/results.mjs';
 
-/** @typedef {import('./checks.mjs').Count} Count */
-
-const stages = /** @type {const} */ (['lint', 'types', 'unit', 'browser', 'e2e']);
-/** The rooms of real tabs use IndexedDB, data channels and signatures too, so `npm test` saves a start of Vite. */
-const quickStages = stages.filter((stage) => stage !== 'browser');
-
-const help = `Usage: npm test -- [options]            the quick suite; needs only Chromium
-       npm run test:all -- [options]    all tests at full size; installs the browsers and servers that they need
-
-  --only <stages>    only these stages, with commas between them: ${stages.join(', ')}
-  --help             this text
-
-No test is repeated, and a skipped test counts as failed. To use a certain Chromium, set SYNOD_CHROMIUM=/path.
-tests/README.md says what each suite has, and how to run a single test.`;
-
-const leftOut = `Left out, and run by "npm run test:all":
-- the full size of the slowest unit tests: more seeds, longer runs and larger clusters
-- slow unit tests that need a long run, wait for a real timeout, fill a limit or start a process
-- tests that need Redis, nginx, coturn, OpenSSL or a network address (*.system.test.ts)
-- tests in one page (*.browser.test.ts)
-- tests with real tabs that have no tag @quick, among them those with Firefox and WebKit`;
-
+/** @typedef {import('./runner/options.mjs').Options} Options */
+/** @typedef {import('./runner/results.mjs').Result} Result */
 /**
  * @typedef {object} Step
- * @property {typeof stages[number]} stage
+ * @property {import('./runner/options.mjs').Stage} stage
  * @property {string} title
- * @property {() => Promise<Count>} run
+ * @property {(options: Options) => Promise<Result>} run
  */
 
-// By default, Vitest leaves one processor free, which on two processors is half of the time.
-const everyProcessor = '--maxWorkers=100%';
-const longTimeouts = ['--testTimeout=300000', '--hookTimeout=300000'];
-
 /**
- * Both write to .svelte-kit, so they take turns. The build runs beside {@link lintSteps}, because each keeps about one
- * processor busy. The compiler can use all.
+ * Both write to .svelte-kit, so they take turns. They run beside {@link lintSteps}.
  * @type {readonly Step[]}
  */
 const svelteKitSteps = [
@@ -51,88 +36,86 @@ const svelteKitSteps = [
 const lintSteps = [{ stage: 'lint', title: 'lint', run: lint }];
 
 /**
- * Some tests of these steps have real timeouts, so nothing runs beside them. A low priority for other work would not be enough, since
- * many containers ignore it.
+ * Some tests have real timeouts, so nothing runs beside these steps. A low priority for other work would not be enough,
+ * since many containers ignore it.
  * @type {readonly Step[]}
  */
-const realClockSteps = [
-  {
-    stage: 'unit',
-    title: 'unit',
-    run: () => vitest(['--project=unit', everyProcessor, ...longTimeouts]),
-  },
-  { stage: 'browser', title: 'browser', run: () => vitest(['--project=browser', everyProcessor]) },
+const unitSteps = [{ stage: 'unit', title: 'unit', run: (options) => vitest('unit', options) }];
+
+/** @type {readonly Step[]} */
+const chromiumSteps = [
+  { stage: 'browser', title: 'browser', run: (options) => vitest('browser', options) },
   { stage: 'e2e', title: 'e2e', run: playwright },
 ];
 
-function parseOptions() {
-  const options = /** @type {const} */ ({
-    all: { type: 'boolean', default: false },
-    only: { type: 'string' },
-    help: { type: 'boolean', short: 'h', default: false },
-  });
+/**
+ * @param {readonly Step[]} steps
+ * @param {Options} options
+ */
+const chosen = (steps, { stages }) => steps.filter(({ stage }) => stages.includes(stage));
+
+/**
+ * Runs the chosen ones of `steps`, one after the other.
+ * @param {readonly Step[]} steps
+ * @param {Options} options
+ */
+async function runInTurn(steps, options) {
+  const results = [];
+  for (const { title, run } of chosen(steps, options)) {
+    const start = performance.now();
+    const result = await run(options);
+    say(`${title}: ${countOf(result)} (${secondsSince(start)} s)`);
+    results.push(result);
+  }
+  return results;
+}
+
+/**
+ * Without a browser, these steps are one failure, with the command that installs one.
+ * @param {Options} options
+ * @returns {Promise<Result[]>}
+ */
+async function runInChromium(options) {
+  if (chosen(chromiumSteps, options).length === 0) return [];
+  if (provideChromium()) return runInTurn(chromiumSteps, options);
+  const { reason, command } = missingChromium();
+  return [{ passed: 0, failures: [{ name: `the tests in a browser. ${reason}`, command }] }];
+}
+
+function readOptions() {
   try {
-    const { values } = parseArgs({ options });
-    const only = values.only?.split(',') ?? (values.all ? stages : quickStages);
-    const unknown = only.find((name) => !stages.some((stage) => stage === name));
-    if (unknown !== undefined) throw new Error(`There is no stage "${unknown}".`);
-    return { ...values, only };
+    return optionsOf(process.argv.slice(2));
   } catch (error) {
     return giveUp(`${error instanceof Error ? error.message : error}\n\n${help}`);
   }
 }
 
-/** @param {number} start from `performance.now()` */
-const secondsSince = (start) => Math.round((performance.now() - start) / 1_000);
-
-/**
- * Runs those of `steps` that belong to a chosen stage, one after the other.
- * @param {readonly Step[]} steps
- * @param {readonly string[]} chosen
- */
-async function runInTurn(steps, chosen) {
-  const results = [];
-  for (const { title, run } of steps.filter(({ stage }) => chosen.includes(stage))) {
-    const start = performance.now();
-    const count = await run();
-    const skipped = count.skipped > 0 ? `, ${count.skipped} skipped` : '';
-    const line = `${title}: ${count.passed} passed, ${count.failed} failed${skipped} (${secondsSince(start)} s)`;
-    say(line);
-    results.push({ ...count, line });
-  }
-  return results;
-}
-
 async function main() {
-  const options = parseOptions();
-  if (options.help) return console.log(help);
-  const { all, only } = options;
-  process.env['SYNOD_TEST_SIZE'] = all ? 'full' : 'quick';
+  const options = readOptions();
+  if (options.asksForHelp) return console.log(help);
+  const size = options.isFull ? 'full' : 'quick';
+  process.env['SYNOD_TEST_SIZE'] = size;
+  process.env['SYNOD_TEST_SEED'] = String(options.seed);
   ensureNode();
-  ensureDependencies();
-  if (all) install(everything);
-  if (only.includes('browser') || only.includes('e2e')) say(`Chromium: ${ensureChromium()}`);
+  await ensurePackages('test');
+  if (options.installsAll) install(everything);
 
   const start = performance.now();
-  // tsconfig.json extends a file that this generates.
-  runPackage('@sveltejs/kit/svelte-kit.js', ['sync']);
-  say(`Running ${only.join(', ')}.`);
-  const sideBySide = await Promise.all([
-    runInTurn(svelteKitSteps, only),
-    runInTurn(lintSteps, only),
-  ]);
-  const results = [...sideBySide.flat(), ...(await runInTurn(realClockSteps, only))];
+  say(`Running ${options.stages.join(', ')} at the ${size} size, with seed ${options.seed}.`);
+  await syncSvelteKit();
+  const sideBySide = [runInTurn(svelteKitSteps, options), runInTurn(lintSteps, options)];
+  const results = [
+    ...(await Promise.all(sideBySide)).flat(),
+    ...(await runInTurn(unitSteps, options)),
+    ...(await runInChromium(options)),
+  ];
 
-  console.log(`\n${results.map(({ line }) => line).join('\n')}`);
-  console.log(`in all: ${secondsSince(start)} s`);
-  if (!all) console.log(`\n${leftOut}`);
-  const missing = all ? lacking(everything) : '';
-  if (missing !== '')
-    console.log(`\nSome tests need these packages, which are missing: ${missing}.`);
-  const passed = results.reduce((sum, count) => sum + count.passed, 0);
-  const failed = results.reduce((sum, count) => sum + count.failed + count.skipped, 0);
-  console.log(`\n${passed} passed, ${failed} failed`);
-  process.exitCode = failed > 0 ? 1 : 0;
+  say(`In all: ${secondsSince(start)} s, with seed ${options.seed}.`);
+  if (!options.isFull) say('"npm run test:all" has the slow tests too. See tests/README.md.');
+  const missing = options.installsAll ? lacking(everything) : '';
+  if (missing !== '') say(`Some tests need these packages, which are missing: ${missing}.`);
+  console.log(`\n${summaryOf(results)}`);
+  process.exitCode = results.some(({ failures }) => failures.length > 0) ? 1 : 0;
 }
 
 await main();

@@ -27,11 +27,7 @@ async function scan(browser: Browser, url: string, knownName: string) {
 export async function firstScreen(localUrl: string, repeat: number): Promise<Row> {
   // Not localhost: over plain http a phone gets gzip, not the smaller Brotli.
   const url = localUrl.replace('localhost', 'synod.test');
-  const args = [
-    ...(chromiumLaunch.args ?? []),
-    '--host-resolver-rules=MAP synod.test 127.0.0.1',
-    '--no-proxy-server',
-  ];
+  const args = [...(chromiumLaunch.args ?? []), '--host-resolver-rules=MAP synod.test 127.0.0.1'];
   const browser = await chromium.launch({ ...chromiumLaunch, args });
   const rounds = [];
   for (let i = 0; i < repeat; i++) {

@@ -1,0 +1,83 @@
+/** The options of `npm test`, and what it prints at its end. */
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { root } from '#cli/setup/files.mjs';
+import { isFullSize } from '../size.ts';
+import { nameOption, optionsOf } from './options.mjs';
+import { playwrightResult, summaryOf, vitestResult } from './results.mjs';
+
+describe('the options', () => {
+  test('npm test always has the same seed, and test:all draws one', () => {
+    const seedsOf = (...args: string[]) => new Set([1, 2, 3].map(() => optionsOf(args).seed));
+    expect(seedsOf()).toEqual(new Set([1]));
+    expect(seedsOf('--all').size).toBeGreaterThan(1);
+    expect(seedsOf('--all', '--seed', '7')).toEqual(new Set([7]));
+  });
+
+  test('paths choose their stages, also with backslashes', () => {
+    const options = optionsOf(['tests\\e2e\\main-path.spec.ts', './tests/mesh']);
+    expect(options.stages).toEqual(['unit', 'browser', 'e2e']);
+    expect(options.paths).toEqual(['tests/e2e/main-path.spec.ts', 'tests/mesh']);
+  });
+
+  test('a wrong path, stage or seed is refused', () => {
+    expect(() => optionsOf(['tests/gone'])).toThrow('no tests at "tests/gone"');
+    expect(() => optionsOf(['--only', 'unit,all'])).toThrow('no stage "all"');
+    expect(() => optionsOf(['--seed', '1e3'])).toThrow('whole number');
+  });
+
+  test.each(['[R17] a “vote” (n = 3) costs $1 `x` "y" 50%! 🎉', 'a\nb'])(
+    'the pattern for %j matches it, and has nothing that a shell would change',
+    (title) => {
+      const [, pattern = '$^'] = /^--name="([\w ,:.-]+)"$/.exec(nameOption(title)) ?? [];
+      expect(title).toMatch(new RegExp(pattern));
+    },
+  );
+});
+
+describe('the end of a run', () => {
+  const file = (name: string, status: string, tests: Record<string, string>) => ({
+    name: join(root, 'tests', name),
+    status,
+    assertionResults: Object.entries(tests).map(([fullName, status]) => ({ fullName, status })),
+  });
+  const testResults = [
+    file('a.test.ts', 'failed', { good: 'passed', '[R1] bad': 'failed', aside: 'skipped' }),
+    file('broken.test.ts', 'failed', {}),
+  ];
+  const spec = (title: string, status: string) => ({
+    title,
+    tests: [{ projectName: 'built', status }],
+  });
+  const group = { file: 'b.spec.ts', specs: [spec('a crash', 'unexpected')] };
+  const suites = [{ file: 'b.spec.ts', specs: [spec('a cut', 'expected')], suites: [group] }];
+
+  test('names each failed or skipped test and its command, and then the count', () => {
+    const options = optionsOf(['--all', '--seed', '7']);
+    const results = [vitestResult({ testResults }, options), playwrightResult({ suites }, options)];
+    expect(summaryOf(results).split('\n').filter(Boolean)).toEqual([
+      'Failed: tests/a.test.ts: [R1] bad',
+      '    npm test -- --full --seed 7 tests/a.test.ts --name=".R1. bad"',
+      'Failed: tests/a.test.ts: aside (skipped)',
+      '    npm test -- --full --seed 7 tests/a.test.ts --name="aside"',
+      'Failed: tests/broken.test.ts',
+      '    npm test -- --full --seed 7 tests/broken.test.ts',
+      'Failed: tests/e2e/b.spec.ts: a crash',
+      '    npm test -- --full --seed 7 tests/e2e/b.spec.ts --project built --name="a crash"',
+      '2 passed, 4 failed',
+    ]);
+  });
+
+  if (isFullSize) {
+    test('without a browser, the other tests run, and the failure has the line that installs one', () => {
+      const args = ['--only=unit,browser', 'tests/room/draw.test.ts', '--name=can be typed'];
+      const { stdout, status } = spawnSync(process.execPath, ['tests/setup/test.mjs', ...args], {
+        encoding: 'utf8',
+        env: { ...process.env, SYNOD_CHROMIUM: join(root, 'no-browser') },
+      });
+      expect(stdout).toMatch(/No browser runs at .*\n {4}.* chrom.*\n\n1 passed, 1 failed\n$/i);
+      expect(status).toBe(1);
+    });
+  }
+});

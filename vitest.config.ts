@@ -1,24 +1,30 @@
 import { playwright } from '@vitest/browser-playwright';
 import { defineConfig } from 'vitest/config';
 import { lightLaunch } from './tests/setup/chromium.ts';
+import { defaultSeed } from './tests/setup/random/default-seed.mjs';
 import { size } from './tests/setup/size.ts';
 
+// With this variable, `fetch` would ask a proxy for the servers of the tests.
+delete process.env['NODE_USE_ENV_PROXY'];
+
 const browserTests = 'tests/**/*.browser.test.ts';
-/** Tests that need more than Node: Redis, nginx, coturn, OpenSSL or a network address. */
+/** Tests that need more than Node: Redis, nginx, coturn, OpenSSL, a network address or npm's registry. */
 const systemTests = 'tests/**/*.system.test.ts';
 
 /** A test fails if it asserts nothing, or if a missing value would let an assertion pass. */
 const strictMatchers = 'tests/setup/strict-matchers.ts';
 /** By default `expect.poll` gives up after a second, and a busy machine can stall for longer. */
 const poll = { timeout: 15_000 };
-const strict = { expect: { requireAssertions: true, poll }, setupFiles: [strictMatchers] };
+const setupFiles = [strictMatchers, 'tests/setup/random/seed-each-test.ts'];
+const seed = Number(process.env['SYNOD_TEST_SEED'] ?? defaultSeed);
+const shared = { expect: { requireAssertions: true, poll }, setupFiles, provide: { seed } };
 
 export default defineConfig({
   test: {
     projects: [
       {
         test: {
-          ...strict,
+          ...shared,
           name: 'unit',
           include: ['tests/**/*.test.ts'],
           exclude: [
@@ -26,11 +32,16 @@ export default defineConfig({
             browserTests,
             ...size({ quick: [systemTests], full: [] }),
           ],
-          // Being slow is no failure, so this only ends a test that would wait for ever.
-          testTimeout: 60_000,
+          // Being slow is no failure, so these only end a test that would wait for ever.
+          testTimeout: 300_000,
+          hookTimeout: 300_000,
           // So each module is compiled once, not once for each file.
           isolate: false,
-          setupFiles: [strictMatchers, 'tests/setup/timers.ts'],
+          setupFiles: [
+            ...setupFiles,
+            'tests/setup/random/node-sources.ts',
+            'tests/setup/timers.ts',
+          ],
           // Node imports the modules itself. With Vite's runner, each call of an imported function calls a getter.
           experimental: { viteModuleRunner: false, nodeLoader: false },
           execArgv: [
@@ -54,7 +65,7 @@ export default defineConfig({
       {
         extends: './vite.config.ts',
         test: {
-          ...strict,
+          ...shared,
           name: 'browser',
           include: [browserTests],
           globalSetup: 'tests/setup/peer-server.ts',

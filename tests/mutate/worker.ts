@@ -4,6 +4,9 @@ import { runInThisContext } from 'node:vm';
 import { Worker } from 'node:worker_threads';
 import { type File, startTests, type Task, type VitestRunner } from '@vitest/runner';
 import { describe, test } from 'vitest';
+import { defaultSeed } from '../setup/random/default-seed.mjs';
+import '../setup/random/node-sources.ts';
+import { reseed } from '../setup/random/sources.ts';
 import { Modules } from './modules.ts';
 
 export interface Setup {
@@ -152,6 +155,7 @@ async function carryOut({ file, tests, except, change }: Order): Promise<Report>
   stryker.activeMutant = change?.id;
   stryker.hitLimit = change?.hitsMax;
   stryker.hitCount = 0;
+  reseed(defaultSeed, '');
   countFor('outside');
 
   const clock = () => cpuMs() - loading.cpuMs;
@@ -167,6 +171,7 @@ async function carryOut({ file, tests, except, change }: Order): Promise<Report>
       const isWanted = (tests?.includes(task.id) ?? true) && !except?.includes(task.fullName);
       if (hasFailed || !isWanted) task.mode = 'skip';
       if (task.mode !== 'run') return;
+      reseed(defaultSeed, task.fullName);
       countFor(task.id);
       testStart = clock();
     },

@@ -86,7 +86,7 @@ const messagesDrawn = size({ quick: 50, full: 500 });
 /** Each gives a run of four replicas, whose messages the other tests draw from. */
 const lifeSeeds = size({ quick: [1], full: [1, 2, 3] });
 const eventsMax = size({ quick: 1_000, full: 3_000 });
-const seedMsMax = 30_000;
+const seedMsMax = 120_000;
 
 /** Checks a property with each seed. If a step does not return, stops it and reports the seed and the events. */
 function holds(
@@ -152,7 +152,7 @@ describe.each(protocolNames)('%s', (name) => {
     lives = lifeSeeds.flatMap((seed) => livesOf(harness, seed, { eventsMax }));
     inputs = inputsOf(harness, lives);
     events = eventsOf(inputs);
-  }, seedMsMax);
+  });
 
   test('[K12] no input makes a step throw, and all effects are well-formed', () => {
     holds(events, size({ quick: [1], full: [1, 2, 3, 4, 5] }), (sequence) => {
@@ -193,7 +193,7 @@ describe.each(protocolNames)('%s', (name) => {
         expect(crossed).toEqual(message);
         expect(protocol.summarizeMessage(crossed).name).not.toBe('');
       }),
-      { numRuns: messagesDrawn, seed: 3 },
+      { numRuns: messagesDrawn },
     );
   });
 
@@ -213,7 +213,7 @@ describe.each(protocolNames)('%s', (name) => {
           expect(v.is(protocol.message, { ...object, [field]: bad })).toBe(false);
         }
       }),
-      { numRuns: messagesDrawn, seed: 4 },
+      { numRuns: messagesDrawn },
     );
   });
 

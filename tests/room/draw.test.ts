@@ -52,7 +52,8 @@ describe('the draw', () => {
     const codes = Array.from({ length: 500 }, () => drawRoomCode(randomBelow));
     expect(codes.filter((code) => parseCode(code) !== code)).toEqual([]);
     expect(new Set(codes.join('')).size).toBe(30);
-    expect(new Set(codes).size).toBe(codes.length);
+    // One in 5,800 draws of 500 codes has a code twice.
+    expect(new Set(codes).size).toBeGreaterThan(codes.length - 3);
   });
 });
 

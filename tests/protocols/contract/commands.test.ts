@@ -125,7 +125,7 @@ describe.each(storeOps)('%s in the store', (op) => {
       expect(written).toEqual([...new Set(written)]);
       if (!result.ok || definitionOf(op).onlyReads) expect(writes).toEqual([]);
     };
-    fc.assert(fc.property(drawn(op), fc.constantFrom(null, '1', 'text'), touches), { seed: 1 });
+    fc.assert(fc.property(drawn(op), fc.constantFrom(null, '1', 'text'), touches));
   });
 
   test('the check of linearizability agrees with all orders on the store itself', () => {

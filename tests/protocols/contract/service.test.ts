@@ -102,7 +102,7 @@ describe('snapshot and digest', () => {
         });
         expect(other.digest()).toBe(one.digest());
       }),
-      { numRuns: 200, seed: 1 },
+      { numRuns: 200 },
     );
   });
 

@@ -156,7 +156,7 @@ describe('cluster', () => {
         expect(compacted.state.lastApplied).toBe(plain.state.lastApplied);
         expect(compacted.service.checkpoint()).toEqual(plain.service.checkpoint());
       }),
-      { numRuns: 200, seed: 1 },
+      { numRuns: 200 },
     );
   });
 });

@@ -71,7 +71,7 @@ describe.each(engines)('under the translator of %s', (engine) => {
         await close();
       }
     });
-    await fc.assert(property, { seed: 1, numRuns: 12 });
+    await fc.assert(property, { numRuns: 12 });
   });
 
   test('a sentence that counts seconds is not translated again for each', async () => {

@@ -7,7 +7,7 @@ import { openJsonLog, wordsLog, type ServerLog } from './server/log.ts';
 import type { IceServers } from './rules/messages.ts';
 import { boundConnections, serveConnections, serverOptions } from './network/connections.ts';
 import { stunAt, turnFor } from './network/ice.ts';
-import { isBusy, listen, urlsOf, type ListenOptions } from './network/listen.ts';
+import { codeOf, isBusy, listen, urlsOf, type ListenOptions } from './network/listen.ts';
 import { mountPeerServer } from './network/peer-server.ts';
 import { createSite } from './network/site.ts';
 import { openStun, type Stun } from './network/stun.ts';
@@ -127,8 +127,7 @@ async function listenOrFail(server: Server, options: ListenOptions): Promise<num
     return await listen(server, options);
   } catch (error) {
     if (isBusy(error)) fail(`Port ${asked} is busy. Choose another one, or none at all.`);
-    const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown';
-    fail(`Cannot listen on ${host}, port ${asked}: ${code}.`);
+    fail(`Cannot listen on ${host}, port ${asked}: ${codeOf(error)}.`);
   }
 }
 

@@ -1,9 +1,10 @@
 /** Finds a port, and the addresses at which others reach this server. */
 import type { Server } from 'node:http';
+import { createServer } from 'node:net';
 import { networkInterfaces } from 'node:os';
 
 export const defaultPort = 3000;
-/** How many ports are tried after the first one. */
+/** How many ports are tried, before the system chooses one. */
 const portsTried = 50;
 /** Connections that the system holds until we accept them. With Node's 511, a part of a hall would wait for seconds. */
 const backlog = 4_096;
@@ -17,23 +18,43 @@ export interface ListenOptions {
 }
 
 /** Listens and gives back the port. Throws `EADDRINUSE` when the port asked for is busy. */
-export async function listen(server: Server, options: ListenOptions): Promise<number> {
-  const first = options.port ?? defaultPort;
-  const last = options.port === undefined ? first + portsTried : first;
-  for (let port = first; ; port += 1) {
+export async function listen(server: Server, { port, host, say }: ListenOptions): Promise<number> {
+  if (port !== undefined) return bind(server, port, host);
+  for (let next = defaultPort; next < defaultPort + portsTried; next += 1) {
     try {
-      return await bind(server, port, options.host);
+      return await bind(server, next, host);
     } catch (error) {
-      if (!isBusy(error) || port >= last) throw error;
-      options.say(`Port ${port} is busy, trying ${port + 1}.`);
+      // Windows reserves whole ranges of ports for Hyper-V, WSL and Docker.
+      if (codeOf(error) === 'EACCES') break;
+      if (!isBusy(error)) throw error;
+      say(`Port ${next} is busy, trying ${next + 1}.`);
     }
+  }
+  return bind(server, 0, host);
+}
+
+export const codeOf = (error: unknown): string =>
+  error instanceof Error && 'code' in error ? String(error.code) : 'unknown';
+
+export const isBusy = (error: unknown): boolean => codeOf(error) === 'EADDRINUSE';
+
+/**
+ * macOS and Windows let us listen on all addresses although another program has the port at `localhost`. The address
+ * that we print would then open that program.
+ */
+async function ensureFreeAtLocalhost(port: number): Promise<void> {
+  for (const host of ['127.0.0.1', '::1']) {
+    await new Promise((resolve, reject) => {
+      const probe = createServer((socket) => socket.destroy());
+      probe.listen({ port, host }, () => probe.close(resolve));
+      // Another error means, for example, that there is no IPv6.
+      probe.once('error', (error) => (isBusy(error) ? reject(error) : resolve(undefined)));
+    });
   }
 }
 
-export const isBusy = (error: unknown): boolean =>
-  error instanceof Error && 'code' in error && error.code === 'EADDRINUSE';
-
-function bind(server: Server, port: number, host: string | undefined): Promise<number> {
+async function bind(server: Server, port: number, host: string | undefined): Promise<number> {
+  if (host === undefined && port !== 0) await ensureFreeAtLocalhost(port);
   return new Promise((resolve, reject) => {
     server.once('error', reject);
     server.listen({ port, backlog, ...(host === undefined ? {} : { host }) }, () => {

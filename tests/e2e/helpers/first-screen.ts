@@ -24,11 +24,10 @@ export async function loadOf(page: Page, url: string) {
     const loaded = ['navigation', 'resource'].flatMap(
       (type) => performance.getEntriesByType(type) as PerformanceResourceTiming[],
     );
-    const bytesUntil = (until = 0): number =>
-      loaded.reduce((sum, one) => sum + (one.startTime <= until ? one.transferSize : 0), 0);
-    const firstBytes = bytesUntil(window.stoodAt);
-    const allBytes = bytesUntil(Infinity);
+    const first = loaded.filter(({ startTime }) => startTime <= (window.stoodAt ?? 0));
+    const firstBytes = first.reduce((sum, { transferSize }) => sum + transferSize, 0);
+    const paths = loaded.map(({ name }) => new URL(name).pathname.replace(/\/$/, '/index.html'));
     const allMs = Math.max(...loaded.map(({ responseEnd }) => responseEnd));
-    return { firstBytes, firstMs: window.drawnAt ?? NaN, allBytes, allMs };
+    return { firstBytes, firstMs: window.drawnAt ?? NaN, paths, allMs };
   });
 }

@@ -1,14 +1,11 @@
 /** The documents name only files that exist, so a move cannot leave them behind. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
+import { filesAt, namesIn } from '#cli/setup/files.mjs';
 
-const inFolders = ['protocols', 'signaling', 'src', 'static', 'tests'].flatMap((folder) =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(
-    (name) => `${folder}/${name.replaceAll('\\', '/')}`,
-  ),
-);
-const paths = [...readdirSync('.'), ...inFolders].filter((path) => !path.includes('node_modules'));
+const inFolders = ['protocols', 'signaling', 'src', 'static', 'tests'].flatMap(filesAt);
+const paths = [...namesIn('.'), ...inFolders].filter((path) => !path.includes('node_modules'));
 const documents = paths.filter((path) => path.endsWith('.md'));
 
 /** The targets of links, and the names in backticks, that lead nowhere. A name may leave out its first folders. */
@@ -19,7 +16,7 @@ function missingIn(document: string, text: string): string[] {
   const names = [...text.matchAll(named)].map(([, name = '']) => name);
   return [
     ...links.filter((link) => !existsSync(posix.join(posix.dirname(document), link))),
-    ...names.filter((name) => !paths.some((path) => `/${path}`.endsWith(`/${name}`))),
+    ...names.filter((name) => !paths.some((path) => `/${path}/`.includes(`/${name}/`))),
   ];
 }
 

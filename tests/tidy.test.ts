@@ -1,5 +1,6 @@
 /** The rules for layers and files, checked against every file. Each check first proves that it finds a violation. */
 import { describe, expect, test } from 'vitest';
+import { filesAt, namesIn } from '#cli/setup/files.mjs';
 import {
   anyErrorFindings,
   conditionFindings,
@@ -10,6 +11,13 @@ import {
   unawaitedFindings,
 } from './setup/can-fail.ts';
 import { areaOf, importFindings, spellingFindings } from './setup/imports.ts';
+import {
+  fileNameFindings,
+  filePathFindings,
+  listingFindings,
+  loopbackFindings,
+  unseededFindings,
+} from './setup/portable.ts';
 import {
   ambiguousNames,
   bareNumberFindings,
@@ -399,4 +407,40 @@ hold('one file says how large a phone is', phoneSizeFindings, {
     '@container (max-width: 240px) {',
     svelte('new MediaQuery(media.phone);'),
   ].map(inScreen),
+});
+
+hold('a test needs no second loopback address', loopbackFindings, {
+  bad: [`bind(0, '127.0.0.2')`, 'f(`127.0.1.${n}`)', `open('ws://127.0.0.12:80')`].map(inTest),
+  good: [inTest(`bind(0, '127.0.0.1')`), ['tests/long/x.ts', `bind(0, '127.0.0.2')`]],
+});
+
+hold('folders are listed alike on every system', listingFindings, {
+  bad: [inTest(`import { readdirSync } from 'node:fs';`)],
+  good: [inTest(`filesAt('src')`), inScreen(svelte(`import.meta.glob('./*.md');`))],
+});
+
+hold('the URL of a file is not used as its path', filePathFindings, {
+  bad: [inTest(`new URL('..', import.meta.url).pathname`)],
+  good: [inTest('new URL(request.url).pathname')],
+});
+
+hold('every source of randomness has a seed in tests', unseededFindings, {
+  bad: [inTest('crypto.randomUUID()'), ['signaling/x.ts', `generateKeyPairSync('ed25519')`]],
+  good: [inTest('crypto.getRandomValues(bytes)')],
+});
+
+describe('every system can hold the files', () => {
+  test.each([
+    ['a/Foo.svelte', 'a/foo.svelte.ts'],
+    ['a/Foo.ts', 'a/foo.ts'],
+    ['Ui/a.ts', 'ui/b.ts'],
+    ['a/aux.ts', 'a/b.ts'],
+    ['a/b:c.ts', 'a/b.ts'],
+  ])('bites: %s beside %s', (...files) => {
+    expect(fileNameFindings(files)).toHaveLength(1);
+  });
+  test('every file', () => {
+    const inFolders = ['protocols', 'signaling', 'src', 'static', 'tests'].flatMap(filesAt);
+    expect(fileNameFindings([...namesIn('.'), ...inFolders])).toEqual([]);
+  });
 });

@@ -30,6 +30,8 @@ const senderPortMin = 1_024;
 const forgetEveryMs = 20_000;
 
 export interface Stun {
+  /** Where it listens; `0.0.0.0` for all addresses. */
+  readonly address: string;
   readonly port: number;
   close(): void;
 }
@@ -63,6 +65,7 @@ export function answerOn(socket: Socket): Stun {
   socket.on('error', () => undefined);
   const quiet = setInterval(() => forgetQuiet(rate, performance.now()), forgetEveryMs).unref();
   return {
+    address: socket.address().address,
     port: socket.address().port,
     close() {
       clearInterval(quiet);

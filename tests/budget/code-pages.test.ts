@@ -1,6 +1,6 @@
 /** Nobody loads the editor or the judge who does not ask for them. `e2e/code/bytes.spec.ts` checks the build itself. */
-import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { filesAt } from '#cli/setup/files.mjs';
 import { reachedFrom } from '../setup/reached.ts';
 
 const heavy = /^(@codemirror\/|@typescript\/|typescript$|sucrase$|acorn$|src\/lib\/judge\/workers)/;
@@ -9,9 +9,9 @@ const heavyPartsOf = (entry: string): string[] =>
   reachedFrom(entry, 'at once').filter((path) => heavy.test(path));
 
 test('only the pages under #/code import the editor or the judge at once, and no page imports TypeScript', () => {
-  const others = readdirSync('src/routes', { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.svelte') && !file.startsWith('code/'))
-    .map((file) => `src/routes/${file}`);
+  const others = filesAt('src/routes').filter(
+    (file) => file.endsWith('.svelte') && !file.startsWith('src/routes/code/'),
+  );
   expect([...others, 'src/lib/ui/app/member-code.ts'].flatMap(heavyPartsOf)).toEqual([]);
 
   const ofCode = heavyPartsOf('src/routes/code/[...link]/+page.svelte');

@@ -14,8 +14,6 @@ import { isFullSize, size } from '../setup/size.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'budget-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-/** Each starts a process or two. */
-const timeout = 120_000;
 
 const entries = {
   replay: ['src/cli/replay.ts'],
@@ -26,7 +24,12 @@ const entries = {
 function command(name: keyof typeof entries, content: string | Uint8Array, ...more: string[]) {
   const file = join(folder, 'file');
   writeFileSync(file, content);
-  const node = ['--max-old-space-size=512', '--import', '@oxc-node/core/register'];
+  const node = [
+    '--max-old-space-size=512',
+    '--no-deprecation',
+    '--import',
+    '@oxc-node/core/register',
+  ];
   const args = [...node, ...entries[name], file, ...more];
   const { stdout, stderr, status } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   const lines = `${stdout}${stderr}`.split('\n').filter((line) => line && !line.endsWith(' %'));
@@ -51,16 +54,15 @@ test.each(size({ quick: hostileFiles.slice(-2, -1), full: hostileFiles }))(
     expect(lines).toEqual([expect.stringContaining(sentence)]);
     expect(status).toBe(2);
   },
-  timeout,
 );
 
 if (isFullSize) {
-  test('[T9] simulate plays a script that continues a room', { timeout }, () => {
+  test('[T9] simulate plays a script that continues a room', () => {
     const { lines } = command('simulate', json(withPast(start)), '--seconds', '60');
     expect(lines.at(-1)).toBe('1 passed, 0 failed');
   });
 
-  test('[T4] a step that hangs its core spoils only its own recording', { timeout }, async () => {
+  test('[T4] a step that hangs its core spoils only its own recording', async () => {
     const [ana, eve, ben] = recorded('multipaxos', { eventsMax: 300 }) as [Life, Life, Life];
     const step = textOf({ type: 'step', at: 0, event: endless, effects: [] });
     const hostile = { ...eve, text: `${eve.text.split('\n')[0]}\n${step}` };

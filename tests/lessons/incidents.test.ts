@@ -31,7 +31,7 @@ function inRoomOf(lesson: Lesson, people: number): Lesson {
   return { ...lesson, steps: steps as unknown as Lesson['steps'] };
 }
 
-describe.each(incidents)('$title', { timeout: 60_000 }, (lesson) => {
+describe.each(incidents)('$title', (lesson) => {
   test('its real case fits the limits of the hall', () => {
     expect(v.safeParse(realCaseSchema, lesson.realCase).issues).toBeUndefined();
   });

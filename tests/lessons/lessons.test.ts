@@ -1,6 +1,7 @@
 /** Bots play every lesson to its verdict, so that none can stop working unnoticed. */
-import { readdirSync } from 'node:fs';
+import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { filesAt } from '#cli/setup/files.mjs';
 import { chapters } from '#lib/lessons/chapters.ts';
 import { agendas, lessons } from '#lib/lessons/content/index.ts';
 import { totalMinutes } from '#lib/ui/lessons/agendas/agenda-items.ts';
@@ -29,7 +30,7 @@ function withoutFault(lesson: Lesson): Lesson {
   return { ...lesson, steps: steps as unknown as Lesson['steps'] };
 }
 
-describe.each(lessons)('$title', { timeout: 60_000 }, (lesson) => {
+describe.each(lessons)('$title', (lesson) => {
   test.each(size({ quick: [0], full: [0, 4_000] }))(
     'reaches its verdict if each press takes %i ms',
     async (hesitationMs) => {
@@ -54,7 +55,6 @@ const shortest = lessons.filter(({ title }) => title === 'Keep them from decidin
 
 test.each(size({ quick: nonEmpty(shortest), full: lessons }))(
   '$title has another verdict without its fault',
-  { timeout: 60_000 },
   async (lesson) => {
     const { verdict } = await play(withoutFault(lesson), 1, 0, heldResultOf);
     expect(verdict).toMatch(/^This run did not go as the lesson expects/);
@@ -76,8 +76,8 @@ test.each([1, 5, 9])('in a room of %i, every role of every lesson gets a player'
 });
 
 test('each lesson is one file', () => {
-  const files = readdirSync('src/lib/lessons/content', { recursive: true, withFileTypes: true })
-    .map(({ name }) => name)
+  const files = filesAt('src/lib/lessons/content')
+    .map((path) => basename(path))
     .filter((name) => name.endsWith('.ts') && name !== 'index.ts');
   expect(lessons.map(({ id }) => `${id}.ts`).sort()).toEqual(files.sort());
 });

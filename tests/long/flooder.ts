@@ -10,7 +10,7 @@ const framesPerWrite = 2_000;
 
 const flooders: Flooder[] = [];
 while (flooders.length < roomsCount) {
-  flooders.push(await openFlooder(process.argv[2] ?? '', '127.0.0.2'));
+  flooders.push(await openFlooder(process.argv[2] ?? '', { localAddress: '127.0.0.2' }));
 }
 for (const { wire, frame } of flooders) {
   const bytes = repeated(frame, framesPerWrite);

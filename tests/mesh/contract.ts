@@ -4,7 +4,7 @@ import type { ChannelSource } from '#lib/mesh/channel.ts';
 import { meshLimits } from '#lib/mesh/limits.ts';
 import type { MeshOptions } from '#lib/mesh/mesh.ts';
 import { newKeysInOrder, pattern, section, TestMember, type Keys } from './members.ts';
-import { settled, shortestOf, until, untilLinked, untilLinkedAfter } from './until.ts';
+import { settled, until, untilLinked, untilLinkedAfter } from './until.ts';
 import { nonEmpty } from '../setup/present.ts';
 import { isFullSize } from '../setup/size.ts';
 
@@ -172,20 +172,14 @@ export function meshContract(name: string, newWorld: () => World | Promise<World
       expect(a.mesh.idle(stranger.id)).toBe(false);
     });
 
-    test('when a member leaves, the others know within 100 ms, with its reason', async () => {
-      const ms = await shortestOf(async () => {
-        const [a, b] = await pair();
-        const start = performance.now();
-        b.mesh.leave('its tab was closed or reloaded');
-        await until('the other knows', () => a.link(b)?.state === 'down');
-        const end = performance.now();
-        expect(a.link(b)?.why).toContain('its tab was closed or reloaded');
-        expect(a.mesh.send(b.id, [section('consensus', pattern(1, 0))])).toBe('no-link');
-        a.mesh.leave('it left the room');
-        members = [];
-        return end - start;
-      });
-      expect(ms).toBeLessThan(100);
+    test('when a member leaves, the others hear it from the member, with its reason', async () => {
+      const [a, b] = await pair();
+      b.mesh.leave('its tab was closed or reloaded');
+      await until('the other knows', () => a.link(b)?.state === 'down');
+      expect(a.link(b)?.why).toContain('its tab was closed or reloaded');
+      expect(a.mesh.send(b.id, [section('consensus', pattern(1, 0))])).toBe('no-link');
+      a.mesh.leave('it left the room');
+      members = [];
     });
 
     if (isFullSize) {

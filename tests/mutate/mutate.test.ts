@@ -17,7 +17,7 @@ const options = { jobs: 1, cpuMsPerChange: Infinity, progress() {} };
 const { changes, wording } = await changesIn(example.files);
 
 if (isFullSize) {
-  test('each change gets the verdict that it deserves', { timeout: 120_000 }, async () => {
+  test('each change gets the verdict that it deserves', async () => {
     const { verdicts } = await judge(example, changes, options);
     const outcomes = verdicts.map(({ change, outcome }) => [change.after, outcome]);
     expect(Object.fromEntries(outcomes)).toMatchObject({
@@ -30,14 +30,10 @@ if (isFullSize) {
     });
   });
 
-  test(
-    'there is no score if a test fails on the unchanged code',
-    { timeout: 120_000 },
-    async () => {
-      const failing = { ...example, protocols: ['raft'] };
-      await expect(judge(failing, changes, options)).rejects.toThrow(FailsUnchanged);
-    },
-  );
+  test('there is no score if a test fails on the unchanged code', async () => {
+    const failing = { ...example, protocols: ['raft'] };
+    await expect(judge(failing, changes, options)).rejects.toThrow(FailsUnchanged);
+  });
 }
 
 test('a sentence is not changed', () => {

@@ -1,7 +1,8 @@
 /** What gets a score of its own, and which tests count for it. Both follow from the names of folders and files. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { filesAt } from '#cli/setup/files.mjs';
 import { protocolNames } from '#protocols/registry.ts';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -24,8 +25,7 @@ const layers = ['log', 'slots', 'instances', 'kit/agreement', 'client'];
 export const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
 
 function filesIn(folder: string): string[] {
-  return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-    .map((name) => `${folder}/${name.replaceAll('\\', '/')}`)
+  return filesAt(folder)
     .filter((path) => path.endsWith('.ts'))
     .sort();
 }

@@ -7,7 +7,6 @@ import { isFullSize, size } from '../setup/size.ts';
 
 test.each(size({ quick: ['raft'] as const, full: withLog }))(
   '[LKI1 to LKI6] hold under %s with all faults',
-  { timeout: 60_000 },
   (protocol) => {
     const harness = harnessOf(protocol);
     const outcomes = size({ quick: [1], full: [1, 2, 3] }).map((seed) =>
@@ -28,7 +27,7 @@ const firstSeeds: Readonly<Record<string, number>> = {
 };
 
 if (isFullSize) {
-  test.each(printingBugs)('random faults find $name by $breaks', { timeout: 120_000 }, (bug) => {
+  test.each(printingBugs)('random faults find $name by $breaks', (bug) => {
     const options = { harness: harnessOf('raft'), nodes: 4, eventsMax: 10_000, bug };
     let seed = firstSeeds[bug.name] ?? 1;
     while (seed < 100 && runStorm({ ...options, seed }).violation?.id !== bug.breaks) seed++;

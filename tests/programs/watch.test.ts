@@ -77,7 +77,6 @@ const catchingUp = [
 
 test.each(size({ quick: catchingUp.slice(0, 1), full: [...catchingUp] }))(
   '[WT3, WT4] under %s, a crashed watcher catches up from %s',
-  { timeout: 60_000 },
   (protocol, _, every, gaps) => {
     const office = new TestOffice({ protocol, world: { nodes: 4, snapshots: { every, kept: 0 } } });
     const watcher = (office.simulation.leader() + 1) % 4;

@@ -35,7 +35,7 @@ describe.each(size<readonly ProtocolName[]>({ quick: ['raft'], full: protocolNam
       // In some runs, most events are requests of clients.
       if (receiptsIn(lives) < 1.4 * receiptsMin) lives = recorded(name, { eventsMax: 5_000 });
       saved = await shown(name, lives);
-    }, 300_000);
+    });
 
     test('ends with the state that each replica had, and has a picture for each event', () => {
       const { replayed, run } = saved;

@@ -178,9 +178,12 @@ describe('coming in', () => {
     client.enter({ type: 'join', code: 'ABCDEF' });
     await until('it has asked', () => signaling.heard.length === 1);
     signaling.say({ type: 'error', error: 'too-fast' });
-    await until('it knows', () => client.state.state === 'reconnecting');
-    expect(client.state).toMatchObject({ why: signalingErrors['too-fast'] });
     await until('it asks again', () => signaling.heard.length === 2);
+    const state = expect.objectContaining({
+      state: 'reconnecting',
+      why: signalingErrors['too-fast'],
+    });
+    expect(events).toContainEqual({ type: 'state', state });
     signaling.letIn();
     await until('it is in', () => client.connected);
   });

@@ -1,15 +1,17 @@
 /** Compares two folders of screenshots pixel by pixel. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { diff } from '@blazediff/core';
 import { PNG } from 'pngjs';
 import { BadArguments, print } from '#cli/command.ts';
+import { namesIn } from '#cli/setup/files.mjs';
 
 /** From 0 to 1. The library's default would overlook a change between two of our greys. */
 const colourThreshold = 0.02;
 
 function picturesIn(folder: string): string[] {
   if (!existsSync(folder)) throw new BadArguments(`There is no folder ${folder}.`);
-  return readdirSync(folder).filter((name) => name.endsWith('.png'));
+  return namesIn(resolve(folder)).filter((name) => name.endsWith('.png'));
 }
 
 /** `pictures` from left to right, each at the top left of a cell of this size. */

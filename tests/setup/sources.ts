@@ -1,9 +1,8 @@
 /** The project's own source files, parsed, for the tests that read code. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { readFileSync } from 'node:fs';
 import ts from 'typescript';
+import { filesAt, root } from '#cli/setup/files.mjs';
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
 const folders = ['protocols', 'signaling', 'src', 'tests'];
 /** It describes the sandbox, where other rules hold. */
 const studentsApi = 'protocols/own/api.d.ts';
@@ -45,11 +44,7 @@ function scriptsOf(text: string): string {
 
 export function readSources(): Source[] {
   return folders
-    .flatMap((folder) =>
-      readdirSync(`${root}/${folder}`, { recursive: true, encoding: 'utf8' }).map(
-        (name) => `${folder}/${name.replaceAll('\\', '/')}`,
-      ),
-    )
+    .flatMap(filesAt)
     .filter((path) => extensions.test(path) && !path.includes('/node_modules/'))
     .filter((path) => path !== studentsApi)
     .sort()

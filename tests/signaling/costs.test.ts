@@ -12,7 +12,6 @@ import { identity, orderOf, stranger } from './identity.ts';
 import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
 
 const ana = identity('Ana');
-const longMs = 60_000;
 
 let server: LiveServer;
 let tab: Tab;
@@ -74,15 +73,11 @@ test('[T8] a frame that waits keeps no other bytes in memory', async () => {
   expect(new Set(kept)).toEqual(new Set([frame.length]));
 });
 
-test(
-  '[T8] a frame that comes byte by byte closes its socket',
-  async () => {
-    wire.write(Buffer.of(0x82, 0x80 | 126, 0xff, 0xff, 0, 0, 0, 0));
-    for (let i = 0; i < 60_000 && tab.closeCode === null && wire.writable; i += 1) {
-      wire.write(Buffer.of(0));
-      await new Promise((resolve) => setImmediate(resolve));
-    }
-    expect(await tab.ended()).toBe(1008);
-  },
-  longMs,
-);
+test('[T8] a frame that comes byte by byte closes its socket', async () => {
+  wire.write(Buffer.of(0x82, 0x80 | 126, 0xff, 0xff, 0, 0, 0, 0));
+  for (let i = 0; i < 60_000 && tab.closeCode === null && wire.writable; i += 1) {
+    wire.write(Buffer.of(0));
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+  expect(await tab.ended()).toBe(1008);
+});

@@ -1,5 +1,6 @@
 /** What a stranger sends to flood a server. */
 import type { Socket } from 'node:net';
+import type { ClientOptions } from 'ws';
 import { identity } from './identity.ts';
 import { codeIn, Tab } from './live.ts';
 
@@ -10,10 +11,10 @@ export interface Flooder {
   readonly frame: Buffer;
 }
 
-/** A member of a room of its own, at `localAddress`. */
-export async function openFlooder(url: string, localAddress: string): Promise<Flooder> {
+/** A member of a room of its own. `origin` gives it its address. */
+export async function openFlooder(url: string, origin: ClientOptions): Promise<Flooder> {
   const eve = identity('Eve');
-  const tab = await Tab.connect(url, { localAddress });
+  const tab = await Tab.connect(url, origin);
   codeIn(await tab.create(eve));
   const wire = (tab.socket as unknown as { _socket: Socket })._socket;
   wire.removeAllListeners('data').on('data', () => undefined);

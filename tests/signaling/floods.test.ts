@@ -11,15 +11,15 @@ import {
   enter,
   flooders,
   floodSuite,
-  longMs,
   metric,
   open,
   patiently,
+  stranger,
   tabs,
   urlOf,
   type OpenPair,
 } from './floods-suite.ts';
-import { codeIn } from './live.ts';
+import { behindProxy, codeIn } from './live.ts';
 import { isFullSize } from '../setup/size.ts';
 
 afterEach(closeAll);
@@ -34,8 +34,8 @@ describe('in one process', () => {
 
 describe('sockets of one address', () => {
   test('[T8] pings and pongs count against the budget too', async () => {
-    const server = await open({ now: () => 0 });
-    const flooder = await openFlooder(urlOf(server), '127.0.0.2');
+    const server = await open({ ...behindProxy, now: () => 0 });
+    const flooder = await openFlooder(urlOf(server), stranger);
     flooders.push(flooder);
     flooder.wire.write(repeated(Buffer.of(0x8a, 0x80, 0, 0, 0, 0), 30_000));
     await expect.poll(() => metric(server, 'waits_total{budget="member"}'), patiently).not.toBe(0);
@@ -48,23 +48,19 @@ describe('sockets of one address', () => {
   });
 
   if (isFullSize) {
-    test(
-      '[T8] idle sockets of a neighbour keep nobody out, and push no member out',
-      async () => {
-        const server = await open({ now: () => 0 });
-        const anas = await connect(server);
-        const code = codeIn(await anas.create(ana));
-        const flood = placeLimits.outsidePerAddressMax + rates.evictionsPerAddress.burst;
-        for (let i = 0; i < flood; i += 1) await connect(server);
-        await tabs[1]?.ended();
-        // In a flood, a newcomer may have to try twice.
-        expect((await connect(server)).welcome).toEqual({ type: 'error', error: 'too-fast' });
-        await enter(server, code, ben);
-        expect(await anas.next()).toMatchObject({ type: 'arrived' });
-        const connections = () => server.signaling.stats().connections;
-        await expect.poll(connections, patiently).toBe(placeLimits.outsidePerAddressMax + 1);
-      },
-      longMs,
-    );
+    test('[T8] idle sockets of a neighbour keep nobody out, and push no member out', async () => {
+      const server = await open({ now: () => 0 });
+      const anas = await connect(server);
+      const code = codeIn(await anas.create(ana));
+      const flood = placeLimits.outsidePerAddressMax + rates.evictionsPerAddress.burst;
+      for (let i = 0; i < flood; i += 1) await connect(server);
+      await tabs[1]?.ended();
+      // In a flood, a newcomer may have to try twice.
+      expect((await connect(server)).welcome).toEqual({ type: 'error', error: 'too-fast' });
+      await enter(server, code, ben);
+      expect(await anas.next()).toMatchObject({ type: 'arrived' });
+      const connections = () => server.signaling.stats().connections;
+      await expect.poll(connections, patiently).toBe(placeLimits.outsidePerAddressMax + 1);
+    });
   }
 });

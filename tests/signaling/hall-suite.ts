@@ -8,8 +8,6 @@ import { identity, orderOf } from './identity.ts';
 import type { Tab } from './live.ts';
 import { ana, ben, connect, cy, dee, error, meet, open } from './rooms-suite.ts';
 
-const longMs = 60_000;
-
 /** The ids of the next `count` guests who come. */
 async function nextGuests(facilitator: Tab, count: number): Promise<string[]> {
   const ids: string[] = [];
@@ -90,28 +88,24 @@ export function hallSuite(newBus: () => RoomBus): void {
   });
 
   const count = size({ quick: 40, full: 600 });
-  test(
-    `${count} guests of one address enter at once, hear a question, and all their votes arrive`,
-    async () => {
-      const { one, two, anasTab, code } = await lecture();
-      const guests = Array.from({ length: count }, (_, i) => identity(`guest ${i}`));
-      const tabs = await Promise.all(
-        guests.map(async (guest, i) => {
-          const tab = await connect(i % 2 === 0 ? one : two);
-          expect(await tab.join(code, guest, { founder: ana.member.id })).toMatchObject({
-            type: 'inHall',
-          });
-          return tab;
-        }),
-      );
-      const ids = new Set(guests.map(({ member }) => member.id));
-      expect(new Set(await nextGuests(anasTab, count))).toEqual(ids);
-      anasTab.relay(wholeHall, 'question');
-      await Promise.all(tabs.map((tab) => tab.relayed(1)));
-      for (const tab of tabs) tab.relay(ana.member.id, 'vote');
-      await anasTab.relayed(count);
-      expect(new Set(anasTab.frames.map(({ from }) => from))).toEqual(ids);
-    },
-    longMs,
-  );
+  test(`${count} guests of one address enter at once, hear a question, and all their votes arrive`, async () => {
+    const { one, two, anasTab, code } = await lecture();
+    const guests = Array.from({ length: count }, (_, i) => identity(`guest ${i}`));
+    const tabs = await Promise.all(
+      guests.map(async (guest, i) => {
+        const tab = await connect(i % 2 === 0 ? one : two);
+        expect(await tab.join(code, guest, { founder: ana.member.id })).toMatchObject({
+          type: 'inHall',
+        });
+        return tab;
+      }),
+    );
+    const ids = new Set(guests.map(({ member }) => member.id));
+    expect(new Set(await nextGuests(anasTab, count))).toEqual(ids);
+    anasTab.relay(wholeHall, 'question');
+    await Promise.all(tabs.map((tab) => tab.relayed(1)));
+    for (const tab of tabs) tab.relay(ana.member.id, 'vote');
+    await anasTab.relayed(count);
+    expect(new Set(anasTab.frames.map(({ from }) => from))).toEqual(ids);
+  });
 }

@@ -109,6 +109,9 @@ describe('slow clients', () => {
     // Not `once`, which rejects if the server resets a connection with unread bytes.
     await expect.poll(() => [mute.closed, dropping.closed]).toEqual([true, true]);
     clearInterval(drops);
+    // On a busy machine, an honest request could exceed the short limits too.
+    server.headersTimeout = 0;
+    server.requestTimeout = 0;
     expect((await fetch(`http://localhost:${port}/`)).status).toBe(200);
     server.close();
     expect(serverOptions.headersTimeout).toBeLessThanOrEqual(10_000);

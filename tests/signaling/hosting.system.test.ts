@@ -52,7 +52,7 @@ describe.skipIf(noHosting !== '')(`the recipe${noHosting && ` (needs ${noHosting
   beforeAll(async () => {
     turn = await startTurn('127.0.0.1');
     hosting = await startHosting(turn.settings);
-  }, 60_000);
+  });
   afterAll(() => Promise.all([hosting.stop(), turn.stop()]));
 
   function turnClient([server]: IceServers): TurnClient {
@@ -100,7 +100,7 @@ describe.skipIf(noHosting !== '')(`the recipe${noHosting && ` (needs ${noHosting
     }
     await present(tabs[0]).ended();
     expect(await neighbour.create(ana)).toMatchObject({ type: 'joined' });
-  }, 60_000);
+  });
 
   test('[T8] a member gets a relay to the internet, and none into a private network', async () => {
     const client = turnClient(await credentialOfMember('Cy'));
@@ -174,7 +174,7 @@ describe.skipIf(noOpenSsl !== '')(`a certificate${noOpenSsl && ` (needs ${noOpen
     await said('The certificate was read again.');
     codeIn(await (await connect(url, { ca: readFileSync(cert) })).join(code, ben));
     expect(await anas.next()).toMatchObject({ type: 'arrived' });
-  }, 60_000);
+  });
 
   test('that cannot be used is answered by a sentence that names the file', () => {
     const { cert, key } = writeCertificate(folder);

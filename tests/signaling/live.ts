@@ -49,6 +49,15 @@ export async function openServer(
   };
 }
 
+/**
+ * Options for a connection from another address, as a proxy names it. Its server needs {@link behindProxy}. macOS has
+ * only one loopback address, so a test cannot bind a second one.
+ */
+export const fromAddress = (address: string): ClientOptions => ({
+  headers: { 'X-Forwarded-For': address },
+});
+export const behindProxy = { isProxy: () => true };
+
 /** Long, since the machine may be busy. These tests do not measure time. */
 const patienceMs = 15_000;
 /** A tab keeps only the start of each frame, since some tests flood it. */

@@ -91,7 +91,9 @@ test('it names the LAN address and draws it as a QR code, and ends well when ask
   expect(text).toMatch(hasLan ? /network: {2,}http:\/\/\d+\.\d+\.\d+\.\d+:\d+\// : /No network/);
   expect(text.includes('█▀')).toBe(hasLan);
   child.kill('SIGTERM');
-  expect(await once(child, 'exit')).toEqual([0, null]);
+  // Windows has no such signal: there, `kill` ends a process at once.
+  const exit = process.platform === 'win32' ? [null, 'SIGTERM'] : [0, null];
+  expect(await once(child, 'exit')).toEqual(exit);
 });
 
 /** Sends a signal to its own process at the first output. */

@@ -10,7 +10,7 @@ import {
 } from '#signaling/network/peer-server.ts';
 import { rates } from '#signaling/rules/rate.ts';
 import { identity } from './identity.ts';
-import { openServer, Tab, type LiveServer } from './live.ts';
+import { behindProxy, fromAddress, openServer, Tab, type LiveServer } from './live.ts';
 import { isFullSize } from '../setup/size.ts';
 
 const patiently = { timeout: 15_000, interval: 10 };
@@ -21,7 +21,7 @@ let mounted: MountedPeerServer;
 beforeEach(async () => {
   server = await openServer({ otherUpgrades: 'leave' });
   now = 0;
-  mounted = await mountPeerServer({ server: server.server, now: () => now });
+  mounted = await mountPeerServer({ ...behindProxy, server: server.server, now: () => now });
 });
 afterEach(async () => {
   mounted.close();
@@ -33,8 +33,8 @@ const place = (id: string, token = 'mine'): string =>
   at(`/peerjs/peerjs?key=peerjs&id=${id}&token=${token}`);
 
 /** Resolves to the first message, or to `ended` when the connection is not taken. */
-async function firstWord(url: string, localAddress = '127.0.0.1') {
-  const socket = new WebSocket(url, { localAddress });
+async function firstWord(url: string, address = '192.0.2.1') {
+  const socket = new WebSocket(url, fromAddress(address));
   const all: string[] = [];
   socket.on('message', (data) => all.push(String(data)));
   const said = await new Promise<string>((resolve) => {
@@ -96,8 +96,8 @@ test.each([
   for (const { socket } of [one, other]) socket.terminate();
 });
 
-async function hold(id: string, token = 'mine', localAddress = '127.0.0.1') {
-  const { socket, said, all } = await firstWord(place(id, token), localAddress);
+async function hold(id: string, token = 'mine', address = '192.0.2.1') {
+  const { socket, said, all } = await firstWord(place(id, token), address);
   const heard = () => all.slice(1).map((text) => JSON.parse(text) as { src?: string });
   const send = (message: object | string): void =>
     socket.send(typeof message === 'string' ? message : JSON.stringify(message));
@@ -178,7 +178,7 @@ if (isFullSize) {
 }
 
 test('[T8] wrong codes slow their address, but not in rooms where it has a tab', async () => {
-  await hold(host, 'ana', '127.0.0.2');
+  await hold(host, 'ana', '192.0.2.2');
   await hold('synod-BBBBBB-0', 'ben');
   const codeOf = (i: number) =>
     [...i.toString(8).padStart(6, '0')].map((d) => Number(d) + 2).join('');
@@ -192,7 +192,7 @@ test('[T8] wrong codes slow their address, but not in rooms where it has a tab',
     expect((await hold(id, 'eve')).answer).toBe('ERROR');
   }
   expect((await hold('synod-BBBBBB-1', 'cy')).answer).toBe('OPEN');
-  expect((await hold('synod-ABCDEF-1', 'dee', '127.0.0.3')).answer).toBe('OPEN');
+  expect((await hold('synod-ABCDEF-1', 'dee', '192.0.2.3')).answer).toBe('OPEN');
   now += 1_000 / rates.guessesPerAddress.perSecond;
   expect((await hold('synod-ABCDEF-2', 'eve')).answer).toBe('OPEN');
 });
@@ -206,5 +206,5 @@ if (isFullSize) {
       const answers = (await Promise.all(tries)).map(({ answer }) => answer);
       expect(answers).toEqual([...Array<string>(tab - 1).fill('ID-TAKEN'), 'OPEN']);
     }
-  }, 60_000);
+  });
 }

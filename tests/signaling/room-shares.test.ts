@@ -4,13 +4,13 @@ import { MemoryHub } from '#signaling/cluster/bus.ts';
 import { signalPath } from '#signaling/rules/messages.ts';
 import { roomsPerAddressMax } from '#signaling/server/room-shares.ts';
 import { identity } from './identity.ts';
-import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
+import { behindProxy, codeIn, fromAddress, openServer, Tab, type LiveServer } from './live.ts';
 
 const ana = identity('Ana');
 const ben = identity('Ben');
 const eve = identity('Eve');
-const hall = '127.0.0.1';
-const stranger = '127.0.0.2';
+const hall = '192.0.2.1';
+const stranger = '192.0.2.66';
 
 const servers: LiveServer[] = [];
 afterEach(() => Promise.all(servers.splice(0).map((server) => server.close())));
@@ -18,13 +18,18 @@ afterEach(() => Promise.all(servers.splice(0).map((server) => server.close())));
 /** Its clock is fast, so that one socket may enter room after room. */
 async function open(options: Parameters<typeof openServer>[0]): Promise<LiveServer> {
   let now = 0;
-  const server = await openServer({ ...options, now: () => (now += 200), pingEveryMs: 600_000 });
+  const server = await openServer({
+    ...options,
+    ...behindProxy,
+    now: () => (now += 200),
+    pingEveryMs: 600_000,
+  });
   servers.push(server);
   return server;
 }
 
-const connect = ({ port }: LiveServer, localAddress: string): Promise<Tab> =>
-  Tab.connect(`ws://127.0.0.1:${port}${signalPath}`, { localAddress });
+const connect = ({ port }: LiveServer, address: string): Promise<Tab> =>
+  Tab.connect(`ws://127.0.0.1:${port}${signalPath}`, fromAddress(address));
 
 async function emptyRoom(server: LiveServer): Promise<string> {
   const anas = await connect(server, hall);
@@ -52,7 +57,7 @@ test('[T8] an address that opens rooms without end gets its share, and loses onl
   await openRooms(server, roomsPerAddressMax + 10);
   expect(server.signaling.stats().rooms).toBe(1 + roomsPerAddressMax);
   expect(codeIn(await (await connect(server, hall)).join(code, ben))).toBe(code);
-}, 60_000);
+});
 
 test('[T8] a full server takes a room from the address that has the most', async () => {
   const server = await open({ roomsMax: 6 });

@@ -106,5 +106,5 @@ describe.skipIf(noRedis !== '')(`over Redis${noRedis && ` (needs ${noRedis})`}`,
     } finally {
       await Promise.all([one.kill(), two.kill()]);
     }
-  }, 60_000);
+  });
 });

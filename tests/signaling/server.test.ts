@@ -239,13 +239,21 @@ describe('rates', () => {
   }
 
   test('a tab that guesses codes is slowed down, and can go on later', async () => {
+    let now = 0;
+    await server.close();
+    server = await openServer({ now: () => now });
     const tab = await connect();
-    const guesses = rates.entriesPerSocket.burst;
-    for (let i = 0; i < guesses; i += 1) await tab.join('222222', ana);
+    const { burst, perSecond } = rates.entriesPerSocket;
+    const first = await tab.join('222222', ana);
+    for (let i = 1; i < burst; i += 1) await tab.join('222222', ana);
     expect(await tab.join('222222', ana)).toEqual(error('too-fast'));
+    now += 1_000 / perSecond;
+    expect(await tab.join('222222', ana)).toEqual(first);
   });
 
   test('a flood is dropped with a warning now and then, and finally disconnected', async () => {
+    await server.close();
+    server = await openServer({ now: () => 0 });
     const { tab } = await openRoom();
     const flood = rates.messagesPerMember.burst + guestLimits.droppedMax;
     for (let i = 0; i < flood + 1_000; i += 1) tab.send({ type: 'linked', members: [] });

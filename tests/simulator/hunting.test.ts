@@ -115,7 +115,7 @@ describe('the stale read of a leader that was elected twice', () => {
       const shrunk = shrink(options, scriptOf('raft', outcome), { eventsMax: 1_000_000 });
       expect(shrunk.script.steps.length).toBeLessThan(outcome.steps.length / 4);
       expect(runScript(options, shrunk.script).violation?.id).toBe('I16');
-    }, 120_000);
+    });
   }
 });
 
@@ -177,7 +177,6 @@ describe('deep states', () => {
         }
         expect([...missing]).toEqual([]);
       },
-      120_000,
     );
   }
 });

@@ -1,16 +1,15 @@
 /** Plays the saved scripts: runs that once failed, or good examples. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { scriptSchema } from '#protocols/checking/schedule.ts';
+import { filesAt } from '#cli/setup/files.mjs';
 import { harnessNamed } from '#cli/simulation/arguments.ts';
 import { runScript } from '#lib/simulator/run.ts';
 
-const folder = new URL('./scripts/', import.meta.url);
-const scripts = readdirSync(folder).map((name) => {
-  const text = readFileSync(new URL(name, folder), 'utf8');
-  return v.parse(scriptSchema, JSON.parse(text));
-});
+const scripts = filesAt('tests/simulator/scripts').map((file) =>
+  v.parse(scriptSchema, JSON.parse(readFileSync(file, 'utf8'))),
+);
 
 test.each(scripts)('$title', async (script) => {
   const harness = await harnessNamed(script.protocol);

@@ -1,4 +1,5 @@
 /** Measures signatures in Node, and in a worker of Chromium if it is installed. */
+import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { build } from 'vite';
 import { chromiumLaunch } from '../../setup/chromium.ts';
@@ -57,7 +58,7 @@ function costsIn(page: Page): Promise<SignatureCosts> {
 }
 
 async function workerCode(): Promise<string> {
-  const entry = new URL('./signature-costs.worker.ts', import.meta.url).pathname;
+  const entry = fileURLToPath(new URL('./signature-costs.worker.ts', import.meta.url));
   const built = await build({
     configFile: false,
     logLevel: 'error',

@@ -85,7 +85,7 @@ if (isFullSize) {
     expect(town.checker.counts.transfers).toBeGreaterThan(0);
   });
 
-  test.each(bankBugs)('random faults find $name by $breaks', { timeout: 120_000 }, (bug) => {
+  test.each(bankBugs)('random faults find $name by $breaks', (bug) => {
     const harnesses = [harnessOf('raft'), harnessOf('raft')] as const;
     const isFoundBy = (seed: number): boolean =>
       runBankStorm({ harnesses, nodes: 4, seed, eventsMax: 20_000, bug }).violations.some(

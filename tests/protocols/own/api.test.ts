@@ -17,25 +17,21 @@ test('the API declares exactly the names that the runtime gives', () => {
 });
 
 if (isFullSize) {
-  test(
-    'tsc accepts the sample, and finds a misspelt field',
-    { timeout: 120_000 },
-    ({ onTestFinished }) => {
-      const folder = mkdtempSync(join(tmpdir(), 'synod-api-'));
-      onTestFinished(() => rmSync(folder, { recursive: true }));
-      const guide = readFileSync('src/cli/judging/README.md', 'utf8');
-      writeFileSync(
-        join(folder, 'tsconfig.json'),
-        present(/```json\n([^`]*compilerOptions[^`]*)```/.exec(guide)?.[1]),
-      );
-      copyFileSync(api, join(folder, 'synod.d.ts'));
-      writeFileSync(join(folder, 'raft.ts'), sampleSource);
-      writeFileSync(join(folder, 'wrong.ts'), sampleSource.replace('m.granted', 'm.voteGranted'));
-      const args = ['node_modules/typescript/bin/tsc', '--project', folder];
-      const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-      expect(stdout.trim().split('\n')).toEqual([
-        expect.stringMatching(/wrong\.ts.*'voteGranted' does not exist/),
-      ]);
-    },
-  );
+  test('tsc accepts the sample, and finds a misspelt field', ({ onTestFinished }) => {
+    const folder = mkdtempSync(join(tmpdir(), 'synod-api-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const guide = readFileSync('src/cli/judging/README.md', 'utf8');
+    writeFileSync(
+      join(folder, 'tsconfig.json'),
+      present(/```json\n([^`]*compilerOptions[^`]*)```/.exec(guide)?.[1]),
+    );
+    copyFileSync(api, join(folder, 'synod.d.ts'));
+    writeFileSync(join(folder, 'raft.ts'), sampleSource);
+    writeFileSync(join(folder, 'wrong.ts'), sampleSource.replace('m.granted', 'm.voteGranted'));
+    const args = ['node_modules/typescript/bin/tsc', '--project', folder];
+    const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+    expect(stdout.trim().split('\n')).toEqual([
+      expect.stringMatching(/wrong\.ts.*'voteGranted' does not exist/),
+    ]);
+  });
 }

@@ -173,30 +173,26 @@ if (isFullSize) {
   test.each([
     [20_000, 100],
     [450, 16_000],
-  ])(
-    'the sample starts with %i entries of %i characters, and commits all',
-    (count, characters) => {
-      const log = Array.from({ length: count }, (_, i) => ({
-        term: 1,
-        command: `${i}`.padEnd(characters),
-      }));
-      const puts = logWrites(0, log).flatMap((write) =>
-        write.type === 'put' ? [[write.key, write.value] as const] : [],
-      );
-      const file = compileRaft(sandbox, sampleSource)({ ...setting, records: new Map(puts) });
-      expect(file.call({ type: 'start' }).failure).toBeNull();
-      const message = {
-        type: 'Append',
-        term: 1,
-        prevLogIndex: count,
-        prevLogTerm: 1,
-        entries: [],
-        leaderCommit: count,
-      } satisfies OwnMessage;
-      const { actions, failure } = file.call({ type: 'message', from: 2, message });
-      expect(failure).toBeNull();
-      expect(actions.filter(({ type }) => type === 'commit')).toHaveLength(count);
-    },
-    60_000,
-  );
+  ])('the sample starts with %i entries of %i characters, and commits all', (count, characters) => {
+    const log = Array.from({ length: count }, (_, i) => ({
+      term: 1,
+      command: `${i}`.padEnd(characters),
+    }));
+    const puts = logWrites(0, log).flatMap((write) =>
+      write.type === 'put' ? [[write.key, write.value] as const] : [],
+    );
+    const file = compileRaft(sandbox, sampleSource)({ ...setting, records: new Map(puts) });
+    expect(file.call({ type: 'start' }).failure).toBeNull();
+    const message = {
+      type: 'Append',
+      term: 1,
+      prevLogIndex: count,
+      prevLogTerm: 1,
+      entries: [],
+      leaderCommit: count,
+    } satisfies OwnMessage;
+    const { actions, failure } = file.call({ type: 'message', from: 2, message });
+    expect(failure).toBeNull();
+    expect(actions.filter(({ type }) => type === 'commit')).toHaveLength(count);
+  });
 }

@@ -1,6 +1,7 @@
 /** Every test that the protocol's documents name exists under that title, and every planted mistake is listed. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { filesAt, namesIn } from '#cli/setup/files.mjs';
 import { bugs } from '#protocols/raft/testing/bugs.ts';
 
 const folder = new URL('../../../', import.meta.url);
@@ -9,12 +10,10 @@ const readme = read('protocols/raft/README.md');
 const paper = read('protocols/raft/PAPER.md');
 
 /** The text of all tests, and of the schedules whose titles become test titles. */
-const titles = ['tests/', 'protocols/raft/testing/']
-  .flatMap((area) =>
-    readdirSync(new URL(area, folder), { recursive: true, encoding: 'utf8' })
-      .filter((name) => name.endsWith('.ts') && name !== 'protocols/raft/documents.test.ts')
-      .map((name) => read(area + name)),
-  )
+const titles = ['tests', 'protocols/raft/testing']
+  .flatMap(filesAt)
+  .filter((path) => path.endsWith('.ts') && path !== 'tests/protocols/raft/documents.test.ts')
+  .map(read)
   .join('\n');
 
 /** The last cells of the rows of `text`, in all of its tables. */
@@ -58,7 +57,7 @@ test('the table of classic mistakes names every planted bug once, and no other',
 
 test('every function, type and file that the guide for readers names exists', () => {
   const files = ['protocols/raft/', 'protocols/log/'].flatMap((area) =>
-    readdirSync(new URL(area, folder))
+    namesIn(area)
       .filter((name) => name.endsWith('.ts'))
       .map((name) => area + name),
   );

@@ -66,7 +66,7 @@ test.each<[string, Partial<Rules>, string[], number?]>([
     ['I6', 'I10', 'I11'],
     320,
   ],
-])('%s', { timeout: 120_000 }, (_title, replaced, expected, firstSeed = 0) => {
+])('%s', (_title, replaced, expected, firstSeed = 0) => {
   const rules: Rules = { ...honest, ...replaced };
   for (let i = 0; i < seedsMax; i++) {
     try {

@@ -20,7 +20,6 @@ describe('a skeleton', () => {
       expect(failure.stage, failure.sentence).toBe(stage);
       expect(failure.rule).not.toBe('error');
     },
-    60_000,
   );
 
   if (isFullSize) {
@@ -32,7 +31,7 @@ describe('a skeleton', () => {
       const verdict = judgeFiles(sandbox, [source]);
       expect(verdict.failure).toBeNull();
       expect(verdict.stages).toHaveLength(5);
-    }, 60_000);
+    });
   }
 
   test.each(stages)('of stage %i numbers its steps in order', (stage) => {

@@ -1,12 +1,13 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { namesIn } from '#cli/setup/files.mjs';
 import type { RuleChoice } from '#protocols/contract/guide.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { chosenRulesIn, ruleTextIn } from '#lib/ui/diagram/written-rules.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 
 const pathOf = (folder: string) => `protocols/${folder}/README.md`;
-const readmes = readdirSync('protocols')
+const readmes = namesIn('protocols')
   .map(pathOf)
   .filter(existsSync)
   .map((path) => readFileSync(path, 'utf8'));

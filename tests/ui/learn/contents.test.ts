@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { namesIn } from '#cli/setup/files.mjs';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { lessons } from '#lib/lessons/content/index.ts';
 import { scenarioLinks } from '#lib/ui/alone/scenarios.ts';
@@ -38,7 +38,7 @@ test('every exhibit has a place', () => {
     generals: '#/generals',
     'network-game': '#/network',
   };
-  for (const exhibit of nonEmpty(readdirSync('src/lib/ui/exhibits'))) {
+  for (const exhibit of nonEmpty(namesIn('src/lib/ui/exhibits'))) {
     expect(
       features.map(({ href }) => href),
       exhibit,

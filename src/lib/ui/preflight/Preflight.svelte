@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { DeviceCheck } from './preflight.svelte.ts';
+  import { DeviceCheck } from './device-check.svelte.ts';
   import Page from '#lib/ui/site/Page.svelte';
 
   /** Checks of this device before a workshop. Each line says what would help. */

@@ -51,7 +51,6 @@ test(
 describe('8 to 12 views, sampled', () => {
   test.each(['hotstuff', 'basichotstuff', 'jolteon'] as const)(
     '[CI1] [HI1] %s: safe under each of its pacemakers, and blocks are committed',
-    { timeout: 2 * minutes },
     (name) => {
       for (const cast of nonEmpty(casts[name])) {
         const seeds = size({ quick: 50, full: 400 });

@@ -1,37 +1,87 @@
-# Tests every change, and publishes the static page from main on GitHub Pages.
+# Tests every change, runs all tests each night, and publishes the static page from main on GitHub Pages.
 name: CI
 
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   # A newer commit ends the run of a pull request, but never a deployment.
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
+    if: github.event_name != 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - run: .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-results
+          path: test-results
+          if-no-files-found: ignore
+
+  # The two commands of the README on a fresh clone, with the oldest and the newest Node.
+  systems:
+    if: github.event_name != 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        node: ['20.19', latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: ${{ matrix.node }}
+      # The server keeps running during the tests, as it does in a person's other terminal.
+      - name: npm start
+        shell: bash
+        run: |
+          npm start -- --port 4000 > start.log 2>&1 &
+          trap 'cat start.log' EXIT
+          curl --fail --silent --retry 150 --retry-delay 2 --retry-all-errors --output page.log http://127.0.0.1:4000/
+          grep -q Synod page.log
+      - run: npm test
+
+  nightly:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     # The tests install Debian's browsers and servers. Ubuntu has its browsers only as snaps.
     container:
       image: node:22-bookworm
       # Chromium needs shared memory, and some tests create network namespaces.
       options: --init --shm-size=2g --privileged
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - run: .ci/run
+      - run: npm run test:all
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-results
+          name: nightly-results
           path: test-results
           if-no-files-found: ignore
 
@@ -55,7 +105,6 @@ jobs:
         with:
           node-version: 22
           cache: npm
-      - run: npm ci
       - id: pages
         uses: actions/configure-pages@v5
       - run: npm run build

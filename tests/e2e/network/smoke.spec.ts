@@ -8,7 +8,7 @@ test('the home page loads without errors, and shows the newest version of the ch
   const errors = collectErrors(page);
   const response = await page.goto('/', { waitUntil: 'networkidle' });
   expect(response?.status()).toBe(200);
-  const newest = /^## (\S+)/m.exec(readFileSync('CHANGELOG.md', 'utf8'))?.[1];
+  const newest = /^## (\d\S*)/m.exec(readFileSync('CHANGELOG.md', 'utf8'))?.[1];
   await expect(page.locator('footer')).toContainText(`Version ${newest}`);
   expect(errors).toEqual([]);
 });

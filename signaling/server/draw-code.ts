@@ -1,11 +1,10 @@
-import { randomInt } from 'node:crypto';
 import { codeAlphabet, codeLength } from '../rules/messages.ts';
 
 /** An unpredictable room code: one of 30^6, about 29 bits. It begins with one of `first`. */
-export function drawCode(first: string): string {
+export function drawCode(first: string, randomBelow: (n: number) => number): string {
   const letters = Array.from({ length: codeLength }, (_, i) => {
     const alphabet = i === 0 ? first : codeAlphabet;
-    return alphabet[randomInt(alphabet.length)];
+    return alphabet[randomBelow(alphabet.length)];
   });
   return letters.join('');
 }

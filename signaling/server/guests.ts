@@ -14,6 +14,7 @@ import { HallNews } from './hall-news.ts';
 import type { SocketOutbox } from '../network/outbox.ts';
 import { createBucket, rates, type Bucket } from '../rules/rate.ts';
 import type { ConnectionId, Room, RoomOutput } from '../rules/room-state.ts';
+import type { ServerPlatform } from './platform.ts';
 
 export const guestLimits = {
   /** Malformed messages before a socket is closed. An old tab sends one; a fuzzer sends more. */
@@ -58,13 +59,14 @@ export interface Guest {
 }
 
 type GuestOptions = Pick<Guest, 'id' | 'meter' | 'outbox' | 'counts' | 'onJoined'> & {
-  now: number;
+  platform: ServerPlatform;
 };
 
 export function createGuest(
   socket: WebSocket,
-  { id, meter, outbox, counts, onJoined, now }: GuestOptions,
+  { id, meter, outbox, counts, onJoined, platform }: GuestOptions,
 ): Guest {
+  const now = platform.now();
   const guest: Guest = {
     id,
     socket,
@@ -74,7 +76,7 @@ export function createGuest(
     meter,
     outbox,
     entries: createBucket(rates.entriesPerSocket, now),
-    hallNews: new HallNews((message) => sendOwn(guest, JSON.stringify(message))),
+    hallNews: new HallNews(platform, (message) => sendOwn(guest, JSON.stringify(message))),
     onJoined,
     since: now,
     room: null,

@@ -1,6 +1,7 @@
 /** Collects who came into the hall and who left, so that a facilitator's tab gets a few messages a second. */
 import type { PresentMember, ToTab } from '../rules/messages.ts';
 import { inBatches, type News } from '../rules/news.ts';
+import type { ServerPlatform } from './platform.ts';
 
 /** How long news waits for more, in ms. */
 const collectMs = 100;
@@ -8,14 +9,18 @@ const collectMs = 100;
 export class HallNews {
   /** By member id: the guest, or `null` if it has left. Only the last change of each counts. */
   readonly #changes = new Map<string, PresentMember | null>();
-  #timer: NodeJS.Timeout | undefined;
+  /** Cancels the timer; `null` while no news waits. */
+  #cancel: (() => void) | null = null;
 
-  constructor(private readonly send: (message: ToTab) => void) {}
+  constructor(
+    private readonly platform: Pick<ServerPlatform, 'after'>,
+    private readonly send: (message: ToTab) => void,
+  ) {}
 
   add({ came, left }: News<PresentMember>): void {
     for (const id of left) this.#changes.set(id, null);
     for (const guest of came) this.#changes.set(guest.id, guest);
-    this.#timer ??= setTimeout(() => this.flush(), collectMs).unref();
+    this.#cancel ??= this.platform.after(collectMs, () => this.flush());
   }
 
   /** Whether news of this guest has not been sent yet. */
@@ -24,9 +29,9 @@ export class HallNews {
   }
 
   flush(): void {
-    if (this.#timer === undefined) return;
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    if (!this.#cancel) return;
+    this.#cancel();
+    this.#cancel = null;
     const came = [...this.#changes.values()].filter((guest) => guest !== null);
     const left = [...this.#changes.keys()].filter((id) => this.#changes.get(id) === null);
     this.#changes.clear();

@@ -39,6 +39,7 @@ import {
   type RoomOutput,
   type Room,
 } from '../rules/room-state.ts';
+import type { ServerPlatform } from './platform.ts';
 
 export interface RoomsOptions {
   readonly directory: RoomDirectory;
@@ -47,8 +48,7 @@ export interface RoomsOptions {
   readonly counts: ServerCounts;
   /** What the codes of rooms opened here begin with. */
   readonly firstLetters: string;
-  /** Monotonic, in milliseconds. */
-  readonly now: () => number;
+  readonly platform: ServerPlatform;
 }
 
 type OmitInEach<E, Keys extends PropertyKey> = E extends unknown ? Omit<E, Keys> : never;
@@ -65,7 +65,7 @@ export class Rooms {
   readonly #entriesUnderWay = new Map<string, number>();
 
   constructor(options: RoomsOptions) {
-    const { directory, bus, counts, now } = options;
+    const { directory, bus, counts, platform } = options;
     this.#options = options;
     this.#shares = new RoomShares(directory, (room) => {
       dropRoom(directory, room);
@@ -75,7 +75,7 @@ export class Rooms {
     this.#replication = new RoomReplication({
       directory,
       bus,
-      now,
+      now: platform.now,
       onEvent: (event) => this.#step(event),
       onParcel: (parcel) => this.#onParcel(parcel),
       onOutput: (output) => this.#deliver(output),
@@ -87,7 +87,7 @@ export class Rooms {
 
   /** Opens a room with a code that no other room has. */
   create(guest: Guest, entry: EntryRequest): void {
-    const code = drawCode(this.#options.firstLetters);
+    const code = drawCode(this.#options.firstLetters, this.#options.platform.randomBelow);
     this.#lookUp(guest, code, () => {
       if (roomsWith(this.#options.directory, code).length > 0) this.create(guest, entry);
       else this.#publishEntry(guest, { code, founder: entry.member.id }, entry);
@@ -112,7 +112,12 @@ export class Rooms {
   /** Publishes what `guest` does in the room it is in. */
   act(guest: Guest, act: Act): void {
     if (!guest.room) return;
-    this.#replication.publish({ ...act, ...guest.room, connection: guest.id, at: Date.now() });
+    this.#replication.publish({
+      ...act,
+      ...guest.room,
+      connection: guest.id,
+      at: this.#options.platform.wallClock(),
+    });
   }
 
   /** Whether `order` would replace the one that this process knows for that room. */
@@ -154,7 +159,7 @@ export class Rooms {
 
   /** Forgets rooms that have been empty too long. */
   expire(): void {
-    for (const code of expire(this.#options.directory, this.#options.now())) {
+    for (const code of expire(this.#options.directory, this.#options.platform.now())) {
       this.#replication.unsubscribeIfUnused(code);
     }
     this.#shares.forgetGone((code) => this.#entriesUnderWay.has(code));
@@ -179,7 +184,12 @@ export class Rooms {
 
   /** Publishes the entry, if its room exists or may be made. */
   #publishEntry(guest: Guest, name: RoomName, entry: EntryRequest): void {
-    const event = { ...entry, ...name, connection: guest.id, at: Date.now() };
+    const event = {
+      ...entry,
+      ...name,
+      connection: guest.id,
+      at: this.#options.platform.wallClock(),
+    };
     if (!roomAt(this.#options.directory, name)) {
       if (!mayMakeRoom(event)) return this.#refuse(guest, 'no-such-room');
       if (!this.#shares.makePlace(guest.address)) return this.#refuse(guest, 'server-full');
@@ -212,8 +222,8 @@ export class Rooms {
   }
 
   #step(event: DirectoryEvent): void {
-    const { directory, bus, now } = this.#options;
-    this.#deliver(step(directory, event, now()));
+    const { directory, bus, platform } = this.#options;
+    this.#deliver(step(directory, event, platform.now()));
     if ('member' in event && processOf(event.connection) === bus.process) this.#entered(event);
   }
 
@@ -243,7 +253,13 @@ export class Rooms {
     const { code, founder } = room;
     for (const connection of connections) {
       if (processOf(connection) !== bus.process || isAt(guests.get(connection), room)) continue;
-      this.#replication.publish({ type: 'disconnect', code, founder, connection, at: Date.now() });
+      this.#replication.publish({
+        type: 'disconnect',
+        code,
+        founder,
+        connection,
+        at: this.#options.platform.wallClock(),
+      });
     }
   }
 

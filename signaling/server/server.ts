@@ -33,10 +33,11 @@ import { turnLimits } from '../network/ice.ts';
 import type { OriginRule } from '../network/origin.ts';
 import { fullest, SocketOutbox, waitingBytes, outboxBytesMax } from '../network/outbox.ts';
 import { Places } from '../network/places.ts';
-import { farewellMs, Sockets, type Upgrade } from '../network/sockets.ts';
+import { farewellMs, type Sockets, type Upgrade } from '../network/sockets.ts';
 import { createAddressBuckets, forgetQuiet, rates } from '../rules/rate.ts';
 import { isFacilitator, personAt, type ConnectionId } from '../rules/room-state.ts';
 import { Rooms } from './rooms.ts';
+import { every, nodePlatform, type ServerPlatform } from './platform.ts';
 
 export interface SignalingServerOptions {
   /** The server whose upgrade requests for `/signal` it takes. */
@@ -63,8 +64,8 @@ export interface SignalingServerOptions {
   readonly pingEveryMs?: number;
   /** A connection silent for longer is ended, ms. A phone may sleep two minutes. */
   readonly silenceMs?: number;
-  /** Monotonic, in milliseconds. */
-  readonly now?: () => number;
+  /** Node's, if absent. */
+  readonly platform?: ServerPlatform;
 }
 
 export interface SignalingServer {
@@ -80,7 +81,7 @@ const shedEveryMs = 1_000;
 
 export function createSignaling(options: SignalingServerOptions): SignalingServer {
   const context = createContext(options);
-  const { directory, guests, counts } = context;
+  const { directory, guests, counts, platform } = context;
   const onUpgrade = (request: IncomingMessage, stream: Duplex, head: Buffer) => {
     if (request.url?.split('?')[0]?.endsWith(signalPath)) {
       receive(context, { request, stream, head });
@@ -93,9 +94,9 @@ export function createSignaling(options: SignalingServerOptions): SignalingServe
     const bytesMax = options.waitingBytesMax ?? outboxBytesMax;
     for (const guest of fullest(guests.values(), bytesMax)) terminateGuest(guest, 'not-reading');
   };
-  const timers = [
-    setInterval(heartbeat, options.pingEveryMs ?? defaults.pingEveryMs).unref(),
-    setInterval(shed, shedEveryMs).unref(),
+  const stops = [
+    every(platform, options.pingEveryMs ?? defaults.pingEveryMs, heartbeat),
+    every(platform, shedEveryMs, shed),
   ];
   return {
     stats: () => ({
@@ -106,17 +107,17 @@ export function createSignaling(options: SignalingServerOptions): SignalingServe
     }),
     metrics: () => metricsText(counts, levelsOf(context)),
     async close() {
-      for (const timer of timers) clearInterval(timer);
+      for (const stop of stops) stop();
       options.server.off('upgrade', onUpgrade);
-      await sayGoodbye(guests);
+      await sayGoodbye(context);
       await context.bus.close();
     },
   };
 }
 
 function createContext(options: SignalingServerOptions): SocketsContext {
-  // Monotonic: a change of the system clock must not disconnect everybody.
-  const now = options.now ?? (() => performance.now());
+  const { platform = nodePlatform } = options;
+  const { now } = platform;
   const bus = options.bus ?? new MemoryHub().bus();
   const directory = createDirectory(options.roomsMax, { hasHalls: true });
   const guests = new Map<ConnectionId, Guest>();
@@ -127,10 +128,11 @@ function createContext(options: SignalingServerOptions): SocketsContext {
     guests,
     counts,
     bus,
-    rooms: new Rooms({ directory, guests, bus, counts, firstLetters, now }),
+    rooms: new Rooms({ directory, guests, bus, counts, firstLetters, platform }),
     log: options.log ?? wordsLog,
     options,
-    sockets: new Sockets(signalingLimits.messageBytesMax),
+    platform,
+    sockets: platform.createSockets(signalingLimits.messageBytesMax),
     places: new Places<Guest>({
       isInRoom: ({ room }) => room !== null,
       evict: (guest) => terminateGuest(guest, 'evicted'),
@@ -146,7 +148,8 @@ interface SocketsContext extends ServerContext {
   readonly bus: RoomBus;
   readonly log: ServerLog;
   readonly options: SignalingServerOptions;
-  readonly sockets: Sockets;
+  readonly platform: ServerPlatform;
+  readonly sockets: Pick<Sockets, 'accept' | 'refuse'>;
   readonly places: Places<Guest>;
   readonly budgets: ServerBudgets;
 }
@@ -201,7 +204,7 @@ function addGuest(
     outbox: new SocketOutbox(socket, stream, (bytes) => (counts.sentBytes += bytes)),
     counts,
     onJoined: (joined) => onJoined(context, guest, joined),
-    now: context.now(),
+    platform: context.platform,
   });
   guests.set(guest.id, guest);
   places.add(guest);
@@ -277,14 +280,12 @@ function onHeartbeat(context: SocketsContext, silenceMs: number): void {
   forgetQuiet(context.guessRate, now);
 }
 
-async function sayGoodbye(guests: ReadonlyMap<ConnectionId, Guest>): Promise<void> {
+async function sayGoodbye({ guests, platform }: SocketsContext): Promise<void> {
   const closed = [...guests.values()].map(({ socket }) => {
     socket.close(closeReasons.goingAway);
     return new Promise<void>((resolve) => socket.once('close', () => resolve()));
   });
-  let timer: NodeJS.Timeout | undefined;
-  const patience = new Promise<void>((resolve) => (timer = setTimeout(resolve, farewellMs)));
+  const patience = new Promise<void>((resolve) => platform.after(farewellMs, resolve));
   await Promise.race([Promise.all(closed), patience]);
-  clearTimeout(timer);
   for (const { socket } of guests.values()) socket.terminate();
 }

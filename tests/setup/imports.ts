@@ -32,6 +32,8 @@ const areas = {
   'src/lib/banking/': 'banking',
   'src/lib/lie/': 'lie',
   'src/lib/simulator/': 'simulator',
+  'src/lib/platform/platform.ts': 'platform interface',
+  'src/lib/platform/': 'platform',
   'src/lib/tab/clock': 'clock',
   'src/lib/tab/': 'tab',
   'src/lib/mesh/farewells.ts': 'transport',
@@ -50,7 +52,7 @@ const areas = {
 const pure = ['ids', 'core'];
 /** The registry has only the outline of students' files. */
 const files = ['sandbox', 'protocol own'];
-const links = ['controls', 'clock', 'transport', 'mesh'];
+const links = ['controls', 'platform interface', 'clock', 'transport', 'mesh'];
 const live = [
   ...pure,
   ...links,
@@ -67,6 +69,7 @@ const live = [
 ];
 const belowScreens = [
   ...live,
+  'platform',
   'simulator',
   'hall',
   'room',
@@ -157,7 +160,9 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   printing: [...pure, 'host'],
   banking: [...pure, 'host'],
   simulator: [...pure, 'budget', 'host', 'printing', 'banking', 'registry', 'byzantine'],
-  clock: [...pure, 'version'],
+  'platform interface': ['host', 'clock', 'tab', 'mesh'],
+  platform: ['platform interface', 'version', 'host', 'clock', 'tab', 'mesh'],
+  clock: [...pure, 'platform interface'],
   transport: pure,
   // A replica's worker gives its messages to the page in the mesh's format.
   tab: [
@@ -167,6 +172,8 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     'budget',
     'controls',
     'host',
+    'platform interface',
+    'platform',
     'clock',
     'transport',
     'registry',
@@ -175,7 +182,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   ],
   mesh: [...pure, 'controls', 'clock', 'transport'],
   // Without our own server, one of the tabs hosts signaling by the same rules.
-  room: [...live, ...files, 'signaling rules', 'lesson engine', 'hall'],
+  room: [...live, ...files, 'platform', 'signaling rules', 'lesson engine', 'hall'],
   // A guest's page loads no protocol and no room.
   hall: [...pure, 'host', 'clock', 'signaling schema', 'signaling rules', 'lesson engine'],
   'lesson engine': [...pure, 'controls', 'printing', 'registry'],

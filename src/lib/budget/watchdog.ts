@@ -3,17 +3,27 @@ import { Stopwatch, type Now } from './time.ts';
 
 const lookEveryMs = 100;
 
+/** Calls `run` every `ms`. Returns a function that stops this. */
+type Repeat = (ms: number, run: () => void) => () => void;
+
+const byInterval: Repeat = (ms, run) => {
+  const timer = setInterval(run, ms);
+  return () => clearInterval(timer);
+};
+
 export class Watchdog {
   readonly #silenceMsMax: number;
   readonly #onSilence: () => void;
   readonly #silence: Stopwatch;
-  #timer: ReturnType<typeof setInterval> | null = null;
+  readonly #repeat: Repeat;
+  #stop: (() => void) | null = null;
 
   /**
    * @param silenceMsMax measured by a {@link Stopwatch}, so a device that slept does not blame the thread
    * @param onSilence called once; then the watchdog rests
    */
-  constructor(silenceMsMax: number, onSilence: () => void, now?: Now) {
+  constructor(silenceMsMax: number, onSilence: () => void, now?: Now, repeat = byInterval) {
+    this.#repeat = repeat;
     this.#silenceMsMax = silenceMsMax;
     this.#onSilence = onSilence;
     this.#silence = new Stopwatch(now);
@@ -22,13 +32,13 @@ export class Watchdog {
   /** The thread owes a message from now on. Call it at each sign of life. */
   expect(): void {
     this.#silence.reset();
-    this.#timer ??= setInterval(() => this.#look(), lookEveryMs);
+    this.#stop ??= this.#repeat(lookEveryMs, () => this.#look());
   }
 
   /** The thread owes nothing. */
   rest(): void {
-    if (this.#timer !== null) clearInterval(this.#timer);
-    this.#timer = null;
+    this.#stop?.();
+    this.#stop = null;
   }
 
   #look(): void {

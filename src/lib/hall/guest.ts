@@ -20,11 +20,13 @@ import {
   type HallWriting,
   type ToHall,
 } from './messages.ts';
+import type { Cryptography } from '#lib/host/crypto/cryptography.ts';
 
 export interface HallGuestOptions {
   /** It must not have entered yet: the guest learns its room from `inHall`. */
   readonly line: HallLine;
   readonly identity: HallIdentity;
+  readonly crypto: Cryptography;
   readonly clock: Clock;
   /** Keeps the vote and the hand through a reload. */
   readonly store?: HallStore;
@@ -141,7 +143,7 @@ export class HallGuest {
   }
 
   raiseHand(isHandRaised: boolean): void {
-    this.#hand = isHandRaised ? (this.#hand ?? Date.now()) : null;
+    this.#hand = isHandRaised ? (this.#hand ?? this.#options.clock.wallClock()) : null;
     this.#change({});
     this.#sendStatus();
   }
@@ -153,7 +155,7 @@ export class HallGuest {
   write({ key, value }: HallPut): boolean {
     const { writes, writeAt, isHostHeard } = this.#state;
     const put = { key, value };
-    const id = Math.max(Date.now(), (writes[0]?.id ?? 0) + 1);
+    const id = Math.max(this.#options.clock.wallClock(), (writes[0]?.id ?? 0) + 1);
     if (!isHostHeard || this.#isWriting || !v.is(hallPutSchema, put)) return false;
     this.#wroteAt = this.#options.clock.now();
     // The host would refuse it too, and would take many such presses for a flood.

@@ -11,8 +11,7 @@ import {
   type Delegation,
   type RoomName,
 } from '#signaling/rules/authority.ts';
-import { browserSubtle, createVerify } from '#lib/host/crypto/ed25519.ts';
-import { createAgree, type Agree } from '#lib/host/crypto/pair-secret.ts';
+import type { Agree } from '#lib/host/crypto/pair-secret.ts';
 import { bytesOfJson, decodeJson } from '#lib/host/wire.ts';
 import type { Clock } from '#lib/tab/clock.ts';
 import type { HallIdentity, HallLine } from './line.ts';
@@ -29,8 +28,7 @@ import {
   type PairSeal,
 } from './seal.ts';
 import { hostRows, silenceMs } from './table.ts';
-
-const verify = createVerify(browserSubtle());
+import type { Cryptography } from '#lib/host/crypto/cryptography.ts';
 
 /** Without an answer for this long, in ms, a guest shakes hands again. A busy host gets twice the time at each try. */
 const answerMs = 3_000;
@@ -41,6 +39,7 @@ const waitingMax = 64;
 export interface HostLineOptions {
   readonly line: Pick<HallLine, 'relay'>;
   readonly identity: HallIdentity;
+  readonly crypto: Cryptography;
   readonly clock: Pick<Clock, 'now'>;
   readonly room: RoomName;
   readonly heard: (message: ToHall | HallOwn) => void;
@@ -90,7 +89,7 @@ export class HostLine {
 
   constructor(options: HostLineOptions) {
     this.#options = options;
-    this.#agree = createAgree(options.identity.secretKey, browserSubtle());
+    this.#agree = options.crypto.createAgree(options.identity.secretKey);
   }
 
   get isHostHeard(): boolean {
@@ -161,7 +160,8 @@ export class HostLine {
     if (edition <= (this.delegation?.edition ?? -1)) return;
     if (room !== code || founderOf(delegation) !== founder) return;
     const text = utf8ToBytes(delegationText(delegation));
-    if (!(await verify(hexToBytes(founderKey), text, hexToBytes(signature)))) return;
+    if (!(await this.#options.crypto.verify(hexToBytes(founderKey), text, hexToBytes(signature))))
+      return;
     this.delegation = delegation;
     if (this.#host && !this.#isFacilitator(this.#host.id)) this.#host = null;
   }
@@ -205,7 +205,7 @@ export class HostLine {
     if (!head) return;
     if (from !== host?.id || head.keyId !== host.keyId) return this.#onOffer(from, head, frame);
     if (head.count < host.since || head.count <= host.state) return;
-    const plain = await openBroadcast(frame, host, verify);
+    const plain = await openBroadcast(frame, host, this.#options.crypto.verify);
     const decoded = plain && decodeJson(toHallSchema, plain, hostRows.state.kB * 1_000);
     if (!decoded?.ok) return;
     const message = decoded.value;

@@ -7,8 +7,8 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { isSame } from '#protocols/kit/same.ts';
 import { admissionOf, type SignedOrder } from '#signaling/rules/authority.ts';
 import { wholeHall } from '#signaling/rules/messages.ts';
-import { browserSubtle, type Sign } from '#lib/host/crypto/ed25519.ts';
-import { createAgree, type Agree } from '#lib/host/crypto/pair-secret.ts';
+import type { Sign } from '#lib/host/crypto/ed25519.ts';
+import type { Agree } from '#lib/host/crypto/pair-secret.ts';
 import { bytesOfJson, held, parse } from '#lib/host/wire.ts';
 import type { HallView, OwnVotes, Vote } from '#lib/lessons/public-view.ts';
 import type { Clock, TimerHandle } from '#lib/tab/clock.ts';
@@ -25,6 +25,7 @@ import {
 import { frameKinds, isHello, welcomeFor } from './seal.ts';
 import { Visitors, type HallPerson, type NamedGuest, type Visitor } from './visitors.ts';
 import { HallWrites } from './writes.ts';
+import type { Cryptography } from '#lib/host/crypto/cryptography.ts';
 
 export type { HallPerson };
 
@@ -48,6 +49,7 @@ export interface HostedRoom {
 export interface HallHostOptions {
   readonly line: HallLine;
   readonly identity: HallIdentity;
+  readonly crypto: Cryptography;
   readonly sign: Sign;
   readonly clock: Clock;
   readonly store: HallStore;
@@ -94,7 +96,7 @@ export class HallHost {
   constructor(options: HallHostOptions) {
     const { line, identity, clock, store, room } = options;
     this.#options = options;
-    this.#agree = createAgree(identity.secretKey, browserSubtle());
+    this.#agree = options.crypto.createAgree(identity.secretKey);
     this.#visitors = new Visitors({ clock, store, code: room.code });
     this.#writes = new HallWrites({
       clock,
@@ -163,7 +165,7 @@ export class HallHost {
 
   /** In a tab that is not the host: exactly these guests have their hands up, the earliest first. */
   followHands(raised: readonly MemberId[]): void {
-    const now = Date.now();
+    const now = this.#options.clock.wallClock();
     for (const visitor of this.#visitors.all()) {
       const { id, handSince } = visitor.person;
       const place = raised.indexOf(id);
@@ -345,7 +347,8 @@ export class HallHost {
     this.#visitors.update(visitor, {
       hasSpoken: true,
       isWatching,
-      handSince: isHandRaised && !isWatching ? (handSince ?? Date.now()) : null,
+      handSince:
+        isHandRaised && !isWatching ? (handSince ?? this.#options.clock.wallClock()) : null,
     });
     if (!visitor.isWelcomed) {
       visitor.isWelcomed = true;

@@ -85,7 +85,7 @@ export class Visitor {
 }
 
 export interface VisitorsOptions {
-  readonly clock: Pick<Clock, 'now'>;
+  readonly clock: Pick<Clock, 'now' | 'wallClock'>;
   readonly store: HallStore;
   readonly code: string;
 }
@@ -125,7 +125,8 @@ export class Visitors {
   come({ id, name, publicKey }: PresentMember): Visitor | null {
     const key = hexToBytes(publicKey);
     const member = memberIdOf(key);
-    const visitor = this.#all.get(member) ?? new Visitor(member, name, Date.now());
+    const visitor =
+      this.#all.get(member) ?? new Visitor(member, name, this.#options.clock.wallClock());
     const fits = visitor.person.isPresent || this.#present < signalingLimits.hallGuestsMax;
     if (member !== id || !fits) return null;
     this.#all.set(member, visitor);

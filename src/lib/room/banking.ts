@@ -14,10 +14,10 @@ import {
 } from '#lib/banking/messages.ts';
 import { Phone, type PhoneDevice } from '#lib/banking/phone.ts';
 import type { TimerHandle } from '#lib/tab/clock.ts';
-import { tabNotes } from '#lib/tab/storage/site-data.ts';
 import type { Visit } from './entry/room-entry.ts';
 import { runProgram } from './programs.ts';
 import type { RoomSession, SessionNews } from './session.ts';
+import type { Notes } from '#lib/platform/platform.ts';
 
 const noteSchema = v.pipe(
   v.string(),
@@ -29,7 +29,7 @@ const noteSchema = v.pipe(
   }),
 );
 
-function diskOf({ tab, startedAt }: BanksOrder): HubDisk {
+function diskOf(tabNotes: Notes, { tab, startedAt }: BanksOrder): HubDisk {
   const key = `synod-banks/${tab}`;
   return {
     kept(ledger) {
@@ -133,7 +133,7 @@ export class RoomBanking {
       accounts: this.#order.people.length,
       rules: bankRules,
       now: () => session.options.clock.now(),
-      random: () => Math.random(),
+      random: session.options.platform.random,
       run: (program, owner) => runProgram(session, program, owner),
     };
   }
@@ -142,12 +142,12 @@ export class RoomBanking {
   #openHub(): Hub {
     const { gossip, options, id } = this.#home;
     const { startedAt, people, game } = this.#order;
-    const differenceMs = Date.now() - startedAt - options.clock.now();
+    const differenceMs = options.clock.wallClock() - startedAt - options.clock.now();
     return new Hub(
       {
         ...this.#device(),
         now: () => options.clock.now() + differenceMs,
-        disk: diskOf(this.#order),
+        disk: diskOf(options.platform.tabNotes, this.#order),
         say: (account, message) => gossip.say(people[account] as MemberId, message),
         tellAll: (message) => {
           gossip.tellAll(message);

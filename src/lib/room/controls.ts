@@ -12,7 +12,6 @@ import {
   type ReplicaSettings,
 } from '#lib/controls/actions.ts';
 import { faultAfter, type LinkFault } from '#lib/controls/link-fault.ts';
-import { tabNotes } from '#lib/tab/storage/site-data.ts';
 import type { RoomSession } from './session.ts';
 
 export type ControlsNews =
@@ -43,7 +42,10 @@ export class TabControls implements ReplicaControls {
     this.#session = session;
     this.#options = options;
     this.#deviceNote = `synod-device/${session.id}`;
-    const kept = v.safeParse(deviceNoteSchema, tabNotes.get(this.#deviceNote));
+    const kept = v.safeParse(
+      deviceNoteSchema,
+      session.options.platform.tabNotes.get(this.#deviceNote),
+    );
     this.#device = kept.success ? kept.output : soundDevice;
   }
 
@@ -121,6 +123,7 @@ export class TabControls implements ReplicaControls {
 
   #setDevice(device: DeviceSettings): void {
     this.#device = device;
+    const { tabNotes } = this.#session.options.platform;
     if (device === soundDevice) tabNotes.drop(this.#deviceNote);
     else tabNotes.set(this.#deviceNote, JSON.stringify(device));
     this.#session.run?.setDevice(device);

@@ -7,7 +7,6 @@ import type { Admits } from '#lib/mesh/hello.ts';
 import { Mesh } from '#lib/mesh/mesh.ts';
 import type { Clock } from '#lib/tab/clock.ts';
 import { mutedWords } from './guard/budgets.ts';
-import { verifySignature } from './seats/identity.ts';
 import { RoomSession } from './session.ts';
 import type { SessionOptions } from './session-options.ts';
 import type { Farewell } from '#lib/mesh/farewells.ts';
@@ -42,13 +41,14 @@ export interface Member {
 export function openMember(given: MemberOptions): Member {
   const { source, isInTab, admits, mayDial, patience, ...options } = given;
   const { seat, code, clock } = options;
+  const { crypto, random } = options.platform;
   const refusal = (id: MemberId): Farewell | null =>
     isInTab?.(id) ? null : refusalOf(session, id);
   const mesh: Mesh = new Mesh({
     source,
     room: code,
     signer: seat.signer,
-    verify: verifySignature,
+    verify: crypto.verify,
     incarnation: seat.pageIncarnation,
     admits: (member): true | Farewell => {
       if (session.guard.budgets.isMuted(member.id)) return mutedWords;
@@ -60,10 +60,11 @@ export function openMember(given: MemberOptions): Member {
     },
     clock,
     patience,
+    random,
   });
   const session: RoomSession = new RoomSession({
     ...options,
-    mesh: new FaultyMesh(mesh, { clock }),
+    mesh: new FaultyMesh(mesh, { clock, random }),
     dialler: {
       dial: (member, tab) => {
         if (session.guard.budgets.isMuted(member)) return;

@@ -9,9 +9,9 @@ import { majority } from '#protocols/contract/quorum.ts';
 import type { ReplicaSummary } from '#protocols/contract/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { clusterSchema } from '#lib/host/wire.ts';
-import { browserNotes } from '#lib/tab/storage/site-data.ts';
 import type { EpochSetting } from '#lib/tab/worker-messages.ts';
 import { compareLogs, keyOf, placedSchema, type Membership, type Placed } from './membership.ts';
+import type { Notes } from '#lib/platform/platform.ts';
 
 /** The configuration that the sender's tab believes. Facilitators and present or former seats send it. */
 export const seatsSchema = v.strictObject({
@@ -27,6 +27,8 @@ const noteSchema = v.pipe(v.string(), v.parseJson(), seatsSchema);
 const claimsMax = 256;
 
 export interface MembershipExchangeOptions {
+  /** They keep the seats through a reload. */
+  readonly notes: Notes;
   readonly self: MemberId;
   readonly isFacilitator: (member: MemberId) => boolean;
   readonly tellAll: (claim: SeatsClaim) => void;
@@ -63,7 +65,7 @@ export class MembershipExchange {
     this.#settled = keyOf(membership.placed);
     this.#hasChanged = false;
     this.#hasSat = membership.members.includes(this.#options.self);
-    const kept = v.safeParse(noteSchema, browserNotes.get(this.#note));
+    const kept = v.safeParse(noteSchema, this.#options.notes.get(this.#note));
     if (kept.success && kept.output.cluster === setting.cluster) {
       membership.adopt(kept.output.placed);
     }
@@ -105,7 +107,7 @@ export class MembershipExchange {
     this.#settled = keyOf(membership.placed);
     this.#hasChanged = true;
     this.#hasSat ||= membership.members.includes(self);
-    browserNotes.set(this.#note, JSON.stringify(claimOf(epoch)));
+    this.#options.notes.set(this.#note, JSON.stringify(claimOf(epoch)));
     for (const claim of this.known()) tellAll(claim);
     changed();
   }

@@ -10,7 +10,6 @@ import { tickMs, watchedPrefixes, type PrintingDevice } from '#lib/printing/devi
 import type { PrinterBoard, PrinterOrder, Slip } from '#lib/printing/messages.ts';
 import { Office, officeMemorySchema, type OfficeDisk } from '#lib/printing/office.ts';
 import type { TimerHandle } from '#lib/tab/clock.ts';
-import { tabNotes } from '#lib/tab/storage/site-data.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import { continues } from './epoch/genesis.ts';
 import { runProgram } from './programs.ts';
@@ -167,8 +166,8 @@ export class RoomPrinting {
       self: session.id,
       ttl,
       rules: lockRules,
-      now: () => Date.now(),
-      random: () => Math.random(),
+      now: () => session.options.clock.wallClock(),
+      random: session.options.platform.random,
       epoch: () => session.run?.genesis.epoch ?? 0,
       seats: () => session.run?.membership.voters ?? [],
       switches: () => session.charter?.printer ?? this.#order,
@@ -178,6 +177,7 @@ export class RoomPrinting {
 
   #disk(): OfficeDisk {
     const { id } = this.#order;
+    const { tabNotes } = this.#session.options.platform;
     const key = `synod-printer/${this.#session.id}`;
     const note = v.safeParse(noteSchema, tabNotes.get(key));
     return {

@@ -14,7 +14,7 @@ export function runProgram<Input, Output>(
   program: Program<Input, Output>,
   owner: ProgramOwner<Output>,
 ): ProgramRunner<Input, Output> {
-  const { clock } = session.options;
+  const { clock, platform } = session.options;
   /** By the ids of this epoch's client. */
   const unanswered = new Map<number, (result: Result) => void>();
   let genesis = session.run?.genesis;
@@ -24,7 +24,7 @@ export function runProgram<Input, Output>(
       const timer = clock.setTimeout(run, ms);
       return () => clock.clear(timer);
     },
-    random: () => Math.random(),
+    random: platform.random,
     send(command, answer) {
       if (session.run) unanswered.set(session.run.submit(command), answer);
     },

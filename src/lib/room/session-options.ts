@@ -2,15 +2,17 @@
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { FaultyMesh } from '#lib/mesh/faults.ts';
 import type { Clock } from '#lib/tab/clock.ts';
-import type { DeviceFacts } from './entry/device.ts';
 import type { SeatFileOptions } from './files/seat-file.ts';
 import type { TabPace } from './messages.ts';
 import type { Dialler } from './relays/relays.ts';
 import type { Seat } from './seats/seats.ts';
+import type { DeviceFacts, MemberPlatform } from '#lib/platform/platform.ts';
 
 export interface SessionOptions extends Pick<SeatFileOptions, 'draft'> {
+  readonly platform: MemberPlatform;
   readonly seat: Seat;
   readonly mesh: FaultyMesh;
+  /** Its timers are on time also while the page is hidden. */
   readonly clock: Clock;
   readonly code: string;
   /** Who opened the room. */

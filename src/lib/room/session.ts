@@ -154,6 +154,7 @@ export class RoomSession {
     this.forensics = new RoomForensics({
       self: this.id,
       signer: seat.signer,
+      verify: options.platform.crypto.verify,
       say: (to, message) => this.gossip.say(to, message),
       tellAll: (message) => {
         if (!this.#isSecret) this.gossip.tellAll(message);
@@ -352,8 +353,8 @@ export class RoomSession {
 
   /** A closed link costs this page nothing, while an ignored one still costs an event for each frame. */
   #mute(member: MemberId, ms: number): void {
-    const { dialler, clock } = this.options;
-    console.warn(`Member ${member} sent too much. This tab does not listen for ${ms / 1_000} s.`);
+    const { dialler, clock, platform } = this.options;
+    platform.warn(`Member ${member} sent too much. This tab does not listen for ${ms / 1_000} s.`);
     dialler.drop(member, mutedWords);
     this.gossip.overspenders.muted(member, ms);
     clock.setTimeout(() => {
@@ -400,7 +401,7 @@ export class RoomSession {
     const run = new EpochRun(genesis, this.options.seat, this, (news) => this.#onEpoch(run, news));
     this.run = run;
     this.gossip.seats.begin(run);
-    this.inquiry = new Inquiry(this.id, this.gossip, run, this.options.clock);
+    this.inquiry = new Inquiry(this.id, this.gossip, run, this.options);
     this.forensics.begin(run);
     run.setFrozen(this.freeze.frozen);
     run.setDevice(this.controls.device);

@@ -3,7 +3,7 @@
  * one a minute, but not those of a dedicated worker (measured: always 20 a second, Chromium 156 and Firefox 153). So a
  * worker counts the time and posts a message back.
  */
-import { watchLoading } from '#lib/version/missing-parts.ts';
+import type { MemberPlatform, WorkerHandle } from '#lib/platform/platform.ts';
 
 export type TimerHandle = number;
 
@@ -13,6 +13,8 @@ export const checkSlackMs = 250;
 export interface Clock {
   /** Milliseconds, monotone, from an arbitrary start. */
   now(): number;
+  /** Milliseconds since 1970, by this device's clock, which may be wrong. */
+  wallClock(): number;
   /**
    * Calls `fn` once, no sooner than `ms` from now. Never calls it after {@link clear}.
    *
@@ -22,6 +24,20 @@ export interface Clock {
   clear(handle: TimerHandle): void;
 }
 
+/** Resolves after `ms`. */
+export const delay = (clock: Clock, ms: number): Promise<void> =>
+  new Promise((resolve) => clock.setTimeout(resolve, ms));
+
+/** Calls `fn` every `ms`. Returns a function that stops this. */
+export function repeat(clock: Clock, ms: number, fn: () => void): () => void {
+  const run = (): void => {
+    timer = clock.setTimeout(run, ms);
+    fn();
+  };
+  let timer = clock.setTimeout(run, ms);
+  return () => clock.clear(timer);
+}
+
 /** The ordinary timers: exact in Node and in a worker, slowed down on a hidden page. */
 export class PlainClock implements Clock {
   #timers = new Map<TimerHandle, ReturnType<typeof setTimeout>>();
@@ -29,6 +45,10 @@ export class PlainClock implements Clock {
 
   now(): number {
     return performance.now();
+  }
+
+  wallClock(): number {
+    return Date.now();
   }
 
   setTimeout(fn: () => void, ms: number): TimerHandle {
@@ -60,23 +80,26 @@ interface Waiting {
  * over.
  */
 export class WorkerClock implements Clock {
-  #worker: Worker | null;
-  #plain = new PlainClock();
+  #worker: WorkerHandle | null;
+  readonly #plain: Clock;
   #waiting = new Map<TimerHandle, Waiting>();
   #last = 0;
   /** When the worker will post its next message; `Infinity` for none. */
   #wakesAt = Infinity;
 
-  constructor() {
-    this.#worker = watchLoading(
-      new Worker(new URL('./clock.worker.ts', import.meta.url), { type: 'module' }),
-    );
+  constructor(platform: Pick<MemberPlatform, 'clock' | 'startWorker'>) {
+    this.#plain = platform.clock;
+    this.#worker = platform.startWorker('clock');
     this.#worker.onmessage = () => this.#wake();
     this.#worker.onerror = () => this.#fallBack();
   }
 
   now(): number {
-    return performance.now();
+    return this.#plain.now();
+  }
+
+  wallClock(): number {
+    return this.#plain.wallClock();
   }
 
   setTimeout(fn: () => void, ms: number, slackMs = 0): TimerHandle {
@@ -129,4 +152,13 @@ export class WorkerClock implements Clock {
     this.#worker = null;
     this.#wake();
   }
+}
+
+/** The program of a {@link WorkerClock}'s worker. Its result takes a time in ms, and calls `post` after the last such time. */
+export function clockProgram(clock: Clock, post: () => void): (ms: number) => void {
+  let timer: TimerHandle | null = null;
+  return (ms) => {
+    if (timer !== null) clock.clear(timer);
+    timer = clock.setTimeout(post, ms);
+  };
 }

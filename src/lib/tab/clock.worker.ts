@@ -1,7 +1,5 @@
-/** The worker of `WorkerClock`: waits for the time that it was given last, and then posts a message. */
-let timer: ReturnType<typeof setTimeout> | undefined;
+/** The worker of `WorkerClock`. */
+import { clockProgram, PlainClock } from './clock.ts';
 
-self.onmessage = ({ data: ms }: MessageEvent<number>) => {
-  clearTimeout(timer);
-  timer = setTimeout(() => self.postMessage(null), ms);
-};
+const wait = clockProgram(new PlainClock(), () => self.postMessage(null));
+self.onmessage = ({ data }: MessageEvent<number>) => wait(data);

@@ -3,13 +3,12 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import type { SigningDomain } from '#protocols/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { aggregatesOf, BlsScheme, shareHolder } from '#lib/host/crypto/bls.ts';
-import { browserSubtle, createVerify } from '#lib/host/crypto/ed25519.ts';
 import { createEpochSigner, EpochVerifier, keyHolder } from '#lib/host/crypto/signatures.ts';
 import type { Signer, Threshold } from '#lib/host/crypto/signer.ts';
 import { dealtTo, ThresholdBls } from '#lib/host/crypto/threshold-bls.ts';
 import { runThreshold } from '#lib/host/crypto/threshold.ts';
-import { inTurn } from '#lib/host/turns.ts';
 import type { EpochSetting } from './worker-messages.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 /** The domain that every signature of the epoch covers. */
 export function domainOf({ protocol, genesis, number }: EpochSetting): SigningDomain {
@@ -26,27 +25,28 @@ export interface SignerOptions {
 }
 
 /** Signs as `self`. */
-export async function signerFor(options: SignerOptions): Promise<Signer> {
+export async function signerFor(options: SignerOptions, { crypto }: Platform): Promise<Signer> {
   const { self, secretKey, epoch, verifier = null } = options;
   const { deal, voters, shareKeys } = epoch;
-  const holder = await keyHolder(self, secretKey);
+  const holder = await keyHolder(self, secretKey, crypto);
   const own = shareKeys.length > 0 ? shareHolder(secretKey).share : undefined;
   const share = deal ? dealtTo(deal, voters.indexOf(self), secretKey) : own;
   return createEpochSigner({ ...holder, ...(share && { share }) }, domainOf(epoch), verifier);
 }
 
 /** The keys need no check here: the roster's ids were checked against them when the genesis came. */
-export function verifierFor(epoch: EpochSetting): EpochVerifier {
+export function verifierFor(epoch: EpochSetting, { crypto, randomBytes }: Platform): EpochVerifier {
   const keys = new Map(epoch.voters.map((voter, i) => [voter, epoch.keys[i] as string]));
   const { voters, shareKeys, deal } = epoch;
   const domain = domainOf(epoch);
-  const verify = createVerify(browserSubtle());
   if (deal) {
-    const scheme = new ThresholdBls(domain, voters, deal);
-    const threshold: Threshold = { answer: (job) => inTurn(() => runThreshold(scheme, job)) };
-    return new EpochVerifier(domain, keys, verify, { threshold });
+    const scheme = new ThresholdBls(domain, voters, deal, randomBytes);
+    const threshold: Threshold = {
+      answer: (job) => crypto.inTurn(() => runThreshold(scheme, job)),
+    };
+    return new EpochVerifier(domain, keys, crypto, { threshold });
   }
-  if (shareKeys.length === 0) return new EpochVerifier(domain, keys, verify);
-  const aggregates = aggregatesOf(new BlsScheme(domain, voters, shareKeys));
-  return new EpochVerifier(domain, keys, verify, { aggregates });
+  if (shareKeys.length === 0) return new EpochVerifier(domain, keys, crypto);
+  const aggregates = aggregatesOf(new BlsScheme(domain, voters, shareKeys), crypto.inTurn);
+  return new EpochVerifier(domain, keys, crypto, { aggregates });
 }

@@ -23,6 +23,10 @@ export class PatientClock implements Clock {
     return this.#livedMs();
   }
 
+  wallClock(): number {
+    return this.#clock.wallClock();
+  }
+
   setTimeout(fn: () => void, ms: number): TimerHandle {
     const handle = ++this.#last;
     this.#wait(handle, fn, this.now() + ms);

@@ -14,7 +14,7 @@ import { shareText, type SigningDomain } from '#protocols/kit/signatures/signed.
 import { putTogether, type AggregateScheme } from './aggregating.ts';
 import { RecentSignatures } from './recent-signatures.ts';
 import type { Aggregates } from './signer.ts';
-import { inTurn } from '../turns.ts';
+import type { InTurn } from '../turns.ts';
 
 const { shortSignatures: bls, G1, G2 } = bls12_381;
 const KeyPoint = G2.Point;
@@ -163,7 +163,7 @@ function forgetOldest(map: Map<unknown, unknown>, max: number): void {
 }
 
 /** Runs a replica's slow checks one at a time, so that the event loop can run other work in between. */
-export function aggregatesOf(scheme: BlsScheme): Aggregates {
+export function aggregatesOf(scheme: BlsScheme, inTurn: InTurn): Aggregates {
   return {
     voters: scheme.voters,
     verify: (aggregate) => inTurn(() => scheme.isGood(aggregate)),

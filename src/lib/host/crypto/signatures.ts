@@ -14,10 +14,10 @@ import {
   type SigningDomain,
   type Statement,
 } from '#protocols/kit/signatures/signed.ts';
-import { browserSubtle, createSign, type Sign, type Verify } from './ed25519.ts';
+import type { Cryptography } from './cryptography.ts';
+import type { Sign } from './ed25519.ts';
 import { RecentSignatures } from './recent-signatures.ts';
 import type { Aggregates, Eventually, Signer, Threshold, Verifier } from './signer.ts';
-import { inTurn } from '../turns.ts';
 
 export interface KeyHolder {
   readonly self: MemberId;
@@ -28,8 +28,12 @@ export interface KeyHolder {
 }
 
 /** @param secretKey the 32-byte seed of the Ed25519 key of `self` */
-export async function keyHolder(self: MemberId, secretKey: Uint8Array): Promise<KeyHolder> {
-  const sign = await createSign(secretKey, browserSubtle());
+export async function keyHolder(
+  self: MemberId,
+  secretKey: Uint8Array,
+  crypto: Pick<Cryptography, 'createSign'>,
+): Promise<KeyHolder> {
+  const sign = await crypto.createSign(secretKey);
   return { self, publicKey: ed25519.getPublicKey(secretKey), sign };
 }
 
@@ -84,7 +88,7 @@ export class EpochVerifier implements Verifier {
   declare readonly threshold?: Threshold;
   readonly #domain: SigningDomain;
   readonly #keys: ReadonlyMap<MemberId, string>;
-  readonly #verify: Verify;
+  readonly #crypto: Pick<Cryptography, 'verify' | 'inTurn'>;
   readonly #statements = new RecentSignatures(limits.recentStatements);
   readonly #requests = new RecentSignatures(limits.recentRequests);
   /** By key. */
@@ -94,13 +98,13 @@ export class EpochVerifier implements Verifier {
   constructor(
     domain: SigningDomain,
     keys: ReadonlyMap<MemberId, string>,
-    verify: Verify,
+    crypto: Pick<Cryptography, 'verify' | 'inTurn'>,
     shares: Pick<Verifier, 'aggregates' | 'threshold'> = {},
   ) {
     Object.assign(this, shares);
     this.#domain = domain;
     this.#keys = keys;
-    this.#verify = verify;
+    this.#crypto = crypto;
   }
 
   verify({ body, signer, signature, share }: Signed): Eventually<boolean> {
@@ -132,7 +136,11 @@ export class EpochVerifier implements Verifier {
   async #check(claim: Claim, recent: RecentSignatures): Promise<boolean> {
     const { key, signature, text } = claim;
     if (!isHex(signature, 128)) return false;
-    const good = await this.#verify(hexToBytes(key), utf8ToBytes(text), hexToBytes(signature));
+    const good = await this.#crypto.verify(
+      hexToBytes(key),
+      utf8ToBytes(text),
+      hexToBytes(signature),
+    );
     if (good) recent.add(key, signature, text);
     return good;
   }
@@ -145,7 +153,7 @@ export class EpochVerifier implements Verifier {
     const [oldest] = this.#clientKeys.keys();
     const isFull = this.#clientKeys.size >= limits.clientKeysMax;
     if (isFull && oldest !== undefined) this.#clientKeys.delete(oldest);
-    const acceptable = inTurn(() => isAcceptableKey(hexToBytes(key)));
+    const acceptable = this.#crypto.inTurn(() => isAcceptableKey(hexToBytes(key)));
     const clientKey = { owner, acceptable };
     this.#clientKeys.set(key, clientKey);
     return clientKey;

@@ -8,7 +8,13 @@ import { bls12_381 } from '@noble/curves/bls12-381.js';
 import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import {
+  bytesToHex,
+  concatBytes,
+  hexToBytes,
+  randomBytes,
+  utf8ToBytes,
+} from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import {
   shareText,
@@ -47,7 +53,10 @@ const bySecret = <T>(make: (secret: Secret, i: number) => T): Record<Secret, T> 
 });
 /** The polynomial's value at 0 is the secret, so seats count from 1. */
 const xOf = (place: number): bigint => BigInt(place + 1);
-const randomScalar = (): bigint => Fr.fromBytes(utils.randomSecretKey());
+type RandomBytes = (length: number) => Uint8Array;
+/** 48 bytes give a scalar without a bias that matters. */
+const randomScalar = (random: RandomBytes): bigint =>
+  Fr.fromBytes(utils.randomSecretKey(random(48)));
 const keyDigits = 192;
 
 /** Each key encrypts one message, so the nonce is fixed. */
@@ -66,10 +75,10 @@ function orNull<T>(compute: () => T): T | null {
 }
 
 /** @param publicKeys the Ed25519 keys of the seats, in the order of the roster */
-export function deal(publicKeys: readonly string[]) {
+export function deal(publicKeys: readonly string[], random: RandomBytes = randomBytes) {
   const length = sharesNeeded(publicKeys.length);
-  const polynomials = bySecret(() => Array.from({ length }, randomScalar));
-  const dealer = x25519.keygen();
+  const polynomials = bySecret(() => Array.from({ length }, () => randomScalar(random)));
+  const dealer = x25519.keygen(random(32));
   const sealed = publicKeys.map((hex, place) => {
     const parts = secrets.map((secret) =>
       Fr.toBytes(polynomials[secret].reduceRight((y, a) => Fr.add(Fr.mul(y, xOf(place)), a))),
@@ -130,9 +139,16 @@ export class ThresholdBls implements ThresholdScheme {
   readonly #cluster: Record<Secret, BlsScheme>;
   /** Has the seats' keys. Only a false share makes them necessary. */
   readonly #seats: Partial<Record<Secret, BlsScheme>> = {};
+  readonly #random: RandomBytes;
   #encryptionKey: Key | undefined;
 
-  constructor(domain: SigningDomain, voters: readonly MemberId[], { commitments }: Deal) {
+  constructor(
+    domain: SigningDomain,
+    voters: readonly MemberId[],
+    { commitments }: Deal,
+    random: RandomBytes = randomBytes,
+  ) {
+    this.#random = random;
     this.#domain = domain;
     this.#voters = voters;
     this.#commitments = commitments;
@@ -168,7 +184,7 @@ export class ThresholdBls implements ThresholdScheme {
   encrypt(label: CiphertextLabel, text: string): string {
     const ciphertext = orNull(() => {
       this.#encryptionKey ??= G2.Point.fromHex(this.#commitments.DECRYPT[0] ?? '');
-      const r = randomScalar();
+      const r = randomScalar(this.#random);
       const point = hashedForShare(shareText(this.#domain, label)).multiply(r);
       const shared = Fp12.toBytes(pairing(point, this.#encryptionKey));
       const sealed = cipherOf('batch', shared).encrypt(utf8ToBytes(text));

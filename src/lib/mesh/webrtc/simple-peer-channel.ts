@@ -4,32 +4,19 @@
  */
 import SimplePeer from 'simple-peer';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { Inlet, type Channel } from '../channel.ts';
-import { bindingOf, pulseThrough, watchPath } from '../connection.ts';
+import { Inlet } from '../channel.ts';
+import { bindingOf, hasWebRtc, pulseThrough, watchPath } from '../connection.ts';
 import { meshLimits } from '../limits.ts';
 import type { IntroductionStep } from '../signaling.ts';
 import type { LinkPath } from '../transport.ts';
+import type { Attempt, AttemptEvents, AttemptOptions, WebRtc } from './attempt.ts';
 
-export interface AttemptOptions {
-  readonly peer: MemberId;
-  /** 16 hex digits, chosen by the dialling side. */
-  readonly id: string;
-  readonly role: 'dialling' | 'answering';
-  readonly iceServers: readonly RTCIceServer[];
-}
+export const simplePeerWebRtc: WebRtc = {
+  isAvailable: hasWebRtc,
+  start: (options, events) => new SimplePeerAttempt(options, events),
+};
 
-export interface AttemptEvents {
-  /** An RTCPeerConnection was made. */
-  made(): void;
-  signal(signal: IntroductionStep['signal']): void;
-  opened(channel: Channel): void;
-  /** Last event of an attempt that did not open. */
-  failed(why: string): void;
-  /** An open connection has ended, whichever side ended it. */
-  over(): void;
-}
-
-export class Attempt implements Channel {
+class SimplePeerAttempt implements Attempt {
   readonly peer: MemberId;
   readonly id: string;
   readonly #role: AttemptOptions['role'];
@@ -72,7 +59,6 @@ export class Attempt implements Channel {
     return this.#state === 'opening';
   }
 
-  /** Handles a later step from the other side. */
   signal(signal: IntroductionStep['signal']): void {
     const expected = this.#role === 'dialling' ? 'answer' : 'offer';
     if (this.#state === 'closed') return;

@@ -7,10 +7,9 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { MemberMap } from '#protocols/kit/collections/member-map.ts';
 import type { Clock, TimerHandle } from '#lib/tab/clock.ts';
 import { dials, type Channel, type ChannelSource } from '../channel.ts';
-import { hasWebRtc } from '../connection.ts';
 import { meshLimits } from '../limits.ts';
 import { Offers } from './offers.ts';
-import { Attempt, type AttemptEvents } from './simple-peer-channel.ts';
+import type { Attempt, AttemptEvents, WebRtc } from './attempt.ts';
 import { parseIntroduction, type IntroductionStep, type Signaling } from '../signaling.ts';
 
 export class SimplePeerSource implements ChannelSource {
@@ -33,6 +32,7 @@ export class SimplePeerSource implements ChannelSource {
     readonly self: MemberId,
     private readonly signaling: Signaling,
     private readonly clock: Clock,
+    private readonly webRtc: WebRtc,
   ) {
     this.#offers = new Offers(clock);
     this.#stop = [
@@ -42,7 +42,7 @@ export class SimplePeerSource implements ChannelSource {
   }
 
   dial(peer: MemberId): 'dialing' | 'unreachable' {
-    if (!this.signaling.connected || !hasWebRtc()) return 'unreachable';
+    if (!this.signaling.connected || !this.webRtc.isAvailable()) return 'unreachable';
     this.#start(peer, newAttemptId(), 'dialling');
     return 'dialing';
   }
@@ -104,7 +104,7 @@ export class SimplePeerSource implements ChannelSource {
   }
 
   #onOffer(from: MemberId, { attempt, signal }: IntroductionStep): void {
-    const mayDial = dials(from, this.self) && hasWebRtc();
+    const mayDial = dials(from, this.self) && this.webRtc.isAvailable();
     if (!mayDial || !this.#offers.allowOffer(from)) return this.#refuseSignal();
     this.#start(from, attempt, 'answering').signal(signal);
     this.#noteStep(from);
@@ -158,7 +158,10 @@ export class SimplePeerSource implements ChannelSource {
       },
       over: () => void this.#attempts.delete(id),
     };
-    const attempt = new Attempt({ peer, id, role, iceServers: this.signaling.iceServers }, events);
+    const attempt = this.webRtc.start(
+      { peer, id, role, iceServers: this.signaling.iceServers },
+      events,
+    );
     this.#attempts.set(id, attempt);
     return attempt;
   }

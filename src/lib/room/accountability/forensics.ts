@@ -25,6 +25,7 @@ import {
   type RoomMessage,
 } from '../messages.ts';
 import type { SessionNews } from '../session.ts';
+import type { Verify } from '#lib/host/crypto/ed25519.ts';
 
 /** Lies that the screen of a lying replica remembers. */
 const liesMax = 60;
@@ -41,6 +42,7 @@ const sourceIn = (behaviours: readonly Behaviour[]): string | undefined =>
 export interface ForensicsOptions {
   readonly self: MemberId;
   readonly signer: HelloSigner;
+  readonly verify: Verify;
   readonly say: (to: MemberId, message: RoomMessage) => void;
   readonly tellAll: (message: RoomMessage) => void;
   readonly tell: (news: SessionNews) => void;
@@ -295,7 +297,7 @@ export class RoomForensics {
   /** Everybody who learns of a lost disk forwards the news. Resolves to what is wrong with it, `null` if nothing is. */
   async #onLostDisk(lost: DiskLost): Promise<string | null> {
     if (this.#lostDisks.some(({ publicKey }) => publicKey === lost.publicKey)) return null;
-    const from = await whoseDisk(lost);
+    const from = await whoseDisk(lost, this.#options.verify);
     if (from === null) return 'a lost disk with a false signature';
     // Another epoch may have begun, or somebody else told it meanwhile.
     const isOurs = lost.cluster === this.#run?.setting.cluster;

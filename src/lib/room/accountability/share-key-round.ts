@@ -10,6 +10,7 @@ import type { RoomMessage } from '../messages.ts';
 import type { Seat } from '../seats/seats.ts';
 import { OpenQuestions } from '../questions.ts';
 import { createShareKey, shareKeyProblem, type ShareKey } from './share-keys.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 /** Stop waiting when no key has come for this long, in ms: a slow phone takes one second. */
 const quietMs = 5_000;
@@ -17,6 +18,7 @@ const quietMs = 5_000;
 const gatherMsMax = 20_000;
 
 export interface ShareKeyOptions {
+  readonly platform: Pick<Platform, 'crypto'>;
   readonly seat: Seat;
   readonly clock: Clock;
   /** The key that a member proved over a link; `null` before its first link. */
@@ -66,7 +68,11 @@ export class ShareKeyRound {
   /** Made at the first call. */
   #ownKey(): Promise<ShareKey> {
     const { identity, signer } = this.#options.seat;
-    return (this.#own ??= createShareKey(identity.secretKey, signer));
+    return (this.#own ??= createShareKey(
+      identity.secretKey,
+      signer,
+      this.#options.platform.crypto,
+    ));
   }
 
   /** Resolves to what is wrong with it, `null` if nothing is. */
@@ -74,7 +80,7 @@ export class ShareKeyRound {
     const key = this.#options.keyOf(from);
     if (!key || !this.#questions.isOpen(from) || this.#checking.has(from)) return null;
     this.#checking.add(from);
-    const problem = await shareKeyProblem(bytesToHex(key), shareKey);
+    const problem = await shareKeyProblem(bytesToHex(key), shareKey, this.#options.platform.crypto);
     this.#checking.delete(from);
     if (problem === null) this.#members.note(from, { shareKey });
     this.#questions.answer(from, shareKey);

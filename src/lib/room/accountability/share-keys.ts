@@ -6,9 +6,8 @@
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { isPossessed, shareHolder } from '#lib/host/crypto/bls.ts';
-import { inTurn } from '#lib/host/turns.ts';
 import type { HelloSigner } from '#lib/mesh/hello.ts';
-import { verifySignature } from '../seats/identity.ts';
+import type { Cryptography } from '#lib/host/crypto/cryptography.ts';
 
 const hex = (digits: number) => v.pipe(v.string(), v.regex(new RegExp(`^[0-9a-f]{${digits}}$`)));
 
@@ -30,6 +29,7 @@ function shareKeyText({ key, possession }: Pick<ShareKey, 'key' | 'possession'>)
 export async function createShareKey(
   secretKey: Uint8Array,
   signer: HelloSigner,
+  { inTurn }: Cryptography,
 ): Promise<ShareKey> {
   const made = await inTurn(() => {
     const holder = shareHolder(secretKey);
@@ -52,10 +52,11 @@ type IsSigned = (signature: string, text: string, publicKey: Uint8Array) => bool
 export async function shareKeyProblem(
   publicKey: string,
   shareKey: ShareKey,
+  { verify, inTurn }: Cryptography,
 ): Promise<string | null> {
   const owner = hexToBytes(publicKey);
   const text = utf8ToBytes(shareKeyText(shareKey));
-  const isSigned = await verifySignature(owner, text, hexToBytes(shareKey.signature));
+  const isSigned = await verify(owner, text, hexToBytes(shareKey.signature));
   return inTurn(() => problemOf(publicKey, shareKey, () => isSigned));
 }
 

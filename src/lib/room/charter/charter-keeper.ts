@@ -31,6 +31,7 @@ import {
   textSignerOf,
 } from './charter.ts';
 import type { Seat } from '../seats/seats.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 const recordKey = (room: string): string => `charter/${room}`;
 
@@ -38,6 +39,7 @@ const recordKey = (room: string): string => `charter/${room}`;
 export const repeatedWithinMs = 60_000;
 
 export interface CharterKeeperOptions {
+  readonly platform: Pick<Platform, 'crypto'>;
   readonly seat: Pick<Seat, 'id' | 'signer' | 'get' | 'put'>;
   readonly code: string;
   /** Who opened the room. */

@@ -40,10 +40,10 @@ import {
 } from '../epoch/genesis.ts';
 import { banksOrderSchema } from '#lib/banking/messages.ts';
 import { printerOrderSchema } from '#lib/printing/messages.ts';
-import { verifySignature } from '../seats/identity.ts';
 import { shareKeyProblem } from '../accountability/share-keys.ts';
 import { moderationSchema, noModeration } from '../moderation/orders.ts';
 import { splitSchema } from '../epoch/split.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 /** A freeze ends by itself after this long: the facilitator's battery may be empty. */
 export const freezeMsMax = 600_000;
@@ -172,28 +172,29 @@ export async function signGenesis(genesis: Genesis, signer: HelloSigner): Promis
   return { genesis, publicKey: facilitator.publicKey, signature };
 }
 
-/** A room's code and the id of its founder. */
-interface RoomName {
+/** A room's code and the id of its founder, and what checks signatures. */
+interface RoomChecker {
+  readonly platform: Pick<Platform, 'crypto'>;
   readonly code: string;
   readonly founder: MemberId;
 }
 
 /** Whether the founder of this room has signed `delegation` for it. */
-export async function isDelegationOf(delegation: Delegation, room: RoomName): Promise<boolean> {
+export async function isDelegationOf(delegation: Delegation, room: RoomChecker): Promise<boolean> {
   if (delegation.room !== room.code || founderOf(delegation) !== room.founder) return false;
   const { founderKey: publicKey, signature } = delegation;
-  return isSigned({ publicKey, text: delegationText(delegation), signature });
+  return isSigned({ publicKey, text: delegationText(delegation), signature }, room);
 }
 
 /** Why `order` does not hold in this room, in words, or `null`. Costs at most two signature checks. */
 export async function signedOrderProblem(
   order: SignedOrder,
-  room: RoomName,
+  room: RoomChecker,
 ): Promise<string | null> {
   const problem = orderProblem(order, room);
   if (problem) return problem;
   for (const signed of signedTexts(order)) {
-    if (!(await isSigned(signed))) return 'an order with a false signature';
+    if (!(await isSigned(signed, room))) return 'an order with a false signature';
   }
   return null;
 }
@@ -204,7 +205,7 @@ export async function signedOrderProblem(
  */
 export async function charterProblem(
   { charter, order }: SignedCharter,
-  room: RoomName,
+  room: RoomChecker,
   known: Charter | null = null,
 ): Promise<string | null> {
   const problem = await signedOrderProblem(order, room);
@@ -220,21 +221,27 @@ export async function charterProblem(
   }
   const { genesis, publicKey, signature } = charter.genesis;
   if (genesis.room !== room.code) return "another room's genesis";
-  const isGood = await isSigned({ publicKey, text: genesisText(genesis), signature });
-  return isGood ? rosterKeysProblem(genesis.roster) : 'a genesis with a false signature';
+  const isGood = await isSigned({ publicKey, text: genesisText(genesis), signature }, room);
+  return isGood ? rosterKeysProblem(genesis.roster, room) : 'a genesis with a false signature';
 }
 
-const isSigned = ({ publicKey, text, signature }: SignedText): Promise<boolean> =>
-  verifySignature(hexToBytes(publicKey), utf8ToBytes(text), hexToBytes(signature));
+const isSigned = (
+  { publicKey, text, signature }: SignedText,
+  { platform }: RoomChecker,
+): Promise<boolean> =>
+  platform.crypto.verify(hexToBytes(publicKey), utf8ToBytes(text), hexToBytes(signature));
 
-async function rosterKeysProblem(roster: readonly RosterSeat[]): Promise<string | null> {
+async function rosterKeysProblem(
+  roster: readonly RosterSeat[],
+  { platform }: RoomChecker,
+): Promise<string | null> {
   const honest = roster.every(({ id, publicKey }) => {
     const key = hexToBytes(publicKey);
     return memberIdOf(key) === id && isAcceptableKey(key);
   });
   if (!honest) return 'a roster whose ids are not those of its keys';
   for (const { publicKey, name, shareKey } of roster) {
-    const problem = shareKey && (await shareKeyProblem(publicKey, shareKey));
+    const problem = shareKey && (await shareKeyProblem(publicKey, shareKey, platform.crypto));
     if (problem) return `a roster with ${name}: ${problem}`;
   }
   return null;

@@ -131,12 +131,15 @@ export class Facilitator {
   }
 
   freeze(frozen: boolean): Promise<void> {
-    return this.#order(() => ({ frozen: frozen ? Date.now() : null, byHand: false }));
+    return this.#order(() => ({
+      frozen: frozen ? this.#session.options.clock.wallClock() : null,
+      byHand: false,
+    }));
   }
 
   /** A freeze through which people let single steps of their replicas pass. */
   playByHand(): Promise<void> {
-    return this.#order(() => ({ frozen: Date.now(), byHand: true }));
+    return this.#order(() => ({ frozen: this.#session.options.clock.wallClock(), byHand: true }));
   }
 
   /** Cuts all links between two sides, until the next partition, healing or epoch. */
@@ -171,7 +174,12 @@ export class Facilitator {
   openBanks(owners: readonly Drawn[], plan: Pick<BanksOrder, 'protocols' | 'game'>): Promise<void> {
     const groups = [0, 1].map((bank) => owners.filter((_, account) => account % 2 === bank));
     const people = owners.map(({ id }) => id);
-    return this.split(groups, { ...plan, people, tab: this.#session.id, startedAt: Date.now() });
+    return this.split(groups, {
+      ...plan,
+      people,
+      tab: this.#session.id,
+      startedAt: this.#session.options.clock.wallClock(),
+    });
   }
 
   changeBanks(change: (banks: BanksOrder) => BanksOrder): Promise<void> {
@@ -213,12 +221,15 @@ export class Facilitator {
         ? [...plan.seats]
         : plan.seats.map(({ id, publicKey, name }) => ({ id, publicKey, name })),
       ...(protocolNamed(plan.protocol).isDealt && {
-        deal: deal(plan.seats.map(({ publicKey }) => publicKey)),
+        deal: deal(
+          plan.seats.map(({ publicKey }) => publicKey),
+          this.#session.options.platform.randomBytes,
+        ),
       }),
       carried,
       bug: plan.bug,
       switches: [...plan.switches],
-      createdAt: Date.now(),
+      createdAt: this.#session.options.clock.wallClock(),
     };
     const signed = await signGenesis(genesis, this.#session.options.seat.signer);
     await this.#order((before) => {

@@ -8,14 +8,15 @@
  * 3. The founder compares the numbers on both screens, and confirms. If somebody else was faster, the founder's own
  *    device shows no number.
  */
-import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { sha256Hex } from '#protocols/kit/encoding/digest.ts';
 import { codeSchema } from '#signaling/rules/messages.ts';
 import type { Clock } from '#lib/tab/clock.ts';
 import type { CharterKeeper } from './charter-keeper.ts';
-import { drawRoomCode, randomBelow } from '../epoch/draw.ts';
+import { drawRoomCode, randomBelowOf } from '../epoch/draw.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 /** A code expires after this long, in ms, and so does a request that the founder has not confirmed. */
 export const pairingMsMax = 120_000;
@@ -53,6 +54,7 @@ export function pairingNumber(nonce: string, device: MemberId): string {
 }
 
 export interface PairingOptions {
+  readonly platform: Pick<Platform, 'randomBytes'>;
   readonly self: MemberId;
   readonly founder: MemberId;
   readonly clock: Pick<Clock, 'now'>;
@@ -78,7 +80,7 @@ export class Pairing {
   offer(): void {
     if (this.#options.self !== this.#options.founder) return;
     this.end();
-    this.#become({ step: 'offering', code: drawRoomCode(randomBelow) });
+    this.#become({ step: 'offering', code: drawRoomCode(randomBelowOf(this.#options.platform)) });
   }
 
   /** Founder only: both screens show the same number. */
@@ -137,7 +139,11 @@ export class Pairing {
     if (self !== founder) return;
     this.look();
     if (this.#state.step === 'offering' && this.#state.code === code) {
-      this.#become({ step: 'confirming', device: from, nonce: bytesToHex(randomBytes(16)) });
+      this.#become({
+        step: 'confirming',
+        device: from,
+        nonce: bytesToHex(this.#options.platform.randomBytes(16)),
+      });
     }
     const state = this.#state;
     const nonce = state.step === 'confirming' && state.device === from ? state.nonce : null;

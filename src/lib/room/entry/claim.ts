@@ -8,7 +8,8 @@
  * stops the second one that writes (tab/storage/disk.ts).
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { openChannel } from '#lib/tab/storage/site-data.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
+import { bytesToHex } from '@noble/hashes/utils.js';
 
 export interface TabClaim {
   readonly id: MemberId;
@@ -31,7 +32,7 @@ const answerMs = 300;
 const lockMs = 500;
 /** For a lock that this page itself gave back: a busy browser may release it late. */
 const ownLockMs = 5_000;
-const givenBack = new Set<MemberId>();
+const givenBack = new WeakMap<PagePlatform, ReadonlySet<MemberId>>();
 /** For a lock that nobody holds: a browser with thirty busy tabs took seconds to grant one. */
 const freeLockMs = 30_000;
 
@@ -42,79 +43,65 @@ const heldElsewhere = (): TabClaimOutcome => ({
   error: 'This seat is held by another tab of this browser.',
 });
 
-/** `null` if there are none: then the tabs ask each other. */
-export function browserLocks(): LockManager | null {
-  return (
-    ((globalThis.navigator as Navigator | undefined)?.locks as LockManager | undefined) ?? null
-  );
-}
-
 /** Takes the seat for this page until `release`, or until the page closes. */
-export async function claimSeat(
-  id: MemberId,
-  locks: LockManager | null = browserLocks(),
-): Promise<TabClaimOutcome> {
-  const patienceMs = givenBack.has(id) ? ownLockMs : lockMs;
-  const outcome = locks ? await claimByLock(id, locks, patienceMs) : null;
+export async function claimSeat(platform: PagePlatform, id: MemberId): Promise<TabClaimOutcome> {
+  const patienceMs = givenBack.get(platform)?.has(id) ? ownLockMs : lockMs;
+  const outcome = await claimByLock(platform, id, patienceMs);
   // On a busy machine a timeout proves little, so ask the browser whether another tab has the lock.
-  if (locks && outcome?.ok === false && !(await isHeld(id, locks))) return claimNewSeat(id, locks);
-  return outcome ?? claimByChannel(id, answerMs);
+  if (outcome?.ok === false && !(await isHeld(platform, id))) return claimNewSeat(platform, id);
+  return outcome ?? claimByChannel(platform, id, answerMs);
 }
 
 /** The same for a seat whose key is new: nobody can hold it, so this waits for nobody. */
-export async function claimNewSeat(
-  id: MemberId,
-  locks: LockManager | null = browserLocks(),
-): Promise<TabClaimOutcome> {
-  const outcome = locks ? await claimByLock(id, locks, freeLockMs) : null;
-  return outcome ?? claimByChannel(id, 0);
+export async function claimNewSeat(platform: PagePlatform, id: MemberId): Promise<TabClaimOutcome> {
+  return (await claimByLock(platform, id, freeLockMs)) ?? claimByChannel(platform, id, 0);
 }
 
 /** Whether any tab, this one included, holds the seat. */
-export async function isHeld(
-  id: MemberId,
-  locks: LockManager | null = browserLocks(),
-): Promise<boolean> {
+export async function isHeld(platform: PagePlatform, id: MemberId): Promise<boolean> {
   try {
-    const state = await locks?.query();
+    const state = await platform.locks()?.query();
     if (state) return state.held?.some((lock) => lock.name === lockName(id)) ?? false;
   } catch {
     // Not allowed here: ask the tabs.
   }
-  const channel = openChannel(lockName(id));
+  const channel = platform.openChannel(lockName(id));
   if (!channel) return false;
   try {
     return await new Promise((resolve) => {
       channel.onmessage = ({ data }) => isWord(data) && data.type === 'held' && resolve(true);
       channel.postMessage({ type: 'query', nonce: '' } satisfies Word);
-      setTimeout(() => resolve(false), answerMs);
+      platform.clock.setTimeout(() => resolve(false), answerMs);
     });
   } finally {
     channel.close();
   }
 }
 
-/** `null`: locks are not allowed here. */
+/** `null`: there are no locks here, or they are not allowed. */
 function claimByLock(
+  platform: PagePlatform,
   id: MemberId,
-  locks: LockManager,
   patienceMs: number,
 ): Promise<TabClaimOutcome | null> {
+  const { clock } = platform;
+  const locks = platform.locks();
+  if (!locks) return Promise.resolve(null);
   return new Promise((resolve) => {
     const patience = new AbortController();
-    const timer = setTimeout(() => patience.abort(), patienceMs);
+    const timer = clock.setTimeout(() => patience.abort(), patienceMs);
     const held = (): Promise<void> => {
-      clearTimeout(timer);
+      clock.clear(timer);
       return new Promise((letGo) => {
         const release = (): void => {
-          givenBack.add(id);
+          givenBack.set(platform, new Set(givenBack.get(platform)).add(id));
           letGo();
         };
         resolve({ ok: true, claim: { id, onLost: () => undefined, release } });
       });
     };
     locks.request(lockName(id), { signal: patience.signal }, held).catch(() => {
-      clearTimeout(timer);
+      clock.clear(timer);
       resolve(patience.signal.aborted ? heldElsewhere() : null);
     });
   });
@@ -131,13 +118,17 @@ function isWord(data: unknown): data is Word {
   return typeof data === 'object' && data !== null && 'type' in data && 'nonce' in data;
 }
 
-function claimByChannel(id: MemberId, patienceMs: number): Promise<TabClaimOutcome> {
-  const channel = openChannel(lockName(id));
+function claimByChannel(
+  platform: PagePlatform,
+  id: MemberId,
+  patienceMs: number,
+): Promise<TabClaimOutcome> {
+  const channel = platform.openChannel(lockName(id));
   if (!channel) {
     const error = 'This browser cannot tell its tabs apart: two of them could hold one seat.';
     return Promise.resolve({ ok: false, held: false, error });
   }
-  const nonce = freshNonce();
+  const nonce = bytesToHex(platform.randomBytes(16));
   return new Promise((resolve) => {
     let state: 'asking' | 'held' | 'over' = 'asking';
     let lost: () => void = () => undefined;
@@ -157,17 +148,11 @@ function claimByChannel(id: MemberId, patienceMs: number): Promise<TabClaimOutco
       resolve(heldElsewhere());
     };
     channel.postMessage({ type: 'ask', nonce } satisfies Word);
-    setTimeout(() => {
+    platform.clock.setTimeout(() => {
       if (state !== 'asking') return;
       state = 'held';
       const onLost = (listener: () => void): void => void (lost = listener);
       resolve({ ok: true, claim: { id, onLost, release: over } });
     }, patienceMs);
   });
-}
-
-/** 32 lowercase hex digits. */
-function freshNonce(): string {
-  const bytes = globalThis.crypto.getRandomValues(new Uint8Array(16));
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }

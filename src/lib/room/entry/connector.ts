@@ -5,12 +5,13 @@ import { PathSource } from '#lib/mesh/paths.ts';
 import { RelaySource } from '#lib/mesh/relay/relay.ts';
 import { SimplePeerSource } from '#lib/mesh/webrtc/simple-peer.ts';
 import type { Clock } from '#lib/tab/clock.ts';
-import { drawRoomCode, randomBelow } from '../epoch/draw.ts';
+import { drawRoomCode, randomBelowOf } from '../epoch/draw.ts';
 import { overWebSocket, type OpenSignalingLine } from './signaling-line.ts';
 import type { Rendezvous } from './rendezvous.ts';
 import { PeerServerConnector } from './peer-server-connector.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { SignalingClient, SignalingEvent } from './signaling-client.ts';
+import type { MemberPlatform } from '#lib/platform/platform.ts';
 
 export interface Connector {
   readonly open: OpenSignalingLine;
@@ -27,6 +28,7 @@ export interface Connector {
 }
 
 export interface ConnectorOptions {
+  readonly platform: MemberPlatform;
   readonly seat: Seat;
   readonly clock: Clock;
   /** Clock for timeouts of others. */
@@ -35,18 +37,18 @@ export interface ConnectorOptions {
 
 export function connectorFor(
   rendezvous: Rendezvous,
-  { seat, clock, patience }: ConnectorOptions,
+  { platform, seat, clock, patience }: ConnectorOptions,
 ): Connector {
   if (rendezvous.via === 'peers')
     return new PeerServerConnector({ ...rendezvous, seat, clock, patience });
   return {
-    open: overWebSocket((query) => new WebSocket(rendezvous.url + query)),
+    open: overWebSocket(platform, rendezvous.url),
     mayBeFounder: () => true,
-    codeFor: () => drawRoomCode(randomBelow),
+    codeFor: () => drawRoomCode(randomBelowOf(platform)),
     heed: () => undefined,
     source: (signaling) =>
       new PathSource(
-        new SimplePeerSource(seat.id, signaling, patience),
+        new SimplePeerSource(seat.id, signaling, patience, platform.webRtc),
         new RelaySource(seat.id, signaling, patience),
         patience,
       ),

@@ -3,9 +3,9 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
-import { surveyAddresses } from '#lib/mesh/webrtc/ice-survey.ts';
 import type { LinkStatus, MeshTransport } from '#lib/mesh/transport.ts';
 import type { Clock } from '#lib/tab/clock.ts';
+import type { DeviceFacts } from '#lib/platform/platform.ts';
 
 /** Links of one member; a room holds 64. */
 const linksMax = 64;
@@ -40,7 +40,6 @@ export const deviceSchema = v.strictObject({
   ),
 });
 export type DeviceReport = v.InferOutput<typeof deviceSchema>;
-export type DeviceFacts = NonNullable<DeviceReport['facts']>;
 
 /** Round trips of which the slowest is reported. One is measured every four seconds. */
 export const tripsKept = 8;
@@ -48,27 +47,6 @@ export const tripsKept = 8;
 /** Pause between reports of a device, in ms. Longer with many members, since everybody reports to everybody. */
 export const deviceMs = (members: number): number =>
   members <= limits.smallRoomMax ? 2_000 : 6_000;
-
-export async function deviceFacts(iceServers: readonly RTCIceServer[]): Promise<DeviceFacts> {
-  const { webRtc, kinds } = await surveyAddresses(iceServers);
-  return {
-    webRtc,
-    candidates: [...kinds],
-    secure: globalThis.isSecureContext,
-    persisted: await isPersisted(),
-  };
-}
-
-/** Whether the browser keeps the storage. Does not ask the person. */
-export async function isPersisted(): Promise<boolean> {
-  try {
-    // On plain http it does not exist, whatever the types say.
-    const storage = navigator.storage as StorageManager | undefined;
-    return (await storage?.persisted()) ?? false;
-  } catch {
-    return false;
-  }
-}
 
 /** Less than a millisecond counts as one. */
 const wholeMs = (ms: number): number => Math.max(1, Math.round(ms));

@@ -79,7 +79,7 @@ export class GuestList {
       guests.set(id, {
         id,
         name: name || (before?.name ?? ''),
-        since: before?.since ?? Date.now(),
+        since: before?.since ?? session.options.clock.wallClock(),
         hasLinked: (before?.hasLinked ?? false) || hasLinked(session, id),
       });
     }

@@ -3,12 +3,13 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { admissionOf } from '#signaling/rules/authority.ts';
 import { HallGuest } from '#lib/hall/guest.ts';
-import { PlainClock } from '#lib/tab/clock.ts';
 import { linksOutliveMs } from '#lib/tab/lifecycle.ts';
 import type { EnterNews, EnterOptions } from './room-entry.ts';
 import { keepRoomRecord, roomRecordOf } from './room-record.ts';
 import { SignalingClient, type SignalingEvent } from './signaling-client.ts';
 import { overWebSocket } from './signaling-line.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
+import { repeat } from '#lib/tab/clock.ts';
 
 /** How often a visible tab looks whether it has slept, in ms. */
 const lookMs = 2_000;
@@ -17,11 +18,15 @@ const lookMs = 2_000;
 export interface HallVisit {
   readonly code: string;
   readonly founder: MemberId;
-  /** Its times are those of `performance.now()`. */
+  /** Its times are those of the page's clock. */
   readonly guest: HallGuest;
 }
 
-export interface HallEntryOptions extends Omit<EnterOptions, 'code' | 'rendezvous' | 'group'> {
+export interface HallEntryOptions extends Omit<
+  EnterOptions,
+  'platform' | 'code' | 'rendezvous' | 'group'
+> {
+  readonly platform: PagePlatform;
   /** Of the signaling server. */
   readonly url: string;
 }
@@ -31,27 +36,37 @@ export class HallEntry {
   readonly #tell: (news: EnterNews) => void;
   readonly #signaling: SignalingClient;
   readonly #guest: HallGuest;
-  readonly #looking = setInterval(() => this.report(), lookMs);
+  readonly #stopLooking: () => void;
   /** By the wall clock, which goes on while the device sleeps. */
-  #seenAt = Date.now();
+  #seenAt: number;
   #isShown = false;
   #isClosed = false;
 
   constructor(options: HallEntryOptions, tell: (news: EnterNews) => void) {
     this.#options = options;
     this.#tell = tell;
-    const { seat, wantsSeat } = options;
+    const { platform, seat, wantsSeat } = options;
     const { id, name, signer, identity } = seat;
-    const clock = new PlainClock();
+    const { clock, crypto, random } = platform;
+    this.#stopLooking = repeat(clock, lookMs, () => this.report());
+    this.#seenAt = clock.wallClock();
     this.#signaling = new SignalingClient({
-      open: overWebSocket((query) => new WebSocket(options.url + query)),
+      open: overWebSocket(platform, options.url),
       member: { id, name, publicKey: bytesToHex(signer.publicKey) },
       signer,
       clock,
       order: () => null,
+      random,
     });
     const line = this.#signaling;
-    this.#guest = new HallGuest({ line, identity, clock, store: seat, isWatching: !wantsSeat });
+    this.#guest = new HallGuest({
+      line,
+      identity,
+      crypto,
+      clock,
+      store: seat,
+      isWatching: !wantsSeat,
+    });
     line.on((event) => this.#onSignaling(event));
   }
 
@@ -76,7 +91,7 @@ export class HallEntry {
   /** After a sleep, the line may be dead without any sign of it. So a tab that is visible again replaces it. */
   report(): void {
     if (this.#options.tab().presence !== 'visible') return;
-    const now = Date.now();
+    const now = this.#options.platform.clock.wallClock();
     if (now - this.#seenAt > linksOutliveMs) this.restart();
     this.#seenAt = now;
   }
@@ -94,7 +109,7 @@ export class HallEntry {
   /** Hangs up, and keeps the place in the room. */
   vanish(): void {
     this.#isClosed = true;
-    clearInterval(this.#looking);
+    this.#stopLooking();
     this.#guest.close();
     this.#signaling.close();
   }

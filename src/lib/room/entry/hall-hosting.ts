@@ -16,12 +16,13 @@ const overflowMs = 4_000;
 
 /** The hall of this session. It runs until the session's clock is closed. */
 export function hallOf(session: RoomSession, facilitator: Facilitator, line: HallLine): HallHost {
-  const { seat, clock, code } = session.options;
+  const { platform, seat, clock, code } = session.options;
   const { moderation } = session;
   const hall = new HallHost({
     line,
     clock,
     identity: seat.identity,
+    crypto: platform.crypto,
     sign: (message) => seat.signer.sign(message),
     store: seat,
     room: {

@@ -1,10 +1,11 @@
 /** What a device can test before a room is opened. Each test runs by itself and leaves nothing behind. */
 import { surveyIce, type IceSurvey } from '#lib/mesh/webrtc/ice-survey.ts';
-import { PlainClock, WorkerClock } from '#lib/tab/clock.ts';
+import { WorkerClock } from '#lib/tab/clock.ts';
 import { tryDisk } from '#lib/tab/storage/disk-trial.ts';
 import { PaceMeter } from '#lib/tab/pace.ts';
-import { isPersisted } from './device.ts';
 import { parseToTab, plainServer } from './signaling-events.ts';
+import { browserPage, isPersisted } from '#lib/platform/browser.ts';
+import { startWorker } from '#lib/platform/browser-workers.ts';
 
 export interface PreflightFindings {
   /** Its user agent string. */
@@ -109,8 +110,9 @@ async function findDisk(): Promise<DiskFinding> {
 }
 
 async function findClocks(): Promise<ClockFinding> {
-  const worker = new WorkerClock();
-  const meter = new PaceMeter({ worker, page: new PlainClock() }, () => undefined);
+  const { clock } = browserPage;
+  const worker = new WorkerClock({ clock, startWorker });
+  const meter = new PaceMeter({ worker, page: clock }, () => undefined);
   await new Promise((resolve) => setTimeout(resolve, clockMs));
   const { lagMs, pageLagMs } = meter.pace;
   meter.close();

@@ -10,12 +10,11 @@ import {
 } from '#signaling/rules/messages.ts';
 import type { HallHost } from '#lib/hall/host.ts';
 import type { Mesh } from '#lib/mesh/mesh.ts';
-import { PlainClock, WorkerClock } from '#lib/tab/clock.ts';
+import { WorkerClock } from '#lib/tab/clock.ts';
 import { PatientClock } from '#lib/tab/patience.ts';
 import type { TabState } from '#lib/tab/lifecycle.ts';
 import { PaceMeter } from '#lib/tab/pace.ts';
 import { Bots } from '../seats/bots.ts';
-import { deviceFacts } from './device.ts';
 import { DoorKeeper } from './door-keeper.ts';
 import type { HallVisit } from './hall-entry.ts';
 import { hallOf, keepHallDoor } from './hall-hosting.ts';
@@ -41,7 +40,7 @@ const elsewhere = 'it went to the room of its group';
 const isMemberBy = (order: SignedOrder | null, id: MemberId): boolean =>
   admissionOf(order, id) === 'admitted' && !isInHall(order, id);
 
-export interface EnterOptions extends Pick<SessionOptions, 'draft'> {
+export interface EnterOptions extends Pick<SessionOptions, 'platform' | 'draft'> {
   readonly seat: Seat;
   /** `null`: opens a new room. */
   readonly code: string | null;
@@ -94,7 +93,7 @@ export interface Visit {
 export class RoomEntry {
   readonly #options: EnterOptions;
   readonly #tell: (news: EnterNews) => void;
-  readonly #clock = new WorkerClock();
+  readonly #clock: WorkerClock;
   readonly #patience: PatientClock;
   readonly #signaling: SignalingClient;
   readonly #connector: Connector;
@@ -117,22 +116,29 @@ export class RoomEntry {
   constructor(options: EnterOptions, tell: (news: EnterNews) => void) {
     this.#options = options;
     this.#tell = tell;
-    const { seat, rendezvous } = options;
+    const { platform, seat, rendezvous } = options;
     const { id, name, signer } = seat;
-    const clock = this.#clock;
-    this.#meter = new PaceMeter({ worker: clock, page: new PlainClock() }, (ms) => {
+    const clock = (this.#clock = new WorkerClock(platform));
+    this.#meter = new PaceMeter({ worker: clock, page: platform.clock }, (ms) => {
       this.#slept = { sleeps: this.#slept.sleeps + 1, sleptMs: ms };
       tell({ type: 'slept', ms });
     });
     const patience = (this.#patience = new PatientClock(clock, () => this.#meter.livedMs));
-    this.#connector = connectorFor(rendezvous, { seat, clock, patience });
+    this.#connector = connectorFor(rendezvous, { platform, seat, clock, patience });
     const { open } = this.#connector;
     const member = { id, name, publicKey: bytesToHex(signer.publicKey) };
     const isMeant = (other: MemberId): boolean => this.#isWanted(other);
     const pace = (): TabPace => this.#pace();
-    this.#bots = new Bots({ seat, clock, pace, isMeant });
+    this.#bots = new Bots({ platform, seat, clock, pace, isMeant });
     const order = (): SignedOrder | null => this.#visit?.session.order ?? null;
-    this.#signaling = new SignalingClient({ open, member, signer, clock: patience, order });
+    this.#signaling = new SignalingClient({
+      open,
+      member,
+      signer,
+      clock: patience,
+      order,
+      random: platform.random,
+    });
     this.#signaling.on((event) => {
       this.#connector.heed(event);
       switch (event.type) {
@@ -332,12 +338,13 @@ export class RoomEntry {
   }
 
   async #goInside(code: string, founder: MemberId, wantsSeat: boolean): Promise<void> {
-    const { seat, rendezvous, draft } = this.#options;
+    const { platform, seat, rendezvous, draft } = this.#options;
     if (seat.room === '') await seat.setRoom(code);
     const peers = rendezvous.via === 'peers' ? { peers: rendezvous.place } : {};
     await keepRoomRecord(seat, code, { facilitator: founder, wantsSeat, ...peers });
     if (this.#visit) return;
     const member = openMember({
+      platform,
       source: this.#bots.source(this.#connector.source(this.#signaling)),
       seat,
       clock: this.#clock,
@@ -347,7 +354,7 @@ export class RoomEntry {
       wantsSeat,
       cameBackWiped: this.#options.cameBackWiped,
       pace: () => this.#pace(),
-      facts: () => deviceFacts(this.#signaling.iceServers),
+      facts: () => platform.deviceFacts(this.#signaling.iceServers),
       ...(draft && { draft }),
       isInTab: (id) => this.#bots.isInTab(id),
       admits: ({ id }) => this.#isMeant(id) || elsewhere,

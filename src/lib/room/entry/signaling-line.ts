@@ -3,6 +3,7 @@
  */
 import type { Bytes } from '#lib/mesh/framing.ts';
 import type { EntryKind } from './signaling-events.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
 
 export interface SignalingLine {
   /** Drops the message if the line is not open. */
@@ -26,21 +27,14 @@ function queryOf(entry: EntryKind): string {
   return entry.type === 'create' ? '' : `?room=${entry.code.slice(0, 1)}`;
 }
 
-/** A line over a WebSocket. `open` opens it at the server's URL with `query`. */
-export function overWebSocket(open: (query: string) => WebSocket): OpenSignalingLine {
-  return (entry, events) => {
-    const socket = open(queryOf(entry));
-    socket.binaryType = 'arraybuffer';
-    socket.onmessage = ({ data }: MessageEvent<unknown>) => events.heard(data);
-    socket.onclose = ({ code }) => events.ended(code, '');
-    // A close follows.
-    socket.onerror = () => undefined;
-    return {
-      send: (message) => socket.send(message),
-      close() {
-        socket.onmessage = socket.onclose = null;
-        socket.close();
-      },
-    };
-  };
+/** A line over a WebSocket to the server at `url`. */
+export function overWebSocket(
+  platform: Pick<PagePlatform, 'openSocket'>,
+  url: string,
+): OpenSignalingLine {
+  return (entry, events) =>
+    platform.openSocket(url + queryOf(entry), {
+      message: (data) => events.heard(data),
+      close: (code) => events.ended(code, ''),
+    });
 }

@@ -8,12 +8,17 @@ import { HallEntry } from './hall-entry.ts';
 import type { EnterNews } from './room-entry.ts';
 import { keepRoomRecord, roomRecordOf } from './room-record.ts';
 import type { TabSession, TabSessionOptions } from './tab-session.ts';
+import type { MemberPlatform, PagePlatform } from '#lib/platform/platform.ts';
 
-export interface StayOptions extends TabSessionOptions {
+export interface StayOptions extends Omit<TabSessionOptions, 'platform'> {
+  readonly platform: PagePlatform;
   /** Whether the link says that the room has a hall. It only decides which side asks the server first. */
   readonly expectsHall: boolean;
   /** Resolves to `null` if the code did not load. */
-  readonly loadMembers: () => Promise<typeof TabSession | null>;
+  readonly loadMembers: () => Promise<{
+    readonly TabSession: typeof TabSession;
+    readonly platform: MemberPlatform;
+  } | null>;
 }
 
 export class Stay {
@@ -65,9 +70,9 @@ export class Stay {
       if (this.#hasLeft) return;
       side = new HallEntry({ ...this.#options, url: rendezvous.url }, tell);
     } else {
-      const Members = await loadMembers();
-      if (!Members || this.#hasLeft) return;
-      side = new Members(this.#options, tell);
+      const code = await loadMembers();
+      if (!code || this.#hasLeft) return;
+      side = new code.TabSession({ ...this.#options, platform: code.platform }, tell);
     }
     this.#side = side;
     await side.go();

@@ -134,7 +134,7 @@ export class TabSession {
 
   #enter(place: GroupPlace): void {
     const { code } = place.group;
-    setSeatOfTab(code, this.#options.seat.id);
+    setSeatOfTab(this.#options.platform, code, this.#options.seat.id);
     const entrance = new RoomEntry({ ...this.#options, code, group: place }, (news) => {
       if (this.#group?.entrance !== entrance) return;
       if (news.type === 'inside') this.#onGroup(news.visit, place);

@@ -1,19 +1,22 @@
 /** Draws the groups of a large room, and the codes of their rooms. Pure: randomness is passed in. */
 import { codeAlphabet, codeLength } from '#signaling/rules/messages.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 /** A whole number in [0, `n`), uniformly distributed. */
 export type RandomBelow = (n: number) => number;
 
 const words = 2 ** 32;
 
-/** From the browser's random source. Words beyond the last whole multiple of `n` are drawn again. */
-export const randomBelow: RandomBelow = (n) => {
-  const usable = words - (words % n);
-  for (;;) {
-    const [word = 0] = globalThis.crypto.getRandomValues(new Uint32Array(1));
-    if (word < usable) return word % n;
-  }
-};
+/** Unpredictable. Words beyond the last whole multiple of `n` are drawn again. */
+export const randomBelowOf =
+  ({ randomBytes }: Pick<Platform, 'randomBytes'>): RandomBelow =>
+  (n) => {
+    const usable = words - (words % n);
+    for (;;) {
+      const [word = 0] = new Uint32Array(randomBytes(4).buffer);
+      if (word < usable) return word % n;
+    }
+  };
 
 /** Sizes of the groups: as many as possible with at least `least` members each. They differ by at most one. */
 export function groupSizes(members: number, least: number): number[] {

@@ -30,6 +30,7 @@ import type { Gossip } from '../relays/gossip.ts';
 import { TraceIntake } from '../relays/trace-intake.ts';
 import type { WorkerType } from '../guard/table.ts';
 import { ownReplica, witnessesAmong, type Witness } from '../witnesses.ts';
+import type { MemberPlatform } from '#lib/platform/platform.ts';
 
 /** What the workers of an epoch tell, unchanged; and that a lying disk has lost writes. */
 export type EpochNews = MachineNews | ClientNews | { readonly type: 'lostWrites' };
@@ -40,6 +41,7 @@ const noState = 'Nobody has sent the store that this epoch starts with. This tab
 const noSample = 'A part of Synod did not load. Check your network, and reload the page.';
 
 interface EpochParts {
+  readonly options: { readonly platform: MemberPlatform };
   /** Says whether the tab keeps a replica ready though it is not on the roster. */
   readonly gossip: Pick<Gossip, 'wantsSeat' | 'recordings'>;
   readonly files: Pick<RoomFiles, 'sourceIn'>;
@@ -57,6 +59,7 @@ export class EpochRun {
   waiting: WaitingInput | null = null;
   /** Aborted when the epoch is over for this tab. */
   readonly #over = new AbortController();
+  readonly #platform: MemberPlatform;
   readonly #seat: Seat;
   readonly #lives: Lives;
   readonly #files: EpochParts['files'];
@@ -72,13 +75,14 @@ export class EpochRun {
   constructor(
     genesis: Genesis,
     seat: Seat,
-    { gossip: { wantsSeat, recordings }, files }: EpochParts,
+    { gossip: { wantsSeat, recordings }, files, options: { platform } }: EpochParts,
     tell: (news: EpochNews) => void,
   ) {
     this.genesis = genesis;
     this.setting = settingOf(genesis);
     this.intake = new TraceIntake(this.setting);
     this.membership = new Membership(this.setting.voters);
+    this.#platform = platform;
     this.#seat = seat;
     this.#lives = recordings.lives;
     this.#files = files;
@@ -88,7 +92,7 @@ export class EpochRun {
       if (!this.#over.signal.aborted) tell({ type: 'lostWrites' });
     });
     const { id: self, secretKey } = seat.identity;
-    this.#client = new ClientMachine({ self, secretKey, epoch: this.setting }, tell);
+    this.#client = new ClientMachine(platform, { self, secretKey, epoch: this.setting }, tell);
   }
 
   /** Whether this tab's replica is a member of the cluster, voter or learner. */
@@ -110,15 +114,17 @@ export class EpochRun {
     if (!isReady && !isOnRoster && !this.seated) return;
     const why = versionProblem(this.genesis);
     if (why !== null) return this.#halt(why, true);
-    const late = setTimeout(() => {
+    const { clock } = this.#platform;
+    const late = clock.setTimeout(() => {
       if (!this.#over.signal.aborted) this.#halt(noState, false);
     }, stateMsMax);
     const [state] = await Promise.all([base(this.#over.signal), this.lostWrites.load()]);
-    clearTimeout(late);
+    clock.clear(late);
     if (this.#over.signal.aborted) return;
     const { id: self, secretKey } = this.#seat.identity;
     this.#base = state;
     this.machine = new ReplicaMachine(
+      this.#platform,
       { self, secretKey, epoch: this.setting, base: state },
       (news) => this.#onMachineNews(news),
     );

@@ -41,12 +41,12 @@ export class Freeze {
     this.#byHand = byHand;
     if (since === this.#ordered) return;
     this.#ordered = since;
-    this.#become(since === null ? null : Date.now() + freezeMsMax);
+    this.#become(since === null ? null : this.#clock.wallClock() + freezeMsMax);
   }
 
   /** Somebody took a step by hand. */
   prolong(): void {
-    if (this.isByHand) this.#become(Date.now() + freezeMsMax);
+    if (this.isByHand) this.#become(this.#clock.wallClock() + freezeMsMax);
   }
 
   /** All facilitators are gone: time runs again. */

@@ -16,6 +16,7 @@ import type { Gossip } from '../relays/gossip.ts';
 import { Histories, historyReport, type HistoryReport, type RoomHistory } from './histories.ts';
 import { jointHistory } from './joint-history.ts';
 import type { HistoryMessage } from '../messages.ts';
+import type { MemberPlatform } from '#lib/platform/platform.ts';
 
 export type InquiryProgress =
   | { readonly step: 'gathering'; readonly answered: number; readonly members: number }
@@ -41,12 +42,19 @@ const nobodyKnows = { verdict: { verdict: 'unknown', key: '', why }, keys: 0 } a
 export class Inquiry {
   /** The clients whose commands this tab's replica has executed. */
   executed: readonly ClientId[] = [];
+  readonly #platform: MemberPlatform;
   readonly #self: MemberId;
   readonly #gossip: Gossip;
   readonly #run: EpochRun;
   readonly #histories: Histories;
 
-  constructor(self: MemberId, gossip: Gossip, run: EpochRun, clock: Clock) {
+  constructor(
+    self: MemberId,
+    gossip: Gossip,
+    run: EpochRun,
+    { platform, clock }: { readonly platform: MemberPlatform; readonly clock: Clock },
+  ) {
+    this.#platform = platform;
     this.#self = self;
     this.#gossip = gossip;
     this.#run = run;
@@ -82,7 +90,7 @@ export class Inquiry {
     const operations = await this.#onPageClock(jointHistory(histories, judged));
     const initial = await this.#initial();
     const { verdict, keys } = initial
-      ? await judge({ operations, initial }, (checked, keys) => {
+      ? await judge(this.#platform, { operations, initial }, (checked, keys) => {
           told({ step: 'checking', checked, keys });
         })
       : nobodyKnows;
@@ -96,7 +104,7 @@ export class Inquiry {
   /** The clock of the client's worker began later than that of the page, which the time bar shows. */
   async #onPageClock(operations: readonly HistoryOperation[]): Promise<HistoryOperation[]> {
     const { now } = await this.#run.history(operationsMax);
-    const laterMs = Math.round(performance.now() - now);
+    const laterMs = Math.round(this.#platform.clock.now() - now);
     return operations.map((operation) => ({
       ...operation,
       calledAt: operation.calledAt + laterMs,
@@ -108,7 +116,9 @@ export class Inquiry {
   async #initial(): Promise<ReadonlyMap<string, string> | null> {
     const { carried } = this.#run.genesis;
     if (!carried) return new Map();
-    const state = await this.#gossip.bases.obtain(carried.state, AbortSignal.timeout(stateMsMax));
+    const patience = new AbortController();
+    this.#platform.clock.setTimeout(() => patience.abort(), stateMsMax);
+    const state = await this.#gossip.bases.obtain(carried.state, patience.signal);
     return state && new Map(state.store);
   }
 

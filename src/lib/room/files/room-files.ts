@@ -6,8 +6,10 @@ import { printsKeptMax } from '#lib/tab/worker-messages.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
 import type { FileClaim, FileMessage } from './messages.ts';
 import { SeatFile, type ChosenFile, type SeatFileOptions, type StudentDraft } from './seat-file.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 export interface RoomFilesOptions extends SeatFileOptions {
+  readonly platform: Pick<Platform, 'load'>;
   readonly self: MemberId;
   /** The running epoch; `null` in the lobby. */
   readonly run: () => Pick<EpochRun, 'setting' | 'machine' | 'restart'> | null;
@@ -63,7 +65,7 @@ export class RoomFiles {
 
   /** The text for a replica that starts now in `cluster`. Rejects if the sample does not load. */
   async sourceIn(cluster: string): Promise<string> {
-    const sample = await import('#protocols/own/sample.ts');
+    const sample = await this.#options.platform.load(() => import('#protocols/own/sample.ts'));
     const { source } = this.#own.settle(cluster);
     this.#claim();
     return source ?? sample.sampleSource;

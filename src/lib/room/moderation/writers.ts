@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/contract/client.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { deskLimits } from '#lib/lessons/commands.ts';
-import { tabNotes } from '#lib/tab/storage/site-data.ts';
+import type { Notes } from '#lib/platform/platform.ts';
 
 /**
  * Pairs of a text and a writer that a tab remembers. The witnesses share them equally, so one seat's flood cannot push
@@ -181,18 +181,18 @@ export class Writers {
   }
 
   /** Keeps what `witness` said last of keys and values. The state of a new epoch does not name its writers. */
-  save(note: string, witness: MemberId): void {
+  save(notes: Notes, note: string, witness: MemberId): void {
     const claims = [...(this.#witnesses.get(witness)?.texts ?? [])].flatMap(
       ([text, { kind, writers }]) =>
         kind === 'words'
           ? []
           : [...writers].flatMap((writer) => (writer ? [[text, kind, writer, witness]] : [])),
     );
-    if (claims.length > 0) tabNotes.set(note, JSON.stringify(claims.slice(-keptMax)));
+    if (claims.length > 0) notes.set(note, JSON.stringify(claims.slice(-keptMax)));
   }
 
-  load(note: string): void {
-    const kept = v.safeParse(noteSchema, tabNotes.get(note));
+  load(notes: Notes, note: string): void {
+    const kept = v.safeParse(noteSchema, notes.get(note));
     if (!kept.success) return;
     for (const [text, kind, writer, witness] of kept.output)
       this.note(text, kind, { writer, witness });

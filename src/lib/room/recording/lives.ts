@@ -9,6 +9,7 @@ import { budgets } from '#lib/budget/limits.ts';
 import type { LifeEnd, LifeLine } from './lines.ts';
 import type { Bytes } from '#lib/mesh/framing.ts';
 import { gzip, textOf } from './text.ts';
+import type { Clock } from '#lib/tab/clock.ts';
 
 /** Space for the recordings of one replica in its page, in bytes. */
 export const recordedBytesMax = budgets.recording.bytesMax;
@@ -55,6 +56,7 @@ function collect(life: Life): void {
 }
 
 export class Lives {
+  readonly #clock: Pick<Clock, 'now'>;
   readonly #isRecorded: () => boolean;
   #lives: Life[] = [];
   /** Bytes of compressed lives that made room: the position of the first one that is still here. */
@@ -63,7 +65,8 @@ export class Lives {
   #collectedAt = -Infinity;
 
   /** @param isRecorded whether the room is recorded now; if it is not, nothing is kept. */
-  constructor(isRecorded: () => boolean) {
+  constructor(clock: Pick<Clock, 'now'>, isRecorded: () => boolean) {
+    this.#clock = clock;
     this.#isRecorded = isRecorded;
   }
 
@@ -86,7 +89,7 @@ export class Lives {
     life.characters += text.length;
     if (life.fresh.length < freshMax) return true;
     collect(life);
-    const now = performance.now();
+    const now = this.#clock.now();
     const plainMax = now - this.#collectedAt >= calmMs ? pieceCharacters : recordedBytesMax / 2;
     this.#collectedAt = now;
     if (sizeOf(life.plain) >= plainMax) void this.#pack(life, pieceCharacters);

@@ -64,7 +64,7 @@ export class Recordings {
     keeper: CharterKeeper,
     say: (to: MemberId, message: RecordingMessage) => void,
   ) {
-    this.lives = new Lives(() => keeper.newest?.charter.recorded ?? false);
+    this.lives = new Lives(clock, () => keeper.newest?.charter.recorded ?? false);
     this.#clock = clock;
     this.#say = say;
     this.#questions = new OpenQuestions(clock);

@@ -64,7 +64,7 @@ export async function savedRun(session: RoomSession, options: SaveOptions): Prom
     type: 'run',
     version: 1,
     room: anonymizer ? '' : session.options.code,
-    savedAt: Date.now(),
+    savedAt: session.options.clock.wallClock(),
     anonymous: options.anonymous,
     missing: missing.map(({ member, name, why }) =>
       anonymizer

@@ -29,6 +29,7 @@ import type { FromReplica } from '#lib/tab/worker-messages.ts';
 import type { Seat } from '../seats/seats.ts';
 import { Recordings } from '../recording/recordings.ts';
 import { ShareKeyRound } from '../accountability/share-key-round.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
 
 /** Where this tab's replica executed the `stop`, and the state it left. */
 type OwnEnd = Omit<Extract<FromReplica, { type: 'ended' }>, 'type'>;
@@ -41,6 +42,7 @@ const linksWaitMs = 4_000;
 const remindMs = 5_000;
 
 export interface GossipOptions {
+  readonly platform: PagePlatform;
   readonly seat: Seat;
   readonly messenger: Messenger;
   readonly clock: Clock;
@@ -116,6 +118,7 @@ export class Gossip {
     this.shareKeys = new ShareKeyRound(options, this.members, say);
     this.recordings = new Recordings(options, this.keeper, say);
     this.seats = new MembershipExchange({
+      notes: options.platform.browserNotes,
       self: seat.id,
       isFacilitator: (member) => this.keeper.facilitators.includes(member),
       tellAll: (claim) => this.tellAll(claim),

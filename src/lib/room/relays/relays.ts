@@ -7,7 +7,6 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import { MemberMap } from '#protocols/kit/collections/member-map.ts';
 import type { LinkStatus, MeshTransport, Section } from '#lib/mesh/transport.ts';
-import { verifySignature } from '../seats/identity.ts';
 import type { MachineReport } from '../messages.ts';
 import { Messenger, type MessengerOptions } from './messenger.ts';
 import { relayTreeOf } from './relay-tree.ts';
@@ -17,6 +16,7 @@ import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionOptions } from '../session-options.ts';
 import type { Farewell } from '#lib/mesh/farewells.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 /** With more people than this, not everybody is linked with everybody. The largest cluster has as many links. */
 export const linkedMax = limits.votersMax;
@@ -58,6 +58,7 @@ export interface RoomNow {
 
 export interface RelayOptions extends Pick<SessionOptions, 'code' | 'clock' | 'keyOf' | 'dialler'> {
   readonly seat: Pick<Seat, 'id' | 'signer' | 'pageIncarnation'>;
+  readonly platform: Pick<Platform, 'crypto'>;
   readonly mesh: MeshTransport;
   readonly now: () => RoomNow;
   readonly knows: MessengerOptions['knows'];
@@ -103,7 +104,7 @@ export class Relays {
       mesh,
       clock,
       signer: seat.signer,
-      verify: verifySignature,
+      verify: options.platform.crypto.verify,
       incarnation: seat.pageIncarnation,
       // The signaling server does not know the bots: the charter names them.
       knows: (id) => knows(id) || options.now().tabs.has(id),

@@ -17,8 +17,10 @@ import type { TabPace } from '../messages.ts';
 import { createSeat, forgetSeat, openSeat, type Seat } from './seats.ts';
 import type { RoomSession, SessionNews } from '../session.ts';
 import type { Farewell } from '#lib/mesh/farewells.ts';
+import type { MemberPlatform } from '#lib/platform/platform.ts';
 
 export interface BotsOptions {
+  readonly platform: MemberPlatform;
   /** The tab's person. */
   readonly seat: Seat;
   readonly clock: Clock;
@@ -92,7 +94,7 @@ export class Bots {
     });
     await this.#inTurn(async () => {
       for (const id of await keptBots(this.#options.seat, visit.code)) {
-        const opened = await openSeat(id);
+        const opened = await openSeat(this.#options.platform, id);
         if (opened.ok) await this.#settle(opened.seat);
       }
       if (this.#bots.length > 0) await this.#tellOf();
@@ -109,7 +111,11 @@ export class Bots {
       const code = this.#person?.visit.code ?? '';
       const elsewhere = this.#charted().filter(({ tab }) => tab !== seat.id).length;
       for (let i = 0; i < n && elsewhere + this.#bots.length < botsMax; i++) {
-        const created = await createSeat({ room: code, name: this.#freeName(), role: 'bot' });
+        const created = await createSeat(this.#options.platform, {
+          room: code,
+          name: this.#freeName(),
+          role: 'bot',
+        });
         if (!created.ok) return created.error;
         await keepBots(seat, code, [...this.#ids(), created.seat.id]);
         await this.#settle(created.seat);
@@ -129,7 +135,7 @@ export class Bots {
       bot.session.leave('it was taken away');
       bot.seat.close();
       await keepBots(this.#options.seat, bot.visit.code, this.#ids());
-      await forgetSeat(id);
+      await forgetSeat(this.#options.platform, id);
       await this.#tellOf();
       return '';
     });
@@ -141,7 +147,7 @@ export class Bots {
     this.vanish(reason);
     for (const { seat } of this.#bots) {
       seat.close();
-      if (seats === 'forgotten') void forgetSeat(seat.id);
+      if (seats === 'forgotten') void forgetSeat(this.#options.platform, seat.id);
     }
     this.#bots = [];
   }
@@ -164,9 +170,10 @@ export class Bots {
   async #settle(seat: Seat): Promise<void> {
     const person = this.#person;
     if (!person || this.#left) return seat.close();
-    const { clock, pace } = this.#options;
+    const { platform, clock, pace } = this.#options;
     const { code, founder } = person.session.options;
     const member = openMember({
+      platform,
       source: this.#lines.lodger(seat.id),
       seat,
       clock,
@@ -267,7 +274,7 @@ export class Bots {
       const given = `${machine?.incarnation} ${bot.wants}`;
       if (bot.wants === null || bot.wants > this.#begun || bot.given === given) continue;
       bot.given = given;
-      const value = Math.random() < 0.5 ? 0 : 1;
+      const value = this.#options.platform.random() < 0.5 ? 0 : 1;
       const operation = { type: 'propose', instance: bot.wants, value } as const;
       bot.session.controls.perform({ type: 'operate', operation });
     }

@@ -3,8 +3,9 @@
  * act as two replicas with one key, like a cloned disk.
  */
 import type { MemberId } from '#protocols/contract/ids.ts';
-import { openChannel } from '#lib/tab/storage/site-data.ts';
 import { isHeld } from '../entry/claim.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
+import { delay } from '#lib/tab/clock.ts';
 
 export type HandoverRequest = 'let go' | 'twin';
 
@@ -16,18 +17,26 @@ const answerMs = 400;
 const letGoMsMax = 10_000;
 
 /** Asks the tab that holds `id`, and gives it time to act. */
-export async function askHolder(id: MemberId, request: HandoverRequest): Promise<void> {
-  const channel = openChannel(channelName);
+export async function askHolder(
+  platform: PagePlatform,
+  id: MemberId,
+  request: HandoverRequest,
+): Promise<void> {
+  const channel = platform.openChannel(channelName);
   channel?.postMessage({ id, request });
-  const until = performance.now() + (request === 'let go' ? letGoMsMax : 0);
-  do await new Promise((resolve) => setTimeout(resolve, answerMs));
-  while (performance.now() < until && (await isHeld(id)));
+  const until = platform.clock.now() + (request === 'let go' ? letGoMsMax : 0);
+  do await delay(platform.clock, answerMs);
+  while (platform.clock.now() < until && (await isHeld(platform, id)));
   channel?.close();
 }
 
 /** Calls `grant` when another tab has a request for the holder of `id`. Returns a function that stops listening. */
-export function onAskedFor(id: MemberId, grant: (request: HandoverRequest) => void): () => void {
-  const channel = openChannel(channelName);
+export function onAskedFor(
+  platform: PagePlatform,
+  id: MemberId,
+  grant: (request: HandoverRequest) => void,
+): () => void {
+  const channel = platform.openChannel(channelName);
   if (!channel) return () => undefined;
   channel.onmessage = ({ data }: MessageEvent<unknown>) => {
     if (typeof data !== 'object' || data === null || !('id' in data) || data.id !== id) return;

@@ -1,9 +1,9 @@
 /** Who a member is: an Ed25519 key pair. */
 import { memberIdOf } from '#protocols/contract/keys.ts';
-import { browserSubtle, createSign, createVerify, type Verify } from '#lib/host/crypto/ed25519.ts';
 import type { HelloSigner } from '#lib/mesh/hello.ts';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 export interface Identity {
   readonly id: MemberId;
@@ -13,9 +13,9 @@ export interface Identity {
   readonly secretKey: Uint8Array;
 }
 
-/** A new key pair. Works without a secure context, since getRandomValues does. */
-export function createIdentity(): Identity {
-  return identityOf(globalThis.crypto.getRandomValues(new Uint8Array(32)));
+/** A new key pair. */
+export function createIdentity({ randomBytes }: Pick<Platform, 'randomBytes'>): Identity {
+  return identityOf(randomBytes(32));
 }
 
 /** The identity with this seed. */
@@ -24,13 +24,9 @@ export function identityOf(secretKey: Uint8Array): Identity {
   return { id: memberIdOf(publicKey), publicKey, secretKey };
 }
 
-/** @param subtle `null`: sign with noble, as in an insecure context. */
 export async function createSigner(
+  { crypto }: Pick<Platform, 'crypto'>,
   { publicKey, secretKey }: Identity,
-  subtle: SubtleCrypto | null = browserSubtle(),
 ): Promise<HelloSigner> {
-  return { publicKey, sign: await createSign(secretKey, subtle) };
+  return { publicKey, sign: await crypto.createSign(secretKey) };
 }
-
-/** Whether `signature` of `message` is valid for `publicKey` under ZIP215. Never throws, whatever the bytes. */
-export const verifySignature: Verify = createVerify(browserSubtle());

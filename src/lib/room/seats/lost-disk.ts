@@ -10,7 +10,7 @@ import { signatureSchema } from '#protocols/kit/signatures/signed.ts';
 import { clusterSchema } from '#lib/host/wire.ts';
 import type { HelloSigner } from '#lib/mesh/hello.ts';
 import { publicKeySchema } from '../epoch/genesis.ts';
-import { verifySignature } from './identity.ts';
+import type { Verify } from '#lib/host/crypto/ed25519.ts';
 
 export const diskLostSchema = v.strictObject({
   type: v.literal('diskLost'),
@@ -29,9 +29,9 @@ export async function signDiskLost(cluster: string, signer: HelloSigner): Promis
 }
 
 /** The member whose disk it was; `null` if the signature is false. */
-export async function whoseDisk(lost: DiskLost): Promise<MemberId | null> {
+export async function whoseDisk(lost: DiskLost, verify: Verify): Promise<MemberId | null> {
   const { cluster, publicKey, signature } = lost;
   const key = hexToBytes(publicKey);
-  const isSigned = await verifySignature(key, textOf(cluster), hexToBytes(signature));
+  const isSigned = await verify(key, textOf(cluster), hexToBytes(signature));
   return isSigned ? memberIdOf(key) : null;
 }

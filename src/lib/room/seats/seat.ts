@@ -13,6 +13,7 @@ import type {
 import { dropSeatOfTab, setSeatOfTab } from '#lib/tab/storage/seat-index.ts';
 import type { TabClaim } from '../entry/claim.ts';
 import { createSigner, type Identity } from './identity.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
 
 export type IncarnationOutcome =
   | { readonly ok: true; readonly incarnation: number }
@@ -21,6 +22,7 @@ export type IncarnationOutcome =
 export class Seat {
   readonly identity: Identity;
   readonly signer: HelloSigner;
+  readonly #platform: PagePlatform;
   readonly #claim: TabClaim;
   readonly #records: SeatRecords;
   #facts: SeatFacts;
@@ -29,12 +31,14 @@ export class Seat {
   #listeners: ((why: string) => void)[] = [];
 
   private constructor(held: {
+    platform: PagePlatform;
     claim: TabClaim;
     records: SeatRecords;
     facts: SeatFacts;
     signer: HelloSigner;
   }) {
     const { facts } = held;
+    this.#platform = held.platform;
     this.#claim = held.claim;
     this.#records = held.records;
     this.#facts = facts;
@@ -47,11 +51,20 @@ export class Seat {
     this.#claim.onLost(() => this.lose('Another tab holds this seat: it was there first.'));
   }
 
-  static async from(claim: TabClaim, records: SeatRecords, facts: SeatFacts): Promise<Seat> {
+  static async from(
+    platform: PagePlatform,
+    claim: TabClaim,
+    records: SeatRecords,
+    facts: SeatFacts,
+  ): Promise<Seat> {
     const { id } = facts;
     const secretKey = hexToBytes(facts.secretKey);
-    const signer = await createSigner({ id, publicKey: hexToBytes(facts.publicKey), secretKey });
-    return new Seat({ claim, records, facts, signer });
+    const signer = await createSigner(platform, {
+      id,
+      publicKey: hexToBytes(facts.publicKey),
+      secretKey,
+    });
+    return new Seat({ platform, claim, records, facts, signer });
   }
 
   get id(): MemberId {
@@ -83,8 +96,8 @@ export class Seat {
   async setRoom(room: string): Promise<UpdateOutcome> {
     const updated = await this.#update((facts) => ({ ...facts, room }));
     if (!updated.ok) return updated;
-    dropSeatOfTab(this.id);
-    setSeatOfTab(room, this.id);
+    dropSeatOfTab(this.#platform, this.id);
+    setSeatOfTab(this.#platform, room, this.id);
     return updated;
   }
 

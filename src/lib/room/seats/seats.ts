@@ -18,6 +18,8 @@ import { SeatRecords, type SeatFacts } from '#lib/tab/storage/seat-records.ts';
 import { claimNewSeat, claimSeat, isHeld, type TabClaim } from '../entry/claim.ts';
 import { createIdentity } from './identity.ts';
 import { Seat } from './seat.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
+import { delay } from '#lib/tab/clock.ts';
 
 export { Seat } from './seat.ts';
 
@@ -46,11 +48,14 @@ export type SeatOutcome =
 export type SeatOffer = Pick<SeatFacts, 'id' | 'name' | 'room' | 'role' | 'lastSeen'>;
 
 /** Creates a seat with a new key and a new database. From now on it is this tab's seat in that room. */
-export async function createSeat({ room, name, role }: NewSeat): Promise<SeatOutcome> {
-  const identity = createIdentity();
-  const claimed = await claimNewSeat(identity.id);
+export async function createSeat(
+  platform: PagePlatform,
+  { room, name, role }: NewSeat,
+): Promise<SeatOutcome> {
+  const identity = createIdentity(platform);
+  const claimed = await claimNewSeat(platform, identity.id);
   if (!claimed.ok) return { ok: false, why: 'failed', error: claimed.error };
-  const now = Date.now();
+  const now = platform.clock.wallClock();
   const facts: SeatFacts = {
     id: identity.id,
     secretKey: bytesToHex(identity.secretKey),
@@ -64,15 +69,15 @@ export async function createSeat({ room, name, role }: NewSeat): Promise<SeatOut
     lastSeen: now,
   };
   const gone = new Notice();
-  const created = await SeatRecords.create(facts, gone.give);
-  if (created.ok) return seated(claimed.claim, created, gone);
+  const created = await SeatRecords.create(platform, facts, gone.give);
+  if (created.ok) return seated(platform, claimed.claim, created, gone);
   claimed.claim.release();
   return { ok: false, why: 'failed', error: created.error };
 }
 
 /** Opens a seat of this browser. Stores the new page incarnation before anybody can use it. */
-export async function openSeat(id: MemberId): Promise<SeatOutcome> {
-  const claimed = await claimSeat(id);
+export async function openSeat(platform: PagePlatform, id: MemberId): Promise<SeatOutcome> {
+  const claimed = await claimSeat(platform, id);
   if (!claimed.ok) {
     return { ok: false, why: claimed.held ? 'held' : 'failed', error: claimed.error };
   }
@@ -81,15 +86,15 @@ export async function openSeat(id: MemberId): Promise<SeatOutcome> {
     return { ok: false, why, error };
   };
   const gone = new Notice();
-  const opened = await SeatRecords.open(id, gone.give);
+  const opened = await SeatRecords.open(platform, id, gone.give);
   if (!opened.ok) return refuse(opened.lost ? 'lost' : 'failed', opened.error);
   const { records } = opened;
   const updated = await records.update((facts) => ({
     ...facts,
     pageIncarnation: facts.pageIncarnation + 1,
-    lastSeen: Date.now(),
+    lastSeen: platform.clock.wallClock(),
   }));
-  if (updated.ok) return seated(claimed.claim, { records, facts: updated.facts }, gone);
+  if (updated.ok) return seated(platform, claimed.claim, { records, facts: updated.facts }, gone);
   records.close();
   return refuse('failed', updated.error);
 }
@@ -102,32 +107,32 @@ const againMs = 200;
  * After a reload: reopens the seat that this tab held in `room`. In a copy of a tab that fails with `held`, and the
  * copy forgets the seat.
  */
-export async function resumeSeat(room: string): Promise<SeatOutcome> {
-  const id = seatOfTab(room);
+export async function resumeSeat(platform: PagePlatform, room: string): Promise<SeatOutcome> {
+  const id = seatOfTab(platform, room);
   if (!id) return { ok: false, why: 'none', error: 'This tab has no seat in this room yet.' };
-  const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  const until = performance.now() + (load?.type === 'reload' ? endingMs : 0);
+  const { clock } = platform;
+  const until = clock.now() + (platform.isReloaded() ? endingMs : 0);
   for (;;) {
-    const outcome = await openSeat(id);
+    const outcome = await openSeat(platform, id);
     if (outcome.ok || outcome.why !== 'held') return outcome;
-    if (performance.now() >= until) {
-      dropSeatOfTab(id);
+    if (clock.now() >= until) {
+      dropSeatOfTab(platform, id);
       return outcome;
     }
-    await new Promise((resolve) => setTimeout(resolve, againMs));
+    await delay(clock, againMs);
   }
 }
 
 /**
  * The seats that no tab holds, of one room or of all, last used first. Without bots: they follow their tab's person.
  */
-export async function offers(room?: string): Promise<SeatOffer[]> {
-  const facts = await Promise.all((await allSeats()).map(readFacts));
+export async function offers(platform: PagePlatform, room?: string): Promise<SeatOffer[]> {
+  const facts = await Promise.all((await allSeats(platform)).map((id) => readFacts(platform, id)));
   const here = facts
     .filter((seat) => seat !== null)
     .filter(({ role }) => role === 'member' || role === 'facilitator')
     .filter((seat) => seat.room === (room ?? seat.room));
-  const held = await Promise.all(here.map((seat) => isHeld(seat.id)));
+  const held = await Promise.all(here.map((seat) => isHeld(platform, seat.id)));
   return here
     .filter((_, position) => !held[position])
     .map(({ id, name, room, role, lastSeen }) => ({ id, name, room, role, lastSeen }))
@@ -135,18 +140,20 @@ export async function offers(room?: string): Promise<SeatOffer[]> {
 }
 
 /** Deletes key and log of one seat. Tabs that hold it close its disk, and learn of it by {@link Seat.onGone}. */
-export async function forgetSeat(id: MemberId): Promise<PersistOutcome> {
-  const outcome = await deleteSeatDb(id);
+export async function forgetSeat(platform: PagePlatform, id: MemberId): Promise<PersistOutcome> {
+  const outcome = await deleteSeatDb(platform, id);
   if (!outcome.ok) return outcome;
-  dropFromIndex(id);
-  dropSeatOfTab(id);
+  dropFromIndex(platform, id);
+  dropSeatOfTab(platform, id);
   return outcome;
 }
 
 /** Deletes every key and log of this browser. `left`: seats that a tab did not release. */
-export async function forgetAll(): Promise<{ deleted: number; left: MemberId[] }> {
-  const ids = await allSeats();
-  const outcomes = await Promise.all(ids.map(forgetSeat));
+export async function forgetAll(
+  platform: PagePlatform,
+): Promise<{ deleted: number; left: MemberId[] }> {
+  const ids = await allSeats(platform);
+  const outcomes = await Promise.all(ids.map((id) => forgetSeat(platform, id)));
   const left = ids.filter((_, position) => !outcomes[position]?.ok);
   return { deleted: ids.length - left.length, left };
 }
@@ -155,28 +162,18 @@ export async function forgetAll(): Promise<{ deleted: number; left: MemberId[] }
  * Deletes the disk of this seat, and creates a new member with the same name: the old key with an empty log could vote
  * twice. The old seat's replica must be stopped first.
  */
-export async function wipe(seat: Seat): Promise<SeatOutcome> {
+export async function wipe(platform: PagePlatform, seat: Seat): Promise<SeatOutcome> {
   const { room, name, role } = seat;
   seat.close();
-  const forgotten = await forgetSeat(seat.id);
+  const forgotten = await forgetSeat(platform, seat.id);
   if (!forgotten.ok) return { ok: false, why: 'failed', error: forgotten.error };
-  return createSeat({ room, name, role });
+  return createSeat(platform, { room, name, role });
 }
 
-/** Asks the browser not to clear the seats when it runs short of space. */
-export async function requestPersistence(): Promise<'persisted' | 'best effort'> {
-  try {
-    const storage = navigator.storage as StorageManager | undefined;
-    return (await storage?.persist()) ? 'persisted' : 'best effort';
-  } catch {
-    return 'best effort';
-  }
-}
-
-async function readFacts(id: MemberId): Promise<SeatFacts | null> {
-  const opened = await SeatRecords.open(id);
+async function readFacts(platform: PagePlatform, id: MemberId): Promise<SeatFacts | null> {
+  const opened = await SeatRecords.open(platform, id);
   if (!opened.ok) {
-    if (opened.lost) dropFromIndex(id);
+    if (opened.lost) dropFromIndex(platform, id);
     return null;
   }
   opened.records.close();
@@ -188,11 +185,16 @@ interface Opened {
   readonly facts: SeatFacts;
 }
 
-async function seated(claim: TabClaim, opened: Opened, gone: Notice): Promise<SeatOutcome> {
-  const seat = await Seat.from(claim, opened.records, opened.facts);
+async function seated(
+  platform: PagePlatform,
+  claim: TabClaim,
+  opened: Opened,
+  gone: Notice,
+): Promise<SeatOutcome> {
+  const seat = await Seat.from(platform, claim, opened.records, opened.facts);
   gone.tell((why) => seat.lose(why));
-  if (seat.room !== '' && seat.role !== 'bot') setSeatOfTab(seat.room, seat.id);
-  addToIndex(seat.id);
+  if (seat.room !== '' && seat.role !== 'bot') setSeatOfTab(platform, seat.room, seat.id);
+  addToIndex(platform, seat.id);
   return { ok: true, seat };
 }
 

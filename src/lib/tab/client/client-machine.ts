@@ -4,13 +4,13 @@ import type { Command } from '#protocols/contract/commands.ts';
 import { clientId, type ClientId, type MemberId, type ReplicaId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { DeviceSettings } from '#lib/controls/actions.ts';
-import { watchLoading } from '#lib/version/missing-parts.ts';
 import type { HistoryPage } from './client-history.ts';
 import { domainOf } from '../epoch-keys.ts';
 import type { ReplicaMachine } from '../replica/replica-machine.ts';
 import type { LoadOptions } from './load.ts';
 import { Windows } from '../window.ts';
 import type { EpochSetting, FromClient, LoadReport, ToClient } from '../worker-messages.ts';
+import type { MemberPlatform, WorkerHandle } from '#lib/platform/platform.ts';
 
 export type Settled = Extract<FromClient, { type: 'settled' }>;
 
@@ -26,7 +26,8 @@ export interface ClientMachineOptions {
 }
 
 export class ClientMachine {
-  readonly #worker: Worker;
+  readonly #platform: MemberPlatform;
+  readonly #worker: WorkerHandle;
   readonly #windows = new Windows();
   #nextId = 1;
   readonly id: ClientId;
@@ -34,17 +35,20 @@ export class ClientMachine {
   #loaded: (report: LoadReport) => void = () => undefined;
 
   /** Starts a new session in a new worker. */
-  constructor({ self, secretKey, epoch }: ClientMachineOptions, tell: (news: ClientNews) => void) {
-    this.#worker = watchLoading(
-      new Worker(new URL('./client.worker.ts', import.meta.url), { type: 'module' }),
-    );
+  constructor(
+    platform: MemberPlatform,
+    { self, secretKey, epoch }: ClientMachineOptions,
+    tell: (news: ClientNews) => void,
+  ) {
+    this.#platform = platform;
+    this.#worker = platform.startWorker('client');
     this.#worker.onmessage = ({ data }: MessageEvent<FromClient>) => {
       if (data.type === 'read') this.#windows.confirm(data);
       if (data.type === 'loaded') this.#loaded(data.report);
       else if (data.type === 'history') this.#hand(data.id, data.page);
       else tell(data);
     };
-    this.id = clientId(self, nonceNow());
+    this.id = clientId(self, nonceAt(platform.clock.wallClock()));
     const protocol = protocolNamed(epoch.protocol);
     const n = epoch.voters.length;
     this.#post({
@@ -90,7 +94,7 @@ export class ClientMachine {
   /** Connects the client directly to the tab's own replica, which has just started; `null`: it is gone. */
   connect(replica: ReplicaMachine | null): void {
     if (!replica) return this.#post({ type: 'replica', port: null });
-    const { port1, port2 } = new MessageChannel();
+    const [port1, port2] = this.#platform.createPorts();
     replica.connectClient(port1);
     this.#worker.postMessage({ type: 'replica', port: port2 } satisfies ToClient, [port2]);
   }
@@ -137,7 +141,7 @@ export class ClientMachine {
 }
 
 /** 8 hex digits that grow with time, because the client table drops a member's oldest sessions first. */
-function nonceNow(): string {
-  const tenthsOfSecond = Math.floor(Date.now() / 100) % 2 ** 32;
+function nonceAt(wallClock: number): string {
+  const tenthsOfSecond = Math.floor(wallClock / 100) % 2 ** 32;
   return tenthsOfSecond.toString(16).padStart(8, '0');
 }

@@ -11,6 +11,8 @@ import { Receipts } from '../window.ts';
 import { ClientHistory } from './client-history.ts';
 import { ClientLoad } from './load.ts';
 import type { FromClient, LineToClient, LineToReplica, ToClient } from '../worker-messages.ts';
+import type { Platform } from '#lib/platform/platform.ts';
+import type { Clock, TimerHandle } from '../clock.ts';
 
 type Boot = Extract<ToClient, { type: 'boot' }>;
 type Settled = Extract<FromClient, { type: 'settled' }>;
@@ -27,10 +29,9 @@ export class ClientProcess {
   readonly #post: (message: FromClient) => void;
   readonly #submitted = new Map<number, Submitted>();
   readonly #queried = new Map<number, Submitted>();
-  readonly #history = new ClientHistory(
-    () => performance.now(),
-    () => Date.now(),
-  );
+  readonly #platform: Platform;
+  readonly #clock: Clock;
+  readonly #history: ClientHistory;
   readonly #receipts: Receipts;
   #boot: Boot | null = null;
   #client: Client | null = null;
@@ -43,11 +44,18 @@ export class ClientProcess {
   #forwarded: Promise<void> = Promise.resolve();
   #frozen = false;
   /** The client's timer; it does not run during a freeze. */
-  #timer: { readonly handle: ReturnType<typeof setTimeout>; readonly dueAt: number } | null = null;
+  #timer: { readonly handle: TimerHandle; readonly dueAt: number } | null = null;
   #rate: ClockRate = 1;
   #offsetMs = 0;
 
-  constructor(post: (message: FromClient) => void) {
+  constructor(platform: Platform, post: (message: FromClient) => void) {
+    const { clock } = platform;
+    this.#platform = platform;
+    this.#clock = clock;
+    this.#history = new ClientHistory(
+      () => clock.now(),
+      () => clock.wallClock(),
+    );
     this.#post = post;
     this.#receipts = new Receipts(post);
   }
@@ -64,6 +72,7 @@ export class ClientProcess {
         return this.#query(message);
       case 'load':
         this.#load = new ClientLoad(
+          this.#clock,
           message,
           (commands) => this.#submit(null, commands),
           (report) => this.#post({ type: 'loaded', report }),
@@ -97,17 +106,20 @@ export class ClientProcess {
   /** CK2: the rest of a running timer passes at the new rate. */
   #setRate(rate: ClockRate): void {
     const timer = this.#timer;
-    if (timer) this.#startTimer(bentTicks(timer.dueAt - performance.now(), this.#rate, rate));
+    if (timer) this.#startTimer(bentTicks(timer.dueAt - this.#clock.now(), this.#rate, rate));
     this.#rate = rate;
   }
 
   #startTimer(ms: number): void {
     this.#stopTimer();
-    this.#timer = { handle: setTimeout(() => this.#onTimer(), ms), dueAt: performance.now() + ms };
+    this.#timer = {
+      handle: this.#clock.setTimeout(() => this.#onTimer(), ms),
+      dueAt: this.#clock.now() + ms,
+    };
   }
 
   #stopTimer(): void {
-    clearTimeout(this.#timer?.handle);
+    if (this.#timer) this.#clock.clear(this.#timer.handle);
     this.#timer = null;
   }
 
@@ -119,13 +131,13 @@ export class ClientProcess {
   #submit(id: number | null, commands: readonly Command[]): void {
     const client = this.#client;
     if (!client) return;
-    const at = performance.now();
+    const at = this.#clock.now();
     const first = client.nextSeq;
     for (const [i, command] of commands.entries()) {
       const place = this.#history.called(command, 'log');
       this.#submitted.set(first + i, { id, at, place });
     }
-    const timeOfDay = this.#boot?.isStamping ? Date.now() + this.#offsetMs : null;
+    const timeOfDay = this.#boot?.isStamping ? this.#clock.wallClock() + this.#offsetMs : null;
     this.#perform(client.submit(commands, timeOfDay));
   }
 
@@ -133,7 +145,7 @@ export class ClientProcess {
     const client = this.#client;
     if (!client) return;
     const place = this.#history.called({ op: 'get', key }, read);
-    this.#queried.set(client.nextQuery, { id, at: performance.now(), place });
+    this.#queried.set(client.nextQuery, { id, at: this.#clock.now(), place });
     this.#perform(client.query(key, read));
   }
 
@@ -142,7 +154,9 @@ export class ClientProcess {
     const { self, secretKey, epoch, domain, repliesNeeded, quorum } = boot;
     const own = ownerOf(self);
     if (domain) {
-      const signer = keyHolder(own, secretKey).then((holder) => createEpochSigner(holder, domain));
+      const signer = keyHolder(own, secretKey, this.#platform.crypto).then((holder) =>
+        createEpochSigner(holder, domain),
+      );
       this.#signing = signer.then((one) => new RequestSigning(one));
     }
     // The tab's own replica comes first. The others start at a different index per client, to spread the observers.
@@ -215,7 +229,7 @@ export class ClientProcess {
           break;
         case 'setTimer': {
           // Wait 1 to 1.5 times as long, at random, so that clients do not retry together.
-          const wait = effect.ticks * (1 + Math.random() / 2);
+          const wait = effect.ticks * (1 + this.#platform.random() / 2);
           if (!this.#frozen) this.#startTimer(trueTicks(wait, this.#rate));
           break;
         }
@@ -224,7 +238,7 @@ export class ClientProcess {
           if (!submitted) break;
           this.#submitted.delete(effect.seq);
           this.#record(submitted, 'log', effect.result);
-          if (submitted.id === null) loaded.push(performance.now() - submitted.at);
+          if (submitted.id === null) loaded.push(this.#clock.now() - submitted.at);
           else this.#settle(submitted, { ...effect, served: 'log' });
           break;
         }
@@ -251,7 +265,7 @@ export class ClientProcess {
   ): void {
     if (id === null) return;
     const { served, index, result, tentative } = answer;
-    const latencyMs = performance.now() - at;
+    const latencyMs = this.#clock.now() - at;
     this.#post({ type: 'settled', id, served, index, result, tentative, latencyMs });
   }
 

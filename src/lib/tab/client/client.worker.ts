@@ -2,8 +2,11 @@
 /** A worker for the tab's client, so that it retries on time even if the tab is hidden or its replica has crashed. */
 import { ClientProcess } from './client-process.ts';
 import type { FromClient, ToClient } from '../worker-messages.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 
 const scope = self as unknown as DedicatedWorkerGlobalScope;
 
-const client = new ClientProcess((message: FromClient) => scope.postMessage(message));
+const client = new ClientProcess(browserThread, (message: FromClient) =>
+  scope.postMessage(message),
+);
 scope.onmessage = ({ data }: MessageEvent<ToClient>) => client.onMessage(data);

@@ -1,28 +1,9 @@
 /// <reference lib="webworker" />
 /** A worker that checks histories for linearizability. This may take seconds and would freeze the page. */
-import {
-  checkLinearizability,
-  operationsByKey,
-  type HistoryVerdict,
-} from '#protocols/checking/linearizability/index.ts';
-import type { FromJudge, ToJudge } from './judge.ts';
+import { checkHistory } from './history-check.ts';
+import type { ToJudge } from './judge.ts';
 
 const scope = self as unknown as DedicatedWorkerGlobalScope;
 
-/** Search steps for one key: about a second. */
-const stepsMax = 10_000_000;
-
-scope.onmessage = ({ data }: MessageEvent<ToJudge>) => {
-  const say = (message: FromJudge) => scope.postMessage(message);
-  const byKey = operationsByKey(data.operations);
-  let open: HistoryVerdict | null = null;
-  let checked = 0;
-  // Keys are independent (locality), so each is checked alone.
-  for (const operations of byKey.values()) {
-    const verdict = checkLinearizability(operations, { stepsMax, initial: data.initial });
-    if (verdict.verdict === 'violation') return say({ type: 'verdict', verdict, keys: byKey.size });
-    if (verdict.verdict === 'unknown') open ??= verdict;
-    say({ type: 'progress', checked: ++checked, keys: byKey.size });
-  }
-  say({ type: 'verdict', verdict: open ?? { verdict: 'ok' }, keys: byKey.size });
-};
+scope.onmessage = ({ data }: MessageEvent<ToJudge>) =>
+  checkHistory(data, (message) => scope.postMessage(message));

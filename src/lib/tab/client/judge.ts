@@ -3,7 +3,7 @@ import type {
   HistoryOperation,
   HistoryVerdict,
 } from '#protocols/checking/linearizability/index.ts';
-import { watchLoading } from '#lib/version/missing-parts.ts';
+import type { MemberPlatform } from '#lib/platform/platform.ts';
 
 export interface ToJudge {
   readonly operations: readonly HistoryOperation[];
@@ -17,12 +17,11 @@ export type FromJudge =
 
 /** Resolves to the verdict and the number of keys. `told` gets the number of finished keys. */
 export function judge(
+  platform: Pick<MemberPlatform, 'startWorker'>,
   question: ToJudge,
   told: (checked: number, keys: number) => void,
 ): Promise<{ readonly verdict: HistoryVerdict; readonly keys: number }> {
-  const worker = watchLoading(
-    new Worker(new URL('./history.worker.ts', import.meta.url), { type: 'module' }),
-  );
+  const worker = platform.startWorker('history');
   return new Promise((resolve, reject) => {
     const settle = (end: () => void): void => {
       worker.terminate();

@@ -1,6 +1,7 @@
 /** A steady load from one client: a fixed number of commands in flight, for a fixed time. The worker measures it. */
 import type { Command } from '#protocols/contract/commands.ts';
 import type { LoadReport } from '../worker-messages.ts';
+import type { Clock } from '../clock.ts';
 
 export interface LoadOptions {
   /** Commands in flight at any time, at least 1. */
@@ -15,15 +16,19 @@ export class ClientLoad {
   readonly #submit: (commands: readonly Command[]) => void;
   readonly #done: (report: LoadReport) => void;
   readonly #latencies: number[] = [];
-  readonly #startedAt = performance.now();
+  readonly #clock: Clock;
+  readonly #startedAt: number;
   #sent = 0;
   #waiting = 0;
 
   constructor(
+    clock: Clock,
     options: LoadOptions,
     submit: (commands: readonly Command[]) => void,
     done: (report: LoadReport) => void,
   ) {
+    this.#clock = clock;
+    this.#startedAt = clock.now();
     this.#options = options;
     this.#submit = submit;
     this.#done = done;
@@ -34,7 +39,7 @@ export class ClientLoad {
   settled(latenciesMs: readonly number[]): void {
     this.#latencies.push(...latenciesMs);
     this.#waiting -= latenciesMs.length;
-    const elapsedMs = performance.now() - this.#startedAt;
+    const elapsedMs = this.#clock.now() - this.#startedAt;
     if (elapsedMs < this.#options.durationMs) return this.#send(latenciesMs.length);
     if (this.#waiting > 0) return;
     const sorted = this.#latencies.sort((a, b) => a - b);

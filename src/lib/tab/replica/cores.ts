@@ -7,6 +7,7 @@ import type { FileWatcher } from '#protocols/own/room-replica.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
 import type { AnyReplica } from './switchable-replica.ts';
 import type { EpochSetting } from '../worker-messages.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 /** What a core is made from, besides its disk. */
 export interface Origin {
@@ -21,6 +22,8 @@ export interface Origin {
 /** Where a student's file runs. This module also runs in pages, so it loads no sandbox itself. */
 export interface FilePlace extends FileWatcher {
   readonly sandbox: () => Promise<Sandbox>;
+  /** Loads other code; a plain `import()` if absent. */
+  readonly load?: Platform['load'];
 }
 
 /** Creates a new core, not yet started. It loads the epoch's initial state into `service`. */
@@ -45,9 +48,10 @@ async function creatorOf(
   { epoch: { protocol: name, bug }, source }: Origin,
   place: FilePlace,
 ): Promise<((context: ReplicaContext) => AnyReplica) | null> {
+  const { load = (importing) => importing() } = place;
   if (!isBuiltIn(name)) {
     const [{ RoomReplica }, sandbox] = await Promise.all([
-      import('#protocols/own/room-replica.ts'),
+      load(() => import('#protocols/own/room-replica.ts')),
       place.sandbox(),
     ]);
     const file = { sandbox, source: source ?? '' };
@@ -55,6 +59,6 @@ async function creatorOf(
   }
   const protocol = protocolNamed(name);
   if (bug === null) return (context) => protocol.create(context);
-  const planted = (await protocol.harness()).bugs.find((known) => known.name === bug);
+  const planted = (await load(() => protocol.harness())).bugs.find((known) => known.name === bug);
   return planted ? (context) => planted.create(context, asUsual) : null;
 }

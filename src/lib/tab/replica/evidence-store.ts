@@ -5,6 +5,8 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { StatementStore } from '../storage/statement-store.ts';
 import type { EvidencePool } from './evidence-pool.ts';
 import type { EpochSetting } from '../worker-messages.ts';
+import type { Platform } from '#lib/platform/platform.ts';
+import { repeat } from '../clock.ts';
 
 /** Interval of the writes in ms: a crash loses at most this much. */
 const writeMs = 1_000;
@@ -16,16 +18,17 @@ type Hears = Pick<EvidencePool, 'signed' | 'letIn'>;
  * next incarnation, except unverified ones.
  */
 export function remembering(
+  platform: Platform,
   pool: EvidencePool,
   self: ReplicaId,
   epoch: EpochSetting,
 ): Hears | null {
   const { accountability } = protocolNamed(epoch.protocol);
   if (!accountability) return null;
-  const store = new StatementStore(self, epoch.cluster, accountability.statement);
+  const store = new StatementStore(platform, self, epoch.cluster, accountability.statement);
   void store.load().then((statements) => {
     pool.recall(statements);
-    setInterval(() => void store.flush(), writeMs);
+    repeat(platform.clock, writeMs, () => void store.flush());
   });
   return {
     signed: (statement: Signed) => {

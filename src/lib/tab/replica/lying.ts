@@ -14,6 +14,7 @@ import { shownMessage } from '#lib/host/shown-message.ts';
 import type { AnyReplica } from './switchable-replica.ts';
 import { answerWords, carriedBy, requestWords, wordsOf } from '../message-words.ts';
 import { liesShownMax, type LieShown, type ToldMessage } from '../worker-messages.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 export type LiarsTools = Omit<LiarContext<unknown, unknown, unknown>, 'state'>;
 
@@ -25,6 +26,8 @@ export interface LieOrder {
   /** Only for a lie that a person has written. This module also runs in pages, so it loads no sandbox itself. */
   readonly sandbox: () => Promise<Sandbox>;
   readonly observer?: LieObserver;
+  /** Loads other code; a plain `import()` if absent. */
+  readonly load?: Platform['load'];
 }
 
 type Told = LieTold<unknown, unknown>;
@@ -32,14 +35,25 @@ type Told = LieTold<unknown, unknown>;
 /** Makes `honest` lie in all the chosen ways. Lies that are not on the protocol's menu have no effect. */
 export async function makeLiar(
   honest: AnyReplica,
-  { protocol: name, behaviours, tools, tell, sandbox, observer }: LieOrder,
+  {
+    protocol: name,
+    behaviours,
+    tools,
+    tell,
+    sandbox,
+    observer,
+    load = (importing) => importing(),
+  }: LieOrder,
 ): Promise<AnyReplica> {
   if (!isBuiltIn(name)) return honest;
   const protocol = protocolNamed(name);
-  const harness = await protocol.harness();
+  const harness = await load(() => protocol.harness());
   const menu = [...harness.behaviours];
   if (behaviours.some(({ what }) => what === ownLieId)) {
-    const [{ ownLieKind }, loaded] = await Promise.all([import('#lib/lie/own-lie.ts'), sandbox()]);
+    const [{ ownLieKind }, loaded] = await Promise.all([
+      load(() => import('#lib/lie/own-lie.ts')),
+      sandbox(),
+    ]);
     menu.push(ownLieKind(harness, loaded, observer));
   }
   return behaviours.reduce((replica, behaviour) => {

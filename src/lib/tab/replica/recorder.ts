@@ -13,6 +13,7 @@ import { soundDevice, type DeviceSettings } from '#lib/controls/actions.ts';
 import type { TraceEvent } from '#lib/host/trace.ts';
 import { checksumOfValue } from '../storage/checksum.ts';
 import type { AnyReplica } from './switchable-replica.ts';
+import type { Clock } from '../clock.ts';
 
 /** One line of a recording. `at`: in ms since 1970 on the replica's machine. */
 export type RecordedLine =
@@ -37,6 +38,7 @@ export type RecordedLine =
 const calmCharactersMax = 131_072;
 
 export class Recorder {
+  readonly #clock: Pick<Clock, 'wallClock'>;
   readonly #calmMax: number;
   #lines: RecordedLine[] = [];
   #text = '';
@@ -45,7 +47,8 @@ export class Recorder {
   #device = soundDevice;
   #stopped = false;
 
-  constructor(calmMax = calmCharactersMax) {
+  constructor(clock: Pick<Clock, 'wallClock'>, calmMax = calmCharactersMax) {
+    this.#clock = clock;
     this.#calmMax = calmMax;
   }
 
@@ -55,7 +58,7 @@ export class Recorder {
       state: replica.state,
       step: (event) => {
         const effects = replica.step(event);
-        this.#add({ type: 'step', at: Date.now(), event, effects });
+        this.#add({ type: 'step', at: this.#clock.wallClock(), event, effects });
         return effects;
       },
     };
@@ -71,7 +74,7 @@ export class Recorder {
   }
 
   lies(behaviours: readonly Behaviour[]): void {
-    this.#add({ type: 'lies', at: Date.now(), behaviours });
+    this.#add({ type: 'lies', at: this.#clock.wallClock(), behaviours });
   }
 
   device(device: DeviceSettings): void {
@@ -81,7 +84,7 @@ export class Recorder {
 
   /** A lie reads `records`, the content of the disk. */
   read(records: DurableState): DurableState {
-    this.#add({ type: 'disk', at: Date.now(), records });
+    this.#add({ type: 'disk', at: this.#clock.wallClock(), records });
     return records;
   }
 

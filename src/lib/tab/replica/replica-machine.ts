@@ -8,9 +8,11 @@ import type { ServiceSnapshot } from '#protocols/contract/service.ts';
 import { Watchdog } from '#lib/budget/watchdog.ts';
 import { soundDevice, type DeviceSettings } from '#lib/controls/actions.ts';
 import type { Section } from '#lib/mesh/transport.ts';
-import { reportMissingPart, watchLoading } from '#lib/version/missing-parts.ts';
+import { reportMissingPart } from '#lib/version/missing-parts.ts';
 import { Windows } from '../window.ts';
 import type { EpochSetting, FromReplica, Testimony, ToReplica } from '../worker-messages.ts';
+import type { MemberPlatform, WorkerHandle } from '#lib/platform/platform.ts';
+import { repeat } from '../clock.ts';
 
 export type MachineState =
   | { readonly condition: 'starting' | 'running' | 'paused' | 'crashed' }
@@ -39,12 +41,13 @@ export type MachineNews =
   | Exclude<FromReplica, { readonly type: 'booted' | 'halted' | 'testimony' | 'alive' }>;
 
 export class ReplicaMachine {
+  readonly #platform: MemberPlatform;
   readonly #options: MachineOptions;
   readonly #tell: (news: MachineNews) => void;
-  #worker: Worker | null = null;
+  #worker: WorkerHandle | null = null;
   #state: MachineState = { condition: 'crashed' };
   /** It watches the worker from its first `alive` on. */
-  readonly #watchdog = new Watchdog(fileSilenceMsMax, () => this.#onHang());
+  readonly #watchdog: Watchdog;
   #source: string | null = null;
   #windows = new Windows();
   #frozen = false;
@@ -59,7 +62,18 @@ export class ReplicaMachine {
   /** Callbacks that wait for a testimony, in the order of the requests. */
   #asking: ((testimony: Testimony | null) => void)[] = [];
 
-  constructor(options: MachineOptions, tell: (news: MachineNews) => void) {
+  constructor(
+    platform: MemberPlatform,
+    options: MachineOptions,
+    tell: (news: MachineNews) => void,
+  ) {
+    this.#platform = platform;
+    this.#watchdog = new Watchdog(
+      fileSilenceMsMax,
+      () => this.#onHang(),
+      () => platform.clock.now(),
+      (ms, run) => repeat(platform.clock, ms, run),
+    );
     this.#options = options;
     this.#tell = tell;
   }
@@ -87,9 +101,7 @@ export class ReplicaMachine {
     if (this.#worker) return;
     this.#source = source;
     this.#incarnation = incarnation;
-    const worker = watchLoading(
-      new Worker(new URL('./replica.worker.ts', import.meta.url), { type: 'module' }),
-    );
+    const worker = this.#platform.startWorker('replica');
     worker.onmessage = ({ data }: MessageEvent<FromReplica>) => {
       // Of a terminated worker, only messages that it had already sent to others still count, and what it has lost.
       if (this.#worker === worker) this.#onWorkerMessage(data);
@@ -254,7 +266,7 @@ export class ReplicaMachine {
     this.#tell({ type: 'hung' });
   }
 
-  #fail(worker: Worker, why: string): void {
+  #fail(worker: WorkerHandle, why: string): void {
     if (this.#worker !== worker) return;
     worker.terminate();
     this.#worker = null;

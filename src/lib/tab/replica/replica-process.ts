@@ -4,7 +4,7 @@ import type { Evidence } from '#protocols/kit/evidence/evidence.ts';
 import type { ClientMessage } from '#protocols/contract/client.ts';
 import type { DurableState } from '#protocols/contract/replica.ts';
 import type { ExecutedSlot } from '#protocols/contract/protocol.ts';
-import { failureInWords, type FileFailure } from '#protocols/contract/sandbox.ts';
+import { failureInWords, type FileFailure, type Sandbox } from '#protocols/contract/sandbox.ts';
 import { Service } from '#protocols/contract/service.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
@@ -34,7 +34,6 @@ import { signerFor, verifierFor } from '../epoch-keys.ts';
 import { remembering } from './evidence-store.ts';
 import { Recorder } from './recorder.ts';
 import { Poller } from './poller.ts';
-import { PlainClock } from '../clock.ts';
 import { ScreenFeed } from './screen-feed.ts';
 import { hasForeignStop, isForeignStop } from './stops.ts';
 import { TabEnvironment } from './tab-environment.ts';
@@ -51,6 +50,8 @@ import {
   printsKeptMax,
   type ToReplica,
 } from '../worker-messages.ts';
+import type { Platform } from '#lib/platform/platform.ts';
+import { watchedSandbox } from './watched-sandbox.ts';
 
 /** How often a worker checks for news for the screens while more happens than heartbeats, in ms. */
 const publishMs = { live: 50, lecture: 100 } as const;
@@ -85,12 +86,12 @@ interface Making {
   readonly verifier: Verifier | null;
 }
 
-const sandbox = async () => (await import('./watched-sandbox.ts')).watchedSandbox();
-
 export class ReplicaProcess {
   readonly #post: (message: FromReplica) => void;
+  readonly #platform: Platform;
   readonly #receipts: Receipts;
-  readonly #watching = new Watching((news) => this.#post({ type: 'watched', ...news }));
+  readonly #watching: Watching;
+  readonly #sandbox: () => Promise<Sandbox>;
   #boot: Boot | null = null;
   #running: Running | null = null;
   #poller: Poller | null = null;
@@ -112,16 +113,19 @@ export class ReplicaProcess {
   /** The number of writes in the memory of a lying disk that the page knows. */
   #unstoredWrites = 0;
 
-  constructor(post: (message: FromReplica) => void) {
+  constructor(platform: Platform, post: (message: FromReplica) => void) {
+    this.#platform = platform;
     this.#post = post;
     this.#receipts = new Receipts(post);
+    this.#watching = new Watching(platform, (news) => post({ type: 'watched', ...news }));
+    this.#sandbox = watchedSandbox(platform, () => post({ type: 'alive' }));
   }
 
   onMessage(message: ToReplica): void {
     // A section is news only if the replica's step on it is.
     if (message.type !== 'section') this.#poller?.wake();
     // As an error of the worker, a failure halts the replica. Otherwise it would be starting for ever.
-    if (message.type === 'boot') void this.#start(message).catch(reportError);
+    if (message.type === 'boot') void this.#start(message).catch(this.#platform.reportError);
     else if (message.type === 'traceWanted') this.#running?.feed.showNow();
     else if (message.type === 'traceTaken') this.#running?.feed.taken();
     else if (message.type === 'facilitators') this.#facilitators = message.facilitators;
@@ -132,20 +136,22 @@ export class ReplicaProcess {
 
   async #start(boot: Boot): Promise<void> {
     this.#boot = boot;
-    const storage = new SeatDisk(boot.self, boot.epoch.cluster);
+    const platform = this.#platform;
+    const storage = new SeatDisk(platform, boot.self, boot.epoch.cluster);
     const loaded = await storage.load();
     if (!loaded.ok) {
       this.#post({ type: 'halted', why: loaded.error, damaged: loaded.damaged });
       return;
     }
     const create = await coresOf(boot, {
-      sandbox,
+      sandbox: this.#sandbox,
+      load: platform.load,
       printed: (line) => this.#print(line),
       failed: (failure) => this.#stopFor(failure),
     });
     const { signed } = protocolNamed(boot.epoch.protocol);
-    const verifier = signed ? verifierFor(boot.epoch) : null;
-    const signer = verifier && (await signerFor({ ...boot, verifier }));
+    const verifier = signed ? verifierFor(boot.epoch, platform) : null;
+    const signer = verifier && (await signerFor({ ...boot, verifier }, platform));
     await this.#watching.loaded;
     if (create) return this.#run(storage, loaded.durable, { create, signer, verifier });
     const why = `This version does not know the bug “${boot.epoch.bug}”.`;
@@ -157,14 +163,15 @@ export class ReplicaProcess {
     const { self, epoch, incarnation } = boot;
     const protocol = protocolNamed(epoch.protocol);
     const service = new Service();
-    const recorder = new Recorder();
+    const recorder = new Recorder(this.#platform.clock);
     const core = new SwitchableReplica(create(service), (behaviours) => recorder.lies(behaviours));
     const found = (evidence: Evidence) => this.#post({ type: 'evidence', evidence });
     const pool = verifier && EvidencePool.of({ self, epoch, verifier, found });
-    const hears = pool && remembering(pool, self, epoch);
+    const hears = pool && remembering(this.#platform, pool, self, epoch);
     const envelopes = new Envelopes(protocol);
     const storage = this.#withFaults(disk, () => protocol.summarize(core.state));
     const environment = new TabEnvironment<unknown, unknown>({
+      platform: this.#platform,
       self,
       cluster: epoch.cluster,
       storage,
@@ -224,7 +231,8 @@ export class ReplicaProcess {
   }
 
   #withFaults(real: Storage, log: FaultyStorageOptions['log']): FaultyStorage {
-    const after = (ms: number, run: () => void): void => void setTimeout(run, ms);
+    const after = (ms: number, run: () => void): void =>
+      void this.#platform.clock.setTimeout(run, ms);
     return new FaultyStorage({ real, after, log, turned: () => this.#publishUnstored() });
   }
 
@@ -240,7 +248,7 @@ export class ReplicaProcess {
     for (const message of this.#early) this.#handle(running, message);
     this.#early = [];
     const every = epoch.timing.flightTicks > 0 ? publishMs.lecture : publishMs.live;
-    this.#poller = new Poller(new PlainClock(), every, () => this.#publish(running));
+    this.#poller = new Poller(this.#platform.clock, every, () => this.#publish(running));
     this.#poller.wake();
   }
 
@@ -347,10 +355,12 @@ export class ReplicaProcess {
   #behave({ core, recorder, another }: Running, behaviours: readonly Behaviour[]): Promise<void> {
     const { self, epoch } = this.#boot as Boot;
     const { voters, timing, protocol, cluster } = epoch;
+    const platform = this.#platform;
+    const sandbox = this.#sandbox;
     return core.behave(behaviours, async (honest) => {
       const [{ makeLiar }, durable] = await Promise.all([
-        import('./lying.ts'),
-        readDurable(self, cluster),
+        platform.load(() => import('./lying.ts')),
+        readDurable(platform, self, cluster),
       ]);
       const tools = { self, voters, timing, another, durable: () => recorder.read(durable) };
       const tell = (lie: LieShown): void => {
@@ -363,7 +373,15 @@ export class ReplicaProcess {
         changed: (sent) => this.#noteOwnLie({ source, sent, failure: null }),
         failed: (_, failure) => this.#noteOwnLie({ source, sent: [], failure }),
       };
-      return makeLiar(honest, { protocol, behaviours, tools, tell, sandbox, observer });
+      return makeLiar(honest, {
+        protocol,
+        behaviours,
+        tools,
+        tell,
+        sandbox,
+        observer,
+        load: platform.load,
+      });
     });
   }
 

@@ -2,10 +2,11 @@
 /** A dedicated worker for one replica. To crash the replica, the page terminates this worker. */
 import { ReplicaProcess } from './replica-process.ts';
 import type { FromReplica, ToReplica } from '../worker-messages.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 
 const scope = self as unknown as DedicatedWorkerGlobalScope;
 
-const replica = new ReplicaProcess((message: FromReplica) => {
+const replica = new ReplicaProcess(browserThread, (message: FromReplica) => {
   scope.postMessage(message, transferable(message));
 });
 scope.onmessage = ({ data }: MessageEvent<ToReplica>) => replica.onMessage(data);

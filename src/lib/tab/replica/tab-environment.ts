@@ -13,8 +13,11 @@ import type { TraceEvent } from '#lib/host/trace.ts';
 import { encodeJson } from '#lib/host/wire.ts';
 import type { Section } from '#lib/mesh/transport.ts';
 import type { Dispatch, LineToClient } from '../worker-messages.ts';
+import type { Platform } from '#lib/platform/platform.ts';
+import type { TimerHandle } from '../clock.ts';
 
 export interface TabEnvironmentOptions<M, N> {
+  readonly platform: Platform;
   readonly self: ReplicaId;
   readonly cluster: string;
   readonly storage: LoadedStorage;
@@ -30,31 +33,32 @@ export class TabEnvironment<M, N> implements Environment<M, N> {
   /** The direct connection to this tab's client worker, if there is one. */
   client: MessagePort | null = null;
   readonly #options: TabEnvironmentOptions<M, N>;
-  readonly #random = new Uint32Array(256);
-  #drawn = 256;
-  #alarm: ReturnType<typeof setTimeout> | undefined;
+  #random = new Uint32Array();
+  #drawn = 0;
+  #alarm: TimerHandle | null = null;
 
   constructor(options: TabEnvironmentOptions<M, N>) {
     this.#options = options;
   }
 
   now(): Ticks {
-    return Math.floor(performance.now());
+    return Math.floor(this.#options.platform.clock.now());
   }
 
   wallClock(): number {
-    return Date.now();
+    return this.#options.platform.clock.wallClock();
   }
 
   setAlarm(at: Ticks | null): void {
-    clearTimeout(this.#alarm);
-    if (at === null) return;
-    this.#alarm = setTimeout(() => this.onAlarm(), Math.max(0, at - performance.now()));
+    const { clock } = this.#options.platform;
+    if (this.#alarm !== null) clock.clear(this.#alarm);
+    this.#alarm =
+      at === null ? null : clock.setTimeout(() => this.onAlarm(), Math.max(0, at - clock.now()));
   }
 
   random(): number {
     if (this.#drawn === this.#random.length) {
-      crypto.getRandomValues(this.#random);
+      this.#random = new Uint32Array(this.#options.platform.randomBytes(1_024).buffer);
       this.#drawn = 0;
     }
     return this.#random[this.#drawn++] as number;

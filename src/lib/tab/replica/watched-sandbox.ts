@@ -3,27 +3,25 @@
  * `ReplicaMachine` ends it if it falls silent.
  */
 import type { Sandbox } from '#protocols/contract/sandbox.ts';
-import { loadSandbox } from '#lib/sandbox/sandbox.ts';
-import type { FromReplica } from '../worker-messages.ts';
+import type { Platform } from '#lib/platform/platform.ts';
+import { repeat } from '../clock.ts';
 
 const aliveEveryMs = 500;
 
-let loading: Promise<Sandbox> | null = null;
-
-const sayAlive = (): void => self.postMessage({ type: 'alive' } satisfies FromReplica);
-
-/** Rejects if the sandbox does not load; the next call then tries again. */
-export function watchedSandbox(): Promise<Sandbox> {
-  loading ??= loadSandbox().then(
-    (sandbox) => {
-      sayAlive();
-      setInterval(sayAlive, aliveEveryMs);
-      return sandbox;
-    },
-    (error: unknown) => {
-      loading = null;
-      throw error;
-    },
-  );
-  return loading;
+/** Returns a function that loads the sandbox once. It rejects if that fails; the next call then tries again. */
+export function watchedSandbox(platform: Platform, sayAlive: () => void): () => Promise<Sandbox> {
+  const load = async () => (await import('#lib/sandbox/sandbox.ts')).loadSandbox();
+  let loading: Promise<Sandbox> | null = null;
+  return () =>
+    (loading ??= platform.load(load).then(
+      (sandbox) => {
+        sayAlive();
+        repeat(platform.clock, aliveEveryMs, sayAlive);
+        return sandbox;
+      },
+      (error: unknown) => {
+        loading = null;
+        throw error;
+      },
+    ));
 }

@@ -1,13 +1,14 @@
 /** Tests whether this browser's disk supports the writes that a replica needs, and how long they take. */
-import { deleteDB, openDB } from 'idb';
+import { deleteDB, openDB, wrap } from 'idb';
+import type { Platform } from '#lib/platform/platform.ts';
 
 const trial = 'synod-trial';
 
 /** Whether the browser refuses storage to this page, because of a setting for site data or a private window. */
-export async function refusesDisk(): Promise<boolean> {
+export async function refusesDisk(platform: Platform): Promise<boolean> {
   try {
-    (await openDB(trial)).close();
-    await deleteDB(trial);
+    (await wrap(platform.indexedDB().open(trial)))?.close();
+    await wrap(platform.indexedDB().deleteDatabase(trial));
     return false;
   } catch {
     return true;

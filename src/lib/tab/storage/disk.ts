@@ -16,6 +16,7 @@ import {
 import { foldIfLong, readJournal, writeJournal } from './journal-store.ts';
 import { bodiesOf, sealRecord } from './journal.ts';
 import { openSeatDb, storageSentence } from './seat-db.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 interface Waiting {
   readonly writes: readonly Write[];
@@ -37,6 +38,7 @@ type State =
   | { readonly name: 'failed'; readonly error: string };
 
 export class SeatDisk implements Storage {
+  readonly #platform: Platform;
   readonly #member: MemberId;
   readonly #cluster: string;
   #state: State = { name: 'new' };
@@ -44,7 +46,8 @@ export class SeatDisk implements Storage {
   #waiting: Waiting[] = [];
 
   /** @param cluster names the epoch; each epoch has its own journal on the seat's disk. */
-  constructor(member: MemberId, cluster: string) {
+  constructor(platform: Platform, member: MemberId, cluster: string) {
+    this.#platform = platform;
     this.#member = member;
     this.#cluster = cluster;
   }
@@ -53,7 +56,9 @@ export class SeatDisk implements Storage {
     if (this.#state.name === 'failed')
       return { ok: false, error: this.#state.error, damaged: false };
     if (this.#state.name !== 'new') return loadRefused(this.#state.name);
-    const opened = await openSeatDb(this.#member, 'existing', (why) => this.#fail(why));
+    const opened = await openSeatDb(this.#platform, this.#member, 'existing', (why) =>
+      this.#fail(why),
+    );
     if (!opened.ok) return this.#refuse(opened.error, opened.lost ? 'damaged' : 'unreadable');
     const { db } = opened;
     try {
@@ -142,8 +147,12 @@ export class SeatDisk implements Storage {
 }
 
 /** Reads a seat's durable state of an epoch, while a replica may be writing to it; empty if it cannot be read. */
-export async function readDurable(member: MemberId, cluster: string): Promise<DurableState> {
-  const opened = await openSeatDb(member, 'existing');
+export async function readDurable(
+  platform: Platform,
+  member: MemberId,
+  cluster: string,
+): Promise<DurableState> {
+  const opened = await openSeatDb(platform, member, 'existing');
   if (!opened.ok) return new Map();
   const read = await readJournal(opened.db, cluster).catch(() => null);
   opened.db.close();

@@ -4,11 +4,12 @@
  * `statements`. Each has its own connection. In private windows, Chromium locks the whole database instead of one
  * store. So the page's transactions must be short, because the replica may be waiting for them.
  */
-import { deleteDB, openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import { wrap, type DBSchema, type IDBPDatabase } from 'idb';
 import { isMemberId, type MemberId } from '#protocols/contract/ids.ts';
 import type { Json } from '#protocols/contract/replica.ts';
 import type { PersistOutcome } from '#lib/host/storage.ts';
 import type { JournalRecord } from './journal.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 export interface SeatSchema extends DBSchema {
   identity: { key: string; value: Json };
@@ -44,33 +45,28 @@ const lostText = 'The disk of this seat is gone: its key and its log were delete
  * @param gone called at most once, when the database is deleted by another tab or cleared by the browser.
  */
 export async function openSeatDb(
+  platform: Platform,
   member: MemberId,
   purpose: 'create' | 'existing',
   gone: (why: string) => void = () => undefined,
 ): Promise<OpenDbOutcome> {
   let lost = false;
   try {
-    const opening = openDB<SeatSchema>(nameOf(member), schemaVersion, {
-      upgrade(db, oldVersion, _newVersion, transaction) {
-        if (oldVersion === 0 && purpose === 'existing') {
-          lost = true;
-          transaction.done.catch(() => undefined);
-          transaction.abort();
-          return;
-        }
-        if (oldVersion < 1) {
-          db.createObjectStore('identity');
-          db.createObjectStore('journal');
-        }
-        db.createObjectStore('statements');
-      },
-      blocking(_current, _blocked, event) {
-        (event.target as IDBDatabase).close();
+    const request = platform.indexedDB().open(nameOf(member), schemaVersion);
+    request.onupgradeneeded = ({ oldVersion }) => {
+      lost = oldVersion === 0 && purpose === 'existing';
+      if (lost) request.transaction?.abort();
+      else addStores(request.result, oldVersion);
+    };
+    const opening = (wrap(request) as Promise<unknown> as Promise<SeatDb>).then((opened) => {
+      opened.onversionchange = () => {
+        opened.close();
         gone(deletedText);
-      },
-      terminated: () => gone(terminatedText),
+      };
+      opened.onclose = () => gone(terminatedText);
+      return opened;
     });
-    const db = await within(opening, openMsMax);
+    const db = await within(platform, opening, openMsMax);
     if (db !== 'late') return { ok: true, db };
     void opening.then((late) => late.close()).catch(() => undefined);
     return {
@@ -83,10 +79,19 @@ export async function openSeatDb(
   }
 }
 
+function addStores(db: IDBDatabase, oldVersion: number): void {
+  if (oldVersion < 1) {
+    db.createObjectStore('identity');
+    db.createObjectStore('journal');
+  }
+  db.createObjectStore('statements');
+}
+
 /** Deletes key and log of `member`. Also succeeds if the seat does not exist. */
-export async function deleteSeatDb(member: MemberId): Promise<PersistOutcome> {
+export async function deleteSeatDb(platform: Platform, member: MemberId): Promise<PersistOutcome> {
   try {
-    const outcome = await within(deleteDB(nameOf(member)), deleteMsMax);
+    const request = platform.indexedDB().deleteDatabase(nameOf(member));
+    const outcome = await within(platform, wrap(request), deleteMsMax);
     if (outcome !== 'late') return { ok: true };
     const error = 'Another tab still uses this seat. It is deleted when that tab closes.';
     return { ok: false, error };
@@ -96,8 +101,9 @@ export async function deleteSeatDb(member: MemberId): Promise<PersistOutcome> {
 }
 
 /** The seats with a database in this browser; `null` if the browser cannot list them (Firefox before 126). */
-export async function reportedSeats(): Promise<MemberId[] | null> {
+export async function reportedSeats(platform: Platform): Promise<MemberId[] | null> {
   try {
+    const indexedDB = platform.indexedDB();
     if (typeof indexedDB.databases !== 'function') return null;
     const names = (await indexedDB.databases()).map((database) => database.name ?? '');
     return names
@@ -124,9 +130,13 @@ export function storageSentence(error: unknown): string {
   }
 }
 
-function within<T>(work: Promise<T>, milliseconds: number): Promise<T | 'late'> {
+function within<T>(
+  { clock }: Platform,
+  work: Promise<T>,
+  milliseconds: number,
+): Promise<T | 'late'> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => resolve('late'), milliseconds);
-    work.then(resolve, reject).finally(() => clearTimeout(timer));
+    const timer = clock.setTimeout(() => resolve('late'), milliseconds);
+    work.then(resolve, reject).finally(() => clock.clear(timer));
   });
 }

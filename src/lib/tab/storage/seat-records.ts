@@ -8,6 +8,7 @@ import { isMemberId, type MemberId } from '#protocols/contract/ids.ts';
 import type { Json } from '#protocols/contract/replica.ts';
 import type { PersistOutcome } from '#lib/host/storage.ts';
 import { openSeatDb, storageSentence, type SeatDb } from './seat-db.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 const counter = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const hexKey = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
@@ -57,8 +58,12 @@ export class SeatRecords {
   }
 
   /** Creates the database of a new seat. A seat with that id must not exist. */
-  static async create(facts: SeatFacts, gone?: (why: string) => void): Promise<RecordsOutcome> {
-    const opened = await openSeatDb(facts.id, 'create', gone);
+  static async create(
+    platform: Platform,
+    facts: SeatFacts,
+    gone?: (why: string) => void,
+  ): Promise<RecordsOutcome> {
+    const opened = await openSeatDb(platform, facts.id, 'create', gone);
     if (!opened.ok) return opened;
     const records = new SeatRecords(opened.db);
     try {
@@ -72,8 +77,12 @@ export class SeatRecords {
   }
 
   /** @param gone called once if the database is deleted or cleared while open here. */
-  static async open(member: MemberId, gone?: (why: string) => void): Promise<RecordsOutcome> {
-    const opened = await openSeatDb(member, 'existing', gone);
+  static async open(
+    platform: Platform,
+    member: MemberId,
+    gone?: (why: string) => void,
+  ): Promise<RecordsOutcome> {
+    const opened = await openSeatDb(platform, member, 'existing', gone);
     if (!opened.ok) return opened;
     const records = new SeatRecords(opened.db);
     try {

@@ -4,8 +4,9 @@
  * Refused notes last as long as the page. Only this file uses `localStorage` and `sessionStorage`, because where they
  * are refused, even naming them throws.
  */
+import type { Notes } from '#lib/platform/platform.ts';
 
-class Notes {
+class StoredNotes implements Notes {
   readonly #storage: () => Storage;
   /** Notes that the browser refused. */
   readonly #refused = new Map<string, string>();
@@ -18,7 +19,6 @@ class Notes {
     return this.#refused.get(key) ?? this.#ask((storage) => storage.getItem(key));
   }
 
-  /** Returns whether the browser has taken it. */
   set(key: string, value: string): boolean {
     this.#refused.delete(key);
     const taken = this.#ask((storage) => (storage.setItem(key, value), true));
@@ -45,10 +45,10 @@ class Notes {
 }
 
 /** Notes of this browser, shared by all its tabs. */
-export const browserNotes = new Notes(() => localStorage);
+export const browserNotes = new StoredNotes(() => localStorage);
 
 /** Notes of this tab. They survive a reload, and a duplicated tab starts with a copy. */
-export const tabNotes = new Notes(() => sessionStorage);
+export const tabNotes = new StoredNotes(() => sessionStorage);
 
 /** A channel between this browser's tabs; `null` if the browser refuses it. */
 export function openChannel(name: string): BroadcastChannel | null {

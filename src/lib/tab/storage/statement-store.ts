@@ -8,6 +8,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import type { Signed } from '#protocols/kit/signatures/signed.ts';
 import { openSeatDb, type SeatDb } from './seat-db.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 /** Stored records; a new one replaces the oldest. */
 export const recordsMax = 16;
@@ -19,6 +20,7 @@ const recordCharactersMax = 524_288;
 const recordSchema = v.object({ number: v.pipe(v.number(), v.safeInteger()), body: v.string() });
 
 export class StatementStore {
+  readonly #platform: Platform;
   readonly #member: MemberId;
   readonly #cluster: string;
   readonly #statement: v.GenericSchema<unknown, Signed>;
@@ -31,7 +33,13 @@ export class StatementStore {
   #written: ReadonlySet<string> = new Set();
 
   /** @param statement schema of the protocol's signed statements */
-  constructor(member: MemberId, cluster: string, statement: v.GenericSchema<unknown, Signed>) {
+  constructor(
+    platform: Platform,
+    member: MemberId,
+    cluster: string,
+    statement: v.GenericSchema<unknown, Signed>,
+  ) {
+    this.#platform = platform;
     this.#member = member;
     this.#cluster = cluster;
     this.#statement = statement;
@@ -41,7 +49,12 @@ export class StatementStore {
    * Statements of earlier incarnations in this epoch, oldest first; empty if unreadable. Deletes those of other epochs.
    */
   async load(): Promise<Signed[]> {
-    const opened = await openSeatDb(this.#member, 'existing', () => (this.#db = null));
+    const opened = await openSeatDb(
+      this.#platform,
+      this.#member,
+      'existing',
+      () => (this.#db = null),
+    );
     if (!opened.ok) return [];
     this.#db = opened.db;
     try {

@@ -10,6 +10,9 @@ import type { Visit } from '#lib/room/entry/room-entry.ts';
 import * as v from 'valibot';
 import { parseCode } from '#signaling/rules/messages.ts';
 import { isMemberId, type MemberId } from '#protocols/contract/ids.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
+
+type Page = Pick<PagePlatform, 'href' | 'fetch'>;
 
 /** The room that a link leads to. */
 export interface RoomLink {
@@ -32,18 +35,19 @@ const iceParameter = 'ice';
 const deviceParameter = 'device';
 
 /** The address of the signaling server that belongs to this page's server. */
-export function signalUrl(): string {
-  const url = new URL('signal', pageUrl());
+export function signalUrl(page: Page): string {
+  const url = new URL('signal', pageUrl(page));
   url.protocol = url.protocol === 'https:' ? 'wss:' : 'ws:';
   return url.href;
 }
 
 /** How the tabs of a room find each other: by the PeerServer `place`, or by the page's own server for `null`. */
 export function rendezvousFor(
+  page: Page,
   place: PeerPlace | null,
 ): RendezvousOutcome | { ok: true; rendezvous: Rendezvous } {
-  if (place !== null) return rendezvousAt(place, pageUrl());
-  return { ok: true, rendezvous: { via: 'server', url: signalUrl() } };
+  if (place !== null) return rendezvousAt(place, pageUrl(page));
+  return { ok: true, rendezvous: { via: 'server', url: signalUrl(page) } };
 }
 
 /** The part of the page's address after `#` that leads into a room, or to a screen that watches it. */
@@ -83,8 +87,8 @@ export function placeIn(invitation: string): PeerPlace | null {
 }
 
 /** The invitation link. If the page was opened as `localhost`, it has the server's address on the network. */
-export function inviteUrl(link: RoomLink, place: PeerPlace | null): string {
-  const url = new URL(pageUrl());
+export function inviteUrl(page: Page, link: RoomLink, place: PeerPlace | null): string {
+  const url = new URL(pageUrl(page));
   if (lanOrigin) {
     const lan = new URL(lanOrigin);
     url.protocol = lan.protocol;
@@ -106,9 +110,12 @@ export const withoutDeviceCode = (link: string): string =>
   link.replace(new RegExp(`[?&]${deviceParameter}=[^&]*$`), '');
 
 /** The invitation in `pasted`, if it leads to another address than this page's. */
-export function invitationElsewhere(pasted: string): string | null {
+export function invitationElsewhere(page: Page, pasted: string): string | null {
   const [link = null] = /https?:\/\/\S+?#\/r\/\S+/i.exec(pasted) ?? [];
-  const own = [pageUrl(), inviteUrl({ code: '', founder: null }, null).replace(/#.*/, '')];
+  const own = [
+    pageUrl(page),
+    inviteUrl(page, { code: '', founder: null }, null).replace(/#.*/, ''),
+  ];
   return link === null || own.some((url) => link.startsWith(`${url}#`)) ? null : link;
 }
 
@@ -116,8 +123,8 @@ export function invitationElsewhere(pasted: string): string | null {
  * Asks the server for its address on the network, for a page opened as `localhost`. Resolves to whether the server is
  * ours: a static host does not answer this. `null`: no server answers, so the page came from the browser's copy.
  */
-export async function learnAddresses(): Promise<boolean | null> {
-  const answer = await fetch(new URL('addresses', pageUrl())).catch(() => null);
+export async function learnAddresses(page: Page): Promise<boolean | null> {
+  const answer = await page.fetch(new URL('addresses', pageUrl(page))).catch(() => null);
   // A proxy answers like this for a server that is down.
   if (!answer || answer.status >= 500) return null;
   try {
@@ -125,7 +132,9 @@ export async function learnAddresses(): Promise<boolean | null> {
     if (!Array.isArray(addresses)) return false;
     const [first] = addresses.filter((address) => typeof address === 'string');
     // If the port differs from the page's, there is a proxy, and only the proxy knows the right address.
-    if (first && onOwnMachine() && new URL(first).port === location.port) lanOrigin = first;
+    const here = page.href();
+    if (first && onOwnMachine(here) && new URL(first).port === new URL(here).port)
+      lanOrigin = first;
     return true;
   } catch {
     // No server of ours: use the page's own address.
@@ -134,21 +143,21 @@ export async function learnAddresses(): Promise<boolean | null> {
 }
 
 /** Whether the page's own server also runs a PeerServer. */
-export async function ownPeerServerAnswers(): Promise<boolean> {
+export async function ownPeerServerAnswers(page: Page): Promise<boolean> {
   try {
-    const answer: unknown = await (await fetch(new URL('peerjs/', pageUrl()))).json();
+    const answer: unknown = await (await page.fetch(new URL('peerjs/', pageUrl(page)))).json();
     return typeof answer === 'object' && answer !== null && 'name' in answer;
   } catch {
     return false;
   }
 }
 
-/** Whether `url` (by default the page's address) works on this machine only. Others need another address. */
-export const onOwnMachine = (url = location.href): boolean =>
+/** Whether `url` works on this machine only. Others need another address. */
+export const onOwnMachine = (url: string): boolean =>
   /^(.+\.)?localhost$|^127\.|^\[::1\]$|^0\.0\.0\.0$/.test(new URL(url).hostname);
 
 let lanOrigin: string | null = null;
 
-function pageUrl(): string {
-  return location.href.replace(/[#?].*$/, '');
+function pageUrl(page: Page): string {
+  return page.href().replace(/[#?].*$/, '');
 }

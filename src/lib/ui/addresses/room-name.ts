@@ -13,7 +13,7 @@ export const invitationToHall = (url: string): string =>
 
 /** Only a hint: the server says where a guest belongs. */
 export const leadsToHall = (invitation: string): boolean =>
-  new URLSearchParams(invitation.split('?')[1]).has('hall');
+  new URLSearchParams(/#.*?\?(.*)/s.exec(invitation)?.[1]).has('hall');
 
 /** An invitation for the lecturer's own phone. It enters without a name, and gets no right by this. */
 export const invitationToRemote = (url: string): string =>

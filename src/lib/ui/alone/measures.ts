@@ -9,6 +9,7 @@ import type { Frame } from './frame.ts';
 import { membershipOf } from './picture.ts';
 import { ownReplica } from '#lib/room/witnesses.ts';
 import type { Timeline } from './timeline.ts';
+import { startWorker } from '#lib/platform/browser-workers.ts';
 
 /** Messages per decision from the start to `frame`. */
 export function countsAt(timeline: Timeline, frame: Frame): CountsView | null {
@@ -37,7 +38,7 @@ export function inquire(
     const why = 'a recording does not have the earlier answers of the room';
     const found = timeline.script.world.past
       ? ({ verdict: { verdict: 'unknown', key: '', why }, keys: 0 } as const)
-      : await judge({ operations, initial: new Map() }, () => undefined);
+      : await judge({ startWorker }, { operations, initial: new Map() }, () => undefined);
     const clients = new Set(operations.map(({ client }) => client)).size;
     const complete = { silent: [], uneven: [], lost: [], full: [], asked: [], errorMs: 0 };
     return { ...found, ...complete, clients, operations: operations.length };

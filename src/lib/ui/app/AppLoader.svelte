@@ -3,6 +3,7 @@
   import { onMount, type Snippet } from 'svelte';
   import { afterNavigate, goto } from '$app/navigation';
   import { page } from '$app/state';
+  import { upgrade } from '#lib/ui/upgrade/upgrade.svelte.ts';
   import type { App } from './app.svelte.ts';
   import { setOpening } from './context.ts';
 
@@ -16,13 +17,15 @@
   async function open(): Promise<App> {
     const { App } = await import('./app.svelte.ts');
     const { onOwnMachine } = await import('#lib/ui/addresses/addresses.ts');
-    const opened = new App();
+    const { browserPage } = await import('#lib/platform/browser.ts');
+    const opened = new App(browserPage, () => import('./member-page.ts'));
+    opened.onStanding = (standing) => upgrade.stand(standing);
     opened.onEntered = (code, hash) => {
       if (page.params.code !== code) void goto(hash);
     };
     const learning = opened.rendezvous.learn();
     // A page opened as localhost must ask the server for an address that others can open.
-    if (onOwnMachine()) await learning;
+    if (onOwnMachine(location.href)) await learning;
     // For tests, and for people who look at it in the browser's console.
     Object.assign(globalThis, { synod: opened });
     return (app = opened);

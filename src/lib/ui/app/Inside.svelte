@@ -35,7 +35,7 @@
 {:else if place.at === 'hall'}
   <HallPage
     visit={place.visit}
-    inviteUrl={invitationToHall(inviteUrl(place.visit, null))}
+    inviteUrl={invitationToHall(inviteUrl(app.platform, place.visit, null))}
     signaling={app.signaling}
     isWall={watching}
     onHandRaised={() => untrack(() => void app.loadMembers())}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { defaultProtocol } from '#protocols/registry.ts';
   import type { RoomActions } from '#lib/ui/room/view.ts';
@@ -28,6 +28,7 @@
   import RemoteButton from '#lib/ui/remote/RemoteButton.svelte';
   import RemoteScreen from '#lib/ui/remote/RemoteScreen.svelte';
   import RoomSlide from '#lib/ui/room/RoomSlide.svelte';
+  import { fetchPrograms } from '#lib/tab/programs.ts';
   import { tabNotes } from '#lib/tab/storage/site-data.ts';
   import { setLookBack } from '#lib/ui/time/context.ts';
   import Title from '#lib/ui/site/Title.svelte';
@@ -56,6 +57,7 @@
 
   const app = getApp();
   const view = $derived(screen.view);
+  onMount(fetchPrograms);
   setRoomProtocol(() => view?.header.protocol ?? defaultProtocol);
   setShown(() => screen.shown);
   setPeople(() => screen.named);

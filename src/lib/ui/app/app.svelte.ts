@@ -9,7 +9,6 @@ import {
   createSeat,
   forgetSeat,
   openSeat,
-  requestPersistence,
   resumeSeat,
   wipe,
   type Seat,
@@ -45,8 +44,9 @@ import { TabLife } from './tab-life.svelte.ts';
 import { TabScreens } from './tab-screens.svelte.ts';
 import { signalingView, waitingNumber } from '#lib/ui/status/signaling.ts';
 import type { SeatOfferView } from '#lib/ui/kit/words/notices.ts';
-import { upgrade } from '#lib/ui/upgrade/upgrade.svelte.ts';
 import type { Farewell } from '#lib/mesh/farewells.ts';
+import type { MemberPlatform, PagePlatform } from '#lib/platform/platform.ts';
+import type { Standing } from '#lib/ui/upgrade/words.ts';
 
 /** A tab that has opened a new room stays in the old one for this long, in ms, so that its invitation gets out. */
 const invitingMs = 2_000;
@@ -56,18 +56,25 @@ const notLoaded = 'The room did not load. Check your network, and reload this pa
 /** `invitation` is the part of the room's link from `#` on. */
 type OnOpen = (screen: RoomScreen, invitation: string) => void;
 
-export class App {
+type MemberCode = typeof import('./member-code.ts') & { readonly platform: MemberPlatform };
+
+export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
+  readonly platform: PagePlatform;
   place = $state.raw<TabPlace>({ at: 'home' });
   readonly screens = new TabScreens();
   /** `null` until {@link loadMembers} has loaded it. */
-  memberCode = $state.raw<typeof import('./member-code.ts') | null>(null);
+  memberCode = $state.raw<Code | null>(null);
   signaling = $state.raw<SignalingState>({ state: 'closed' });
   seatOffers = $state.raw<readonly SeatOfferView[]>([]);
   problem = $state('');
   busy = $state(false);
-  readonly rendezvous = new RendezvousChoice();
+  readonly rendezvous: RendezvousChoice;
   /** Called after entering a room, with its code and its address within the page. */
-  onEntered: (code: string, hash: string) => void = () => undefined;
+  onEntered: (code: string, hash: string) => void = () =>
+    undefined; /** Called with what the note about upgrades depends on; `null` outside a room. */
+  onStanding: (standing: Standing | null) => void = () => undefined;
+
+  readonly #importMembers: () => Promise<Code>;
   #session: Stay | null = null;
   #seat: Seat | null = null;
   /** The seat of the tab that this one was duplicated from. */
@@ -83,10 +90,17 @@ export class App {
   #stopListening: () => void = () => undefined;
 
   /** The lifecycle of this tab. */
-  readonly life = new TabLife({
-    session: () => this.#session?.side ?? null,
-    enterAgain: () => void this.#enterAgain(),
-  });
+  readonly life: TabLife;
+
+  constructor(platform: PagePlatform, importMembers: () => Promise<Code>) {
+    this.platform = platform;
+    this.#importMembers = importMembers;
+    this.rendezvous = new RendezvousChoice(platform);
+    this.life = new TabLife(platform, {
+      session: () => this.#session?.side ?? null,
+      enterAgain: () => void this.#enterAgain(),
+    });
+  }
 
   /** The visible screen. */
   get screen(): RoomScreen | null {
@@ -94,8 +108,8 @@ export class App {
   }
 
   /** Loads the code of members, ahead of its use if possible. Resolves to `null` if that fails. */
-  async loadMembers(): Promise<App['memberCode']> {
-    return (this.memberCode ??= await import('./member-code.ts').catch(() => null));
+  async loadMembers(): Promise<Code | null> {
+    return (this.memberCode ??= await this.platform.load(this.#importMembers).catch(() => null));
   }
 
   /** Leaves the room this tab is in, if any, and looks for the seats of this browser. */
@@ -104,8 +118,8 @@ export class App {
     this.place = { at: 'home' };
     this.#link = null;
     this.rendezvous.reset();
-    this.seatOffers = await seatOffers();
-    this.problem = (await whyNoSeats()) || this.problem;
+    this.seatOffers = await seatOffers(this.platform);
+    this.problem = (await whyNoSeats(this.platform)) || this.problem;
     if (!(await this.rendezvous.isReachable())) this.problem ||= needsNetwork;
   }
 
@@ -117,7 +131,7 @@ export class App {
   async startRoom(name: string, onOpen: OnOpen | null = null): Promise<void> {
     if (!(await this.#canMeet())) return;
     this.#onOpen = onOpen;
-    await this.#sit(await createSeat({ room: '', name, role: 'facilitator' }));
+    await this.#sit(await createSeat(this.platform, { room: '', name, role: 'facilitator' }));
   }
 
   /** Enters the room of a code. Returns to this browser's seat of that name, if it is free. */
@@ -128,7 +142,7 @@ export class App {
       return;
     }
     if (!(await this.#canMeet())) return;
-    await this.#sit(await seatNamed(code, name));
+    await this.#sit(await seatNamed(this.platform, code, name));
   }
 
   /**
@@ -144,17 +158,18 @@ export class App {
     if (this.rendezvous.problem !== null) return this.#trouble('problem', this.rendezvous.problem);
     this.#leave('it went to another room');
     this.place = { at: 'entering' };
-    const id = seatOfTab(code);
-    const resumed = await resumeSeat(code);
+    const id = seatOfTab(this.platform, code);
+    const resumed = await resumeSeat(this.platform, code);
     if (resumed.ok) return this.#sit(resumed);
     if (resumed.why === 'held') this.#copied = id;
-    if (resumed.why !== 'none') return this.#trouble(...(await troubleOfSeat(resumed)));
+    if (resumed.why !== 'none')
+      return this.#trouble(...(await troubleOfSeat(this.platform, resumed)));
     // It loads while the person types a name.
-    if (!leadsToHall(location.hash)) void this.loadMembers();
-    this.seatOffers = await seatOffers(code);
+    if (!leadsToHall(this.platform.href())) void this.loadMembers();
+    this.seatOffers = await seatOffers(this.platform, code);
     if (this.seatOffers.length > 0) return this.#trouble('seatOffers');
     this.place = { at: 'name', code };
-    this.problem = (await whyNoSeats()) || this.problem;
+    this.problem = (await whyNoSeats(this.platform)) || this.problem;
   }
 
   /** Enters with the name that was just refused as taken, and a number after it. */
@@ -166,22 +181,22 @@ export class App {
   async resume(id: MemberId): Promise<void> {
     this.busy = true;
     this.rendezvous.place = null;
-    await this.#sit(await openSeat(id));
+    await this.#sit(await openSeat(this.platform, id));
   }
 
   /** Moves the seat here from the tab that this one was duplicated from. */
   async takeOver(link: RoomLink): Promise<void> {
     this.place = { at: 'entering' };
     if (this.#copied) {
-      await askHolder(this.#copied, 'let go');
-      setSeatOfTab(link.code, this.#copied);
+      await askHolder(this.platform, this.#copied, 'let go');
+      setSeatOfTab(this.platform, link.code, this.#copied);
     }
     await this.arrive(link, this.rendezvous.place);
   }
 
   /** Two replicas with one key. Both run in the tab that holds the seat, since a link has one member at each end. */
   async beTwin(): Promise<void> {
-    if (this.#copied) await askHolder(this.#copied, 'twin');
+    if (this.#copied) await askHolder(this.platform, this.#copied, 'twin');
     this.#trouble('twin');
   }
 
@@ -197,7 +212,10 @@ export class App {
     this.rendezvous.place = meets;
     this.#leave('it went to another room');
     this.place = { at: 'entering' };
-    await this.#sit(await (isRemote ? seatOfRemote : seatToWatch)(link.code), 'to watch');
+    await this.#sit(
+      await (isRemote ? seatOfRemote : seatToWatch)(this.platform, link.code),
+      'to watch',
+    );
   }
 
   /** Leaves a room whose facilitators are gone for a new one, and invites its people. */
@@ -220,7 +238,7 @@ export class App {
     this.#leave('it went to another room');
     this.place = { at: 'entering' };
     this.#link = invitation;
-    const seat = await seatNamed(invitation.code, session.options.seat.name);
+    const seat = await seatNamed(this.platform, invitation.code, session.options.seat.name);
     await this.#sit(seat, session.gossip.wantsSeat ? 'as usual' : 'to watch');
   }
 
@@ -235,7 +253,7 @@ export class App {
     await visit.session.forensics.loseDisk();
     this.#leave('its disk was wiped');
     this.place = { at: 'entering' };
-    const wiped = await wipe(seat);
+    const wiped = await wipe(this.platform, seat);
     if (wiped.ok && wiped.seat.room !== code) await this.memberCode?.chooseGroup(wiped.seat, code);
     await this.#sit(wiped, 'came back wiped');
   }
@@ -272,39 +290,50 @@ export class App {
     how: 'as usual' | 'came back wiped' | 'to watch' = 'as usual',
   ): Promise<void> {
     this.problem = '';
-    if (!outcome.ok) return this.#trouble(...(await troubleOfSeat(outcome)));
+    if (!outcome.ok) return this.#trouble(...(await troubleOfSeat(this.platform, outcome)));
     if (this.#link && (await this.#isOfOtherFounder(outcome.seat))) {
       const { name } = outcome.seat;
       outcome.seat.close();
-      return this.#sit(await createSeat({ room: this.#link.code, name, role: 'member' }), how);
+      return this.#sit(
+        await createSeat(this.platform, { room: this.#link.code, name, role: 'member' }),
+        how,
+      );
     }
     this.#seat = outcome.seat;
-    if (how !== 'to watch') setLastName(outcome.seat.name);
+    if (how !== 'to watch') setLastName(this.platform.browserNotes, outcome.seat.name);
     outcome.seat.onGone(() => void this.#enterAgain());
-    this.#stopListening = onAskedFor(outcome.seat.id, (request) => {
+    this.#stopListening = onAskedFor(this.platform, outcome.seat.id, (request) => {
       if (request === 'twin') return this.screen?.session.forensics.beTwins();
       this.#leave('its seat moved to another tab');
-      dropSeatOfTab(outcome.seat.id);
+      dropSeatOfTab(this.platform, outcome.seat.id);
       this.#trouble('moved');
     });
     const { seat } = outcome;
     this.#isUpgraded = await keepVersion(seat);
     const place = await peersOf(seat);
     this.rendezvous.place ??= place;
-    const meets = rendezvousFor(this.rendezvous.place);
+    const meets = rendezvousFor(this.platform, this.rendezvous.place);
     if (!meets.ok) return this.#trouble('problem', meets.error);
     const { rendezvous } = meets;
     const tab = (): TabState => this.life.tab;
     const wantsSeat = how !== 'to watch';
     const cameBackWiped = how === 'came back wiped';
     const founder = this.#link?.code === seat.room ? this.#link.founder : null;
-    const options = { seat, founder, rendezvous, wantsSeat, cameBackWiped, tab };
-    const expectsHall = leadsToHall(location.hash);
+    const options = {
+      platform: this.platform,
+      seat,
+      founder,
+      rendezvous,
+      wantsSeat,
+      cameBackWiped,
+      tab,
+    };
+    const expectsHall = leadsToHall(this.platform.href());
     const draft = () => this.memberCode?.studentDraft() ?? null;
     const loadMembers = async () => {
       const code = await this.loadMembers();
       if (!code && session === this.#session) this.#trouble('problem', notLoaded);
-      return code?.TabSession ?? null;
+      return code;
     };
     const session: Stay = new Stay({ ...options, draft, expectsHall, loadMembers }, (news) => {
       if (session === this.#session) this.#onEntryNews(news);
@@ -362,7 +391,10 @@ export class App {
     if (!former) return;
     this.#former = null;
     former.visit.session.gossip.tellAll({ type: 'invitation', code, founder });
-    setTimeout(() => former.session.leave('it went to another room'), invitingMs);
+    this.platform.clock.setTimeout(
+      () => former.session.leave('it went to another room'),
+      invitingMs,
+    );
   }
 
   #onSignaling(state: SignalingState): void {
@@ -377,7 +409,7 @@ export class App {
       this.#trouble('waiting', `You are ${seat.name}, number ${waitingNumber(seat.id)}.`);
     }
     if (state.state === 'reconnecting') {
-      const silence = navigator.onLine ? 'The server does not answer yet.' : needsNetwork;
+      const silence = this.platform.isOnline() ? 'The server does not answer yet.' : needsNetwork;
       this.problem = `${state.why || silence} Trying again.`;
     }
     if (state.state === 'refused') void this.#onRefused(state.error, state.why);
@@ -387,7 +419,7 @@ export class App {
     const seat = this.#seat;
     this.#leave('it could not enter');
     // The seat is new and was never in the room: do not offer it again.
-    if (seat?.pageIncarnation === 1) await forgetSeat(seat.id);
+    if (seat?.pageIncarnation === 1) await forgetSeat(this.platform, seat.id);
     this.#trouble(...(await troubleOfRefusal(error, why)));
   }
 
@@ -397,14 +429,14 @@ export class App {
     // The first member of a group leads its room, but cannot bring the big room to a new version.
     const isFacilitator = (this.#visit?.home ?? this.#visit)?.session.isFacilitator ?? false;
     const isKeptOut = signaling?.state === 'other version';
-    upgrade.stand({ isFacilitator, isKeptOut, isUpgraded: this.#isUpgraded });
+    this.onStanding({ isFacilitator, isKeptOut, isUpgraded: this.#isUpgraded });
   }
 
   #show(visit: Visit): void {
     const code = this.memberCode;
     if (!code) return;
     const open = (one: Visit): RoomScreen =>
-      new code.RoomScreen(one, inviteUrl(linkTo(one), this.rendezvous.place));
+      new code.RoomScreen(one, inviteUrl(this.platform, linkTo(one), this.rendezvous.place));
     this.#visit = visit;
     this.screens.hold([visit], open);
     visit.bots.onChange(() => {
@@ -412,8 +444,9 @@ export class App {
     });
     this.place = { at: 'room', code: visit.code };
     this.#noteStanding();
-    code.fetchPrograms();
-    void requestPersistence().then((storage) => this.screens.setStorage(storage));
+    void this.platform
+      .persistStorage()
+      .then((isKept) => this.screens.setStorage(isKept ? 'persisted' : 'best effort'));
   }
 
   #leave(reason: Farewell): void {
@@ -425,7 +458,7 @@ export class App {
     this.#former = null;
     this.#onOpen = null;
     this.#visit = null;
-    upgrade.stand(null);
+    this.onStanding(null);
     this.#session = null;
     this.busy = false;
   }
@@ -437,7 +470,7 @@ export class App {
   async #enterAgain(): Promise<void> {
     if (!this.#session) return;
     const here = this.#here;
-    if (!here) return location.reload();
+    if (!here) return this.platform.reload();
     this.#leave('it comes back');
     await this.arrive(here, this.rendezvous.place);
   }

@@ -9,10 +9,11 @@ import {
 } from '#lib/room/seats/seats.ts';
 import type { SeatOfferView } from '#lib/ui/kit/words/notices.ts';
 import { lastName } from '#lib/ui/entry/last-name.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
 
 /** Seats of all rooms, or of room `code`, that no tab holds now. */
-export async function seatOffers(code?: string): Promise<SeatOfferView[]> {
-  const found = (await offers(code)).filter(({ room }) => room !== '');
+export async function seatOffers(platform: PagePlatform, code?: string): Promise<SeatOfferView[]> {
+  const found = (await offers(platform, code)).filter(({ room }) => room !== '');
   return found.map(({ id, name, room, lastSeen }) => ({ id, name, code: room, lastSeen }));
 }
 
@@ -20,8 +21,8 @@ export async function seatOffers(code?: string): Promise<SeatOfferView[]> {
 const isScreen = ({ name }: { name: string }): boolean => /screen \d+$/i.test(name);
 
 /** `Ana’s screen 42`: unlike Ana’s own name and those of her other screens. */
-function screenName(person: string): string {
-  const number = Math.ceil(999 * Math.random());
+function screenName(platform: PagePlatform, person: string): string {
+  const number = Math.ceil(999 * platform.random());
   for (const letters = lettersOf(person); ; letters.pop()) {
     const whose = letters.length === 0 ? 'Screen' : `${letters.join('')}’s screen`;
     const name = parseName(`${whose} ${number}`);
@@ -30,27 +31,37 @@ function screenName(person: string): string {
 }
 
 /** The seat for a screen that only watches: this tab's in the room, else an earlier screen's, else a new one. */
-export async function seatToWatch(code: string): Promise<SeatOutcome> {
-  const resumed = await resumeSeat(code);
+export async function seatToWatch(platform: PagePlatform, code: string): Promise<SeatOutcome> {
+  const resumed = await resumeSeat(platform, code);
   // The seat of a screen does not matter: if another tab holds it or it is lost, take a new one.
   if (resumed.ok || resumed.why === 'failed') return resumed;
-  const earlier = (await offers(code)).find(isScreen);
-  if (earlier) return openSeat(earlier.id);
-  return createSeat({ room: code, name: screenName(lastName()), role: 'member' });
+  const earlier = (await offers(platform, code)).find(isScreen);
+  if (earlier) return openSeat(platform, earlier.id);
+  return createSeat(platform, {
+    room: code,
+    name: screenName(platform, lastName(platform.browserNotes)),
+    role: 'member',
+  });
 }
 
 /** The same for a remote. An earlier one of this browser may still be a deputy. */
-export async function seatOfRemote(code: string): Promise<SeatOutcome> {
-  const resumed = await resumeSeat(code);
+export async function seatOfRemote(platform: PagePlatform, code: string): Promise<SeatOutcome> {
+  const resumed = await resumeSeat(platform, code);
   if (resumed.ok || resumed.why === 'failed') return resumed;
-  const earlier = (await offers(code)).find(({ name }) => /^Remote \d+$/.test(name));
-  if (earlier) return openSeat(earlier.id);
-  const name = `Remote ${Math.ceil(999 * Math.random())}`;
-  return createSeat({ room: code, name, role: 'member' });
+  const earlier = (await offers(platform, code)).find(({ name }) => /^Remote \d+$/.test(name));
+  if (earlier) return openSeat(platform, earlier.id);
+  const name = `Remote ${Math.ceil(999 * platform.random())}`;
+  return createSeat(platform, { room: code, name, role: 'member' });
 }
 
 /** The seat for a code and a name: this browser's free seat with that name, else a new one. */
-export async function seatNamed(code: string, name: string): Promise<SeatOutcome> {
-  const own = (await offers(code)).find((offer) => looksLike(offer.name, name));
-  return own ? openSeat(own.id) : createSeat({ room: code, name, role: 'member' });
+export async function seatNamed(
+  platform: PagePlatform,
+  code: string,
+  name: string,
+): Promise<SeatOutcome> {
+  const own = (await offers(platform, code)).find((offer) => looksLike(offer.name, name));
+  return own
+    ? openSeat(platform, own.id)
+    : createSeat(platform, { room: code, name, role: 'member' });
 }

@@ -5,6 +5,7 @@ import type { SeatOutcome } from '#lib/room/seats/seats.ts';
 import { refusesDisk } from '#lib/tab/storage/disk-trial.ts';
 import { siteVersion } from '#lib/version/version.ts';
 import { noData, type NoticeKind } from '#lib/ui/kit/words/notices.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
 /** Problems that have a full page. */
 export type PageProblem = Exclude<NoticeKind, 'ended' | 'noRun'>;
@@ -44,17 +45,17 @@ export async function troubleOfRefusal(
 }
 
 /** Why this browser cannot enter a room; empty if it can. */
-export async function whyNoSeats(): Promise<string> {
-  return (await refusesDisk()) ? `${noData.title}. ${noData.remedy}` : '';
+export async function whyNoSeats(platform: Platform): Promise<string> {
+  return (await refusesDisk(platform)) ? `${noData.title}. ${noData.remedy}` : '';
 }
 
 /** The page for a seat that could not be opened. */
-export async function troubleOfSeat({
-  why,
-  error,
-}: Extract<SeatOutcome, { ok: false }>): Promise<[trouble: PageProblem, detail: string]> {
+export async function troubleOfSeat(
+  platform: Platform,
+  { why, error }: Extract<SeatOutcome, { ok: false }>,
+): Promise<[trouble: PageProblem, detail: string]> {
   if (why === 'held') return ['duplicatedTab', ''];
   if (why === 'lost') return ['lostStorage', error];
   // If the browser stores nothing, no other advice would help.
-  return [(await refusesDisk()) ? 'noStorage' : 'problem', error];
+  return [(await refusesDisk(platform)) ? 'noStorage' : 'problem', error];
 }

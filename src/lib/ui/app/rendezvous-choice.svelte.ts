@@ -11,6 +11,7 @@ import {
   rendezvousFor,
   ownPeerServerAnswers,
 } from '#lib/ui/addresses/addresses.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
 
 /** The public PeerServer of the PeerJS project, and a STUN server, without which a room works on one LAN only. */
 const publicPlace: PeerPlace = {
@@ -28,7 +29,12 @@ export class RendezvousChoice {
   ours = $state<boolean | null>(null);
   /** `null`: the page's own server. */
   place = $state.raw<PeerPlace | null>(null);
+  readonly #platform: PagePlatform;
   #learning: Promise<void> | null = null;
+
+  constructor(platform: PagePlatform) {
+    this.#platform = platform;
+  }
 
   /** Looks for a server of ours, until the site has answered. On a static host, chooses a PeerServer. */
   learn(): Promise<void> {
@@ -37,7 +43,7 @@ export class RendezvousChoice {
 
   /** The address that a typed code or a pasted link leads to; `null` if `typed` is neither. */
   async addressOf(typed: string): Promise<string | null> {
-    const elsewhere = invitationElsewhere(typed);
+    const elsewhere = invitationElsewhere(this.#platform, typed);
     const code = parseCode(typed);
     if (elsewhere !== null || code === null) return elsewhere;
     await this.learn();
@@ -50,15 +56,15 @@ export class RendezvousChoice {
   }
 
   async #learn(): Promise<void> {
-    this.ours = await learnAddresses();
+    this.ours = await learnAddresses(this.#platform);
     if (this.ours === null) this.#learning = null;
     if (this.ours === false) this.place ??= publicPlace;
   }
 
   /** Whether there is any server to try. A laptop without a network still reaches its own, so `onLine` cannot tell. */
   async isReachable(): Promise<boolean> {
-    await (navigator.onLine ? this.learn() : this.#learn());
-    return this.ours !== null || (this.place !== null && navigator.onLine);
+    await (this.#platform.isOnline() ? this.learn() : this.#learn());
+    return this.ours !== null || (this.place !== null && this.#platform.isOnline());
   }
 
   /** Goes back to the default. */
@@ -78,12 +84,12 @@ export class RendezvousChoice {
 
   /** Why the chosen place does not work; `null` if it does. */
   get problem(): string | null {
-    const outcome = rendezvousFor(this.place);
+    const outcome = rendezvousFor(this.#platform, this.place);
     return outcome.ok ? null : outcome.error;
   }
 
   /** Chooses the PeerServer of our own server if it has one, else the public one. */
   async #byPeers(): Promise<void> {
-    this.place = (await ownPeerServerAnswers()) ? ownPlace : publicPlace;
+    this.place = (await ownPeerServerAnswers(this.#platform)) ? ownPlace : publicPlace;
   }
 }

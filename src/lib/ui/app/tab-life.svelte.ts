@@ -1,9 +1,8 @@
 /** Carries out the orders of the tab's lifecycle (tab/lifecycle.ts), and keeps the screen on. */
 import type { Stay } from '#lib/room/entry/stay.ts';
-import type { TabOrder, TabState } from '#lib/tab/lifecycle.ts';
+import { stepTab, type TabEvent, type TabOrder, type TabState } from '#lib/tab/lifecycle.ts';
 import { ScreenHold } from '#lib/tab/screen-hold.ts';
-import { browserNotes } from '#lib/tab/storage/site-data.ts';
-import { TabWatch } from '#lib/tab/tab-watch.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
 
 const saidRecord = 'synod-screen-note';
 
@@ -16,24 +15,30 @@ export interface LivingTab {
 export class TabLife {
   /** Whether to ask the person to keep the screen on: once per browser. */
   askForScreen = $state(false);
-  readonly #watch: TabWatch;
+  readonly #platform: PagePlatform;
   readonly #screen: ScreenHold;
   readonly #living: LivingTab;
+  #state: TabState;
 
-  constructor(living: LivingTab) {
+  constructor(platform: PagePlatform, living: LivingTab) {
+    this.#platform = platform;
+    this.#state = {
+      presence: platform.isHidden() ? 'hidden' : 'visible',
+      network: platform.isOnline() ? 'online' : 'offline',
+    };
     this.#living = living;
     this.#screen = new ScreenHold(() => {
-      this.askForScreen = browserNotes.get(saidRecord) === null;
+      this.askForScreen = platform.browserNotes.get(saidRecord) === null;
     });
-    this.#watch = new TabWatch((order) => this.#obey(order));
+    platform.onTabEvent((event) => this.#onEvent(event));
   }
 
   get tab(): TabState {
-    return this.#watch.state;
+    return this.#state;
   }
 
   slept(ms: number): void {
-    this.#watch.onEvent({ type: 'slept', ms });
+    this.#onEvent({ type: 'slept', ms });
   }
 
   /** Keeps the screen on while this tab holds a seat of a running epoch. */
@@ -42,8 +47,14 @@ export class TabLife {
   }
 
   screenNoteRead(): void {
-    browserNotes.set(saidRecord, 'read');
+    this.#platform.browserNotes.set(saidRecord, 'read');
     this.askForScreen = false;
+  }
+
+  #onEvent(event: TabEvent): void {
+    const { state, orders } = stepTab(this.#state, event);
+    this.#state = state;
+    for (const order of orders) this.#obey(order);
   }
 
   #obey(order: TabOrder): void {

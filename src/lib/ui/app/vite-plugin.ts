@@ -30,7 +30,7 @@ const parts = {
   ].map(page),
   app: ['src/lib/ui/app/app.svelte.ts'],
   hall: ['src/lib/ui/app/Arrival.svelte'],
-  room: ['src/lib/ui/app/member-code.ts'],
+  room: ['src/lib/ui/app/member-page.ts'],
 };
 const wayRoots = [...parts.first, ...parts.app, ...parts.hall, ...parts.room];
 /** `common` is the hall's share of `protocols`: a guest in the hall must not load the protocols for it. */

@@ -76,7 +76,8 @@ export class BanksInRoom implements BanksTable {
 
   /** Makes this tab the hub. It has another time, so the accounts begin anew. */
   readonly takeOver = (): void => {
-    const here = { tab: this.#home.session.id, startedAt: Date.now() };
+    const { id, options } = this.#home.session;
+    const here = { tab: id, startedAt: options.clock.wallClock() };
     void this.#home.facilitator.changeBanks(({ game, ...order }) => ({
       ...order,
       ...here,

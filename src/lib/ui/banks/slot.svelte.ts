@@ -11,11 +11,13 @@ export class BanksSlot {
   game = $state.raw<BanksInRoom | null>(null);
   hasFailed = $state(false);
   readonly #open: (code: typeof BanksInRoom, order: BanksOrder) => BanksInRoom;
+  readonly #load: () => Promise<typeof import('./in-room.svelte.ts')>;
   readonly #stopListening: () => void;
 
   constructor(visit: Visit, orders: Orders) {
     const { session } = visit.home ?? visit;
     const ordered = (): BanksOrder | null => session.charter?.banks ?? null;
+    this.#load = () => session.options.platform.load(() => import('./in-room.svelte.ts'));
     this.#open = (Code, order) => new Code(visit, orders, order);
     this.#stopListening = session.listen(({ type }) => {
       if (type === 'charter') this.#follow(ordered());
@@ -35,7 +37,7 @@ export class BanksSlot {
     this.game?.close();
     this.game = null;
     if (!order) return;
-    import('./in-room.svelte.ts').then(
+    this.#load().then(
       ({ BanksInRoom }) => {
         if (this.order) this.game ??= this.#open(BanksInRoom, this.order);
       },

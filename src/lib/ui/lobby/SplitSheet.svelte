@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { drawGroups, randomBelow } from '#lib/room/epoch/draw.ts';
+  import { browserPage } from '#lib/platform/browser.ts';
+  import { drawGroups, randomBelowOf } from '#lib/room/epoch/draw.ts';
   import type { Drawn } from '#lib/room/epoch/split.ts';
   import { type SplitView, drawWords, groupSizesFor, strengthWords } from './split.ts';
   import DrawnGroups from './DrawnGroups.svelte';
@@ -24,7 +25,7 @@
   let draws = $state(1);
 
   function dealt(): Drawn[][] {
-    return drawGroups(split.drawable, least, randomBelow);
+    return drawGroups(split.drawable, least, randomBelowOf(browserPage));
   }
 
   function choose(size: number) {

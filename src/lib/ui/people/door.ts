@@ -43,7 +43,7 @@ export function doorOf({ session, door }: Pick<Visit, 'session' | 'door'>): Door
   if (!session.isFacilitator) return null;
   const { guests } = door;
   const { moderation } = session;
-  const now = Date.now();
+  const now = session.options.clock.wallClock();
   return {
     entry: session.door.entry,
     waiting: door.waiting.map(({ id, name, wiped }) => ({

@@ -2,6 +2,7 @@
 import { preflight, type PreflightFindings } from '#lib/room/entry/preflight.ts';
 import { signalUrl } from '#lib/ui/addresses/addresses.ts';
 import { checksOf, preflightSummary } from './words.ts';
+import { browserPage } from '#lib/platform/browser.ts';
 
 export class DeviceCheck {
   #findings = $state.raw<PreflightFindings | null>(null);
@@ -18,7 +19,7 @@ export class DeviceCheck {
   async run(): Promise<void> {
     if (this.running) return;
     this.running = true;
-    await preflight(signalUrl(), (findings) => (this.#findings = findings));
+    await preflight(signalUrl(browserPage), (findings) => (this.#findings = findings));
     this.running = false;
   }
 }

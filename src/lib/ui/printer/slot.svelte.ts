@@ -43,7 +43,8 @@ export class PrintingSlot {
     this.printing?.close();
     this.printing = null;
     if (!order) return;
-    Promise.all([import('#lib/room/printing.ts'), import('./room-view.ts')]).then(
+    const { load } = this.#session.options.platform;
+    load(() => Promise.all([import('#lib/room/printing.ts'), import('./room-view.ts')])).then(
       ([{ RoomPrinting }, { hallSceneOf }]) => {
         this.#hallSceneOf = hallSceneOf;
         if (!isSamePrinter()) return;

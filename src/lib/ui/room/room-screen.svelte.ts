@@ -53,6 +53,7 @@ import { filterOf, type Untagged } from '#lib/ui/model/foreign/filter.ts';
 import { Tagging } from '#lib/ui/model/foreign/tagging.ts';
 import { missingFingerprints } from '#lib/ui/model/foreign/written.ts';
 import { isolated } from '#protocols/contract/words.ts';
+import type { MemberPlatform } from '#lib/platform/platform.ts';
 
 /** An idle screen takes a picture this often, in ms, to spare batteries. */
 const idleMs = 2_000;
@@ -82,7 +83,8 @@ export class RoomScreen {
   readonly banks: BanksSlot;
   readonly #visit: Visit;
   readonly #inviteUrl: string;
-  readonly #book = new EventBook();
+  readonly #platform: MemberPlatform;
+  readonly #book = new EventBook(() => this.#platform.clock.now());
   readonly #commands = new CommandBook();
   readonly #eventWriter: EventWriter;
   /** `null` before the first epoch. */
@@ -97,11 +99,12 @@ export class RoomScreen {
   constructor(visit: Visit, inviteUrl: string) {
     this.#visit = visit;
     this.session = visit.session;
+    this.#platform = visit.session.options.platform;
     this.#inviteUrl = inviteUrl;
     const { moderation } = this.session;
     this.#filter = filterOf(moderation);
     this.#tagging = new Tagging(moderation);
-    moderation.writers.load(this.#writersNote);
+    moderation.writers.load(this.#platform.tabNotes, this.#writersNote);
     this.orders = ordersOf(visit, (problem) => this.setProblem(problem));
     this.#eventWriter = new EventWriter(
       this.#book,
@@ -114,6 +117,7 @@ export class RoomScreen {
     this.#stop.push(visit.door.onChange(() => this.#redraw.soon()));
     this.#stop.push(visit.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
     this.#redraw = new Redraw(
+      this.#platform,
       () => flushSync(() => this.#publish()),
       () => !this.#isCalm(this.#picture()),
       idleMs,
@@ -171,7 +175,8 @@ export class RoomScreen {
   #onSent(id: number | null, command: ClientCommand): void {
     const self = this.session.id;
     this.#problem = id === null ? 'There is no epoch yet: nothing can be written.' : '';
-    if (id !== null) this.#commands.sent(id, this.#tagging.data(command, self, self));
+    if (id !== null)
+      this.#commands.sent(id, this.#tagging.data(command, self, self), this.#platform.clock.now());
   }
 
   #onLinkSet({ peer, cut }: LinkFault): void {
@@ -186,7 +191,7 @@ export class RoomScreen {
       case 'machine':
       case 'faults':
       case 'store': {
-        const now = performance.now();
+        const now = this.#platform.clock.now();
         // The next regular drawing shows a heartbeat, unless other news may have waited for it.
         if (!this.#heard?.hear(news, now)) return;
         this.#advance(now);
@@ -203,7 +208,11 @@ export class RoomScreen {
         this.#advance(Infinity);
         this.#begin(news.run);
         this.#commands.forgetWaiting();
-        this.session.moderation.writers.save(this.#writersNote, this.session.id);
+        this.session.moderation.writers.save(
+          this.#platform.tabNotes,
+          this.#writersNote,
+          this.session.id,
+        );
         this.#keepPartsHidden();
         break;
       case 'linkSet':
@@ -212,7 +221,7 @@ export class RoomScreen {
         this.#onSent(news.id, news.command);
         break;
       case 'settled':
-        this.#commands.answered(news, performance.now());
+        this.#commands.answered(news, this.#platform.clock.now());
         break;
       case 'declared':
         if (news.declaration.behaviours.length > 0) this.#cluster?.forks.distrust(news.from);
@@ -257,7 +266,10 @@ export class RoomScreen {
       eventWriter: this.#eventWriter,
       asked,
     });
-    this.#heard.fold.proposals.keepIn(`synod-proposals/${this.session.id}/${genesis.epoch}`);
+    this.#heard.fold.proposals.keepIn(
+      this.#platform.tabNotes,
+      `synod-proposals/${this.session.id}/${genesis.epoch}`,
+    );
     this.#measured.begin(setting);
     this.#eventWriter.newEpoch(genesis);
   }
@@ -265,7 +277,7 @@ export class RoomScreen {
   /** Takes everything that can be shown at `now`. */
   #advance(now: number): void {
     this.#forgetRemoved();
-    this.#heard?.advance(now, performance.now());
+    this.#heard?.advance(now, this.#platform.clock.now());
     this.#cluster?.lookForFork(isUnsafe(this.session));
     this.#commands.settle(this.#eventWriter.committed, now, this.#heard?.patienceMs ?? 0);
   }
@@ -296,7 +308,7 @@ export class RoomScreen {
   /** Everything that this screen knows now. The history keeps it. */
   #picture(): RoomView {
     const { session } = this;
-    const now = performance.now();
+    const now = this.#platform.clock.now();
     this.#advance(now);
     const folds = this.#folds;
     const seats = seatsOf(session, folds, now, this.#cluster?.forks.found);

@@ -2,6 +2,7 @@
 import { forgetAll } from '#lib/room/seats/seats.ts';
 import { browserNotes, tabNotes } from '#lib/tab/storage/site-data.ts';
 import { forgetOfflineCopy } from '#lib/version/offline-copy.ts';
+import { browserPage } from '#lib/platform/browser.ts';
 
 /** A static host may serve other pages from the same origin. Their notes are not ours to delete. */
 const ourPrefix = 'synod';
@@ -15,7 +16,7 @@ const codePrefix = 'synod-code:';
  * @returns a sentence that says how it went
  */
 export async function forgetMe(): Promise<string> {
-  const { left } = await forgetAll();
+  const { left } = await forgetAll(browserPage);
   for (const key of browserNotes.keys()) {
     const note = `${key} ${browserNotes.get(key)}`;
     if (key.startsWith(ourPrefix) && !left.some((id) => note.includes(id))) browserNotes.drop(key);

@@ -189,7 +189,7 @@ export class Conducting {
     return this.#inTurn(async () => {
       const { run, agenda } = this.workshop;
       this.#returningMs = silentMs;
-      this.#conduct(run && { ...withAnswer(run, agenda), turn: Date.now() });
+      this.#conduct(run && { ...withAnswer(run, agenda), turn: this.#now });
       if (run?.phase !== 'verdict') await this.#restart(runAgain);
       await this.#visit.facilitator.conductLessons(this.#visit.session.id);
     });
@@ -212,14 +212,14 @@ export class Conducting {
     const { played, within } = await chosen(choice);
     if (!('steps' in played)) {
       if (group) throw new Error('A group can only play the lessons of Synod.');
-      const lesson = itemLesson(`${played.type}/${Date.now()}`, played);
-      return { ...firstRun(lesson, [], Date.now()), item: played, ...within };
+      const lesson = itemLesson(`${played.type}/${this.#now}`, played);
+      return { ...firstRun(lesson, [], this.#now), item: played, ...within };
     }
     const guestsFirst = this.#people.toSorted(
       (a, b) => Number(a.id === session.id) - Number(b.id === session.id),
     );
     const cast = await this.#cast(played, guestsFirst, { holder, staying: holder ? [holder] : [] });
-    return { ...firstRun(played, cast, Date.now()), ...within };
+    return { ...firstRun(played, cast, this.#now), ...within };
   }
 
   /** Ends the phase. After a verdict, the next item of the agenda begins, or the summary. */
@@ -379,6 +379,11 @@ export class Conducting {
     if (!isSame(best, this.workshop.best)) this.workshop = { ...this.workshop, best };
   }
 
+  /** In ms since 1970. */
+  get #now(): number {
+    return this.#visit.session.options.clock.wallClock();
+  }
+
   #conduct(run: LessonRun | null): void {
     const lesson = lessonOf(run);
     const counter = this.#counter;
@@ -444,7 +449,13 @@ export class Conducting {
     if (missing() > 0)
       throw new Error(`This lesson needs ${missing()} more people or bots. ${problem}`);
     const bots = own.visits.map(({ session: { id } }) => ({ id, isBot: true }));
-    return castOf(lesson, { people, bots, holder, facilitator: session.id, random: Math.random });
+    return castOf(lesson, {
+      people,
+      bots,
+      holder,
+      facilitator: session.id,
+      random: session.options.platform.random,
+    });
   }
 
   async #startCluster(conductor: Conductor): Promise<void> {
@@ -482,7 +493,7 @@ export class Conducting {
       wiped: cast.filter((id) => forensics.declarationOf(id).lostDisk),
       isForked: Boolean(forensics.cases?.fork),
       board: (charter?.printer && this.#screen.printer.printing?.board) ?? undefined,
-      now: Date.now(),
+      now: this.#now,
     };
   }
 }

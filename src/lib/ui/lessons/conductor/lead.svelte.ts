@@ -14,7 +14,6 @@ import {
 import type { Visit } from '#lib/room/entry/room-entry.ts';
 import { OpenQuestions } from '#lib/room/questions.ts';
 import type { SessionNews } from '#lib/room/session.ts';
-import { browserNotes } from '#lib/tab/storage/site-data.ts';
 import type { Conducting } from './conducting.ts';
 import type { LessonSeals } from '../room/envelopes.ts';
 import { Obeying } from './obeying.ts';
@@ -43,7 +42,7 @@ export class Lead {
   #own: { readonly conducting: Conducting; readonly obeying: Obeying } | null = null;
   #heardAt = -Infinity;
   #toldAt = -Infinity;
-  #lastId = Date.now();
+  #lastId: number;
 
   /** @param changed shows a change of the workshop at once */
   constructor(visit: Visit, envelopes: LessonSeals, changed: () => void) {
@@ -52,7 +51,8 @@ export class Lead {
     this.#envelopes = envelopes;
     this.#changed = changed;
     this.#answers = new OpenQuestions(options.clock);
-    this.isRemote = browserNotes.get(remoteNote) === id;
+    this.#lastId = options.clock.wallClock();
+    this.isRemote = options.platform.browserNotes.get(remoteNote) === id;
   }
 
   /** The facilitator whose tab has the desk. */
@@ -69,6 +69,7 @@ export class Lead {
   /** A remote takes no seat, no role and no vote. */
   beRemote(isRemote: boolean): void {
     const { session } = this.#visit;
+    const { browserNotes } = session.options.platform;
     this.isRemote = isRemote;
     if (isRemote) browserNotes.set(remoteNote, session.id);
     else browserNotes.drop(remoteNote);

@@ -42,7 +42,7 @@ export class Obeying {
   readonly #times = new StepTimes();
   #hour: Hour = { began: null, pages: [] };
   /** It starts at the time of day, so that no command from before a reload fits. */
-  #commands = Date.now();
+  #commands: number;
   /** The page on the screens, and since when it stands there, on the session's clock. */
   #page = { key: '', since: 0 };
   /** The last `playAgain`: how many seconds it should take, and when it began. */
@@ -50,6 +50,7 @@ export class Obeying {
 
   constructor(visit: Visit, conducting: Conducting) {
     this.#visit = visit;
+    this.#commands = visit.session.options.clock.wallClock();
     this.#conducting = conducting;
     void visit.session.options.seat.get(this.#key).then((kept) => {
       const parsed = v.safeParse(hourSchema, kept.ok ? kept.value : null);
@@ -72,7 +73,13 @@ export class Obeying {
       isSettled: now.stoodMs >= settleMs && !now.isBusy,
       again: this.#again(now),
       replaying: this.#replaying(now),
-      minutes: began === null ? null : Math.max(0, Math.floor((Date.now() - began) / minuteMs)),
+      minutes:
+        began === null
+          ? null
+          : Math.max(
+              0,
+              Math.floor((this.#visit.session.options.clock.wallClock() - began) / minuteMs),
+            ),
       hands: hands.length,
       firstHands: hands.slice(0, deskLimits.handsMax).map(({ id }) => id),
       written: session.moderation.writers.latestPassedOn,
@@ -90,7 +97,10 @@ export class Obeying {
   /** Sets the clock by the desk of the facilitator who conducts. */
   follow({ minutes }: Desk): void {
     if (minutes === null || minutes === this.desk.minutes) return;
-    this.#keep({ ...this.#hour, began: Date.now() - minutes * minuteMs });
+    this.#keep({
+      ...this.#hour,
+      began: this.#visit.session.options.clock.wallClock() - minutes * minuteMs,
+    });
   }
 
   forgetPages(): void {
@@ -158,7 +168,8 @@ export class Obeying {
   ): void {
     const isOther = 'agenda' in choice && !isSame(choice.agenda, this.#conducting.workshop.agenda);
     if ('agenda' in choice) setReadyAgenda(null);
-    if (isOther || !isOn) this.#keep({ began: Date.now(), pages: [] });
+    if (isOther || !isOn)
+      this.#keep({ began: this.#visit.session.options.clock.wallClock(), pages: [] });
     void this.#conducting.start(choice, { isScored, isByName, holder });
   }
 

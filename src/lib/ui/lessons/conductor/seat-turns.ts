@@ -39,7 +39,12 @@ export class SeatTurns {
       ({ id, isPresent, hasSpoken, isWatching, isFlooding }) =>
         isPresent && hasSpoken && !isWatching && !isFlooding && !here.includes(id),
     );
-    const queue = nextForSeats({ members: here, guests, turns, random: Math.random });
+    const queue = nextForSeats({
+      members: here,
+      guests,
+      turns,
+      random: session.options.platform.random,
+    });
     const ranked = [...new Set([...here.filter((id) => staying.includes(id)), ...queue])];
     const called = ranked.slice(0, seats).filter((id) => !here.includes(id));
     for (const id of called) hall.lowerHand(id);

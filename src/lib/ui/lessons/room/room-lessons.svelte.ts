@@ -31,7 +31,6 @@ import type { Visit } from '#lib/room/entry/room-entry.ts';
 import type { SessionNews } from '#lib/room/session.ts';
 import type { TimerHandle } from '#lib/tab/clock.ts';
 import { noteFinished } from '#lib/ui/learn/standing.ts';
-import { tabNotes } from '#lib/tab/storage/site-data.ts';
 import { MemberMap } from '#protocols/kit/collections/member-map.ts';
 import { Conducting, type FacilitatorScreen } from '../conductor/conducting.ts';
 import { LessonSeals } from './envelopes.ts';
@@ -313,7 +312,7 @@ export class RoomLessons implements LessonActions {
       // It has the true roles, so that the lesson can go on after a reload.
       this.#kept = { by: id, workshop };
       void options.seat.put(this.#key, this.#kept as unknown as Json);
-      const now = Date.now();
+      const now = options.clock.wallClock();
       this.#adopt(conducting.publicWorkshop(), now === this.#version ? now + 1 : now);
     }
     if (this.#isDue(this.#message(null)))
@@ -382,7 +381,7 @@ export class RoomLessons implements LessonActions {
     this.#participant = new Participant(this.#visit.session.id, this.#replica, lesson, run);
     const memory = v.safeParse(
       v.pipe(v.string(), v.parseJson(), memorySchema),
-      tabNotes.get(this.#key),
+      this.#visit.session.options.platform.tabNotes.get(this.#key),
     );
     if (memory.success) this.#participant.remember(memory.output);
     return this.#participant;
@@ -409,7 +408,11 @@ export class RoomLessons implements LessonActions {
     const finished = view?.record && !this.view?.record && lessonNamed(view.id);
     if (finished) noteFinished(finished);
     this.view = view;
-    if (this.#participant) tabNotes.set(this.#key, JSON.stringify(this.#participant.memory));
+    if (this.#participant)
+      this.#visit.session.options.platform.tabNotes.set(
+        this.#key,
+        JSON.stringify(this.#participant.memory),
+      );
   }
 
   #isDue(message: object): boolean {

@@ -18,7 +18,6 @@ import {
 } from '#lib/lessons/messages.ts';
 import { ownAnswer, type OwnAnswer, type PublicView } from '#lib/lessons/public-view.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
-import { tabNotes } from '#lib/tab/storage/site-data.ts';
 import type { LessonSeals } from './envelopes.ts';
 import { VoteCounter } from '../conductor/vote-counter.ts';
 
@@ -56,7 +55,7 @@ export class RoomVotes {
     this.#key = `synod-votes/${code}/${session.id}`;
     const noted = v.safeParse(
       v.pipe(v.string(), v.parseJson(), voteSchema),
-      tabNotes.get(this.#key),
+      session.options.platform.tabNotes.get(this.#key),
     );
     this.#vote = noted.success ? noted.output : null;
     this.counter = new VoteCounter({
@@ -78,7 +77,7 @@ export class RoomVotes {
   answer({ phase, question }: PublicView, answer: number): void {
     if (phase !== 'ask' || !question) return;
     this.#vote = { turn: question.turn, answer };
-    tabNotes.set(this.#key, JSON.stringify(this.#vote));
+    this.#visit.session.options.platform.tabNotes.set(this.#key, JSON.stringify(this.#vote));
   }
 
   answerIn(view: PublicView): OwnAnswer {

@@ -12,8 +12,8 @@ import type { Accountability, Evidence, ProposalName } from '#protocols/kit/evid
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { ProvedFork } from '#lib/room/accountability/evidence-archive.ts';
 import { isBacked, ownReplica } from '#lib/room/witnesses.ts';
-import { tabNotes } from '#lib/tab/storage/site-data.ts';
 import type { Speakers } from './speakers.ts';
+import type { Notes } from '#lib/platform/platform.ts';
 
 interface Report {
   /** Its commands in short; empty if it has none. */
@@ -49,7 +49,7 @@ export class Proposals {
   /** Oldest first. */
   readonly #recent = new Map<string, Report>();
   #named: Reports = {};
-  #note: string | null = null;
+  #keep: (text: string) => void = () => undefined;
 
   constructor(protocol: RoomProtocolName, witness: Speakers['witness'] = () => ownReplica) {
     this.#witness = witness;
@@ -57,9 +57,9 @@ export class Proposals {
   }
 
   /** Evidence comes back after a reload, but old summaries do not. So the tab keeps its reports in this note. */
-  keepIn(note: string): void {
-    this.#note = note;
-    const kept = v.safeParse(noteSchema, tabNotes.get(note));
+  keepIn(notes: Notes, note: string): void {
+    this.#keep = (text) => void notes.set(note, text);
+    const kept = v.safeParse(noteSchema, notes.get(note));
     if (kept.success) this.#named = kept.output;
   }
 
@@ -88,7 +88,7 @@ export class Proposals {
       const report = this.#recent.get(key);
       if (!report || report === this.#named[key]) continue;
       this.#named = { ...this.#named, [key]: report };
-      if (this.#note) tabNotes.set(this.#note, JSON.stringify(this.#named));
+      this.#keep(JSON.stringify(this.#named));
     }
     return this.#named;
   }

@@ -1,0 +1,37 @@
+/** What the signaling server gets from outside. Node implements it, and so does the simulation of whole rooms. */
+import { randomInt } from 'node:crypto';
+import { Sockets } from '../network/sockets.ts';
+
+export interface ServerPlatform {
+  /** Monotonic, in ms: a change of the system clock must not disconnect everybody. */
+  readonly now: () => number;
+  /** In ms since 1970. Several processes order their events by it. */
+  readonly wallClock: () => number;
+  /** Calls `run` once, after `ms`. Returns a function that cancels this. The timer keeps no process alive. */
+  readonly after: (ms: number, run: () => void) => () => void;
+  /** An unpredictable whole number in [0, `n`). */
+  readonly randomBelow: (n: number) => number;
+  /** Turns upgrade requests into WebSockets. A message above `messageBytesMax` closes its socket. */
+  createSockets(messageBytesMax: number): Pick<Sockets, 'accept' | 'refuse'>;
+}
+
+export const nodePlatform: ServerPlatform = {
+  now: () => performance.now(),
+  wallClock: () => Date.now(),
+  after(ms, run) {
+    const timer = setTimeout(run, ms).unref();
+    return () => clearTimeout(timer);
+  },
+  randomBelow: (n) => randomInt(n),
+  createSockets: (messageBytesMax) => new Sockets(messageBytesMax),
+};
+
+/** Calls `run` every `ms`. Returns a function that stops this. */
+export function every({ after }: ServerPlatform, ms: number, run: () => void): () => void {
+  const tick = (): void => {
+    cancel = after(ms, tick);
+    run();
+  };
+  let cancel = after(ms, tick);
+  return () => cancel();
+}

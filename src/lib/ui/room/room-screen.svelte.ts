@@ -118,7 +118,7 @@ export class RoomScreen {
     this.#stop.push(visit.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
     this.#redraw = new Redraw(
       this.#platform,
-      () => flushSync(() => this.#publish()),
+      () => this.#publish(),
       () => !this.#isCalm(this.#picture()),
       idleMs,
     );
@@ -303,6 +303,8 @@ export class RoomScreen {
     this.shown = this.#filter();
     this.view = this.shown(this.#picture());
     this.lookBack.publish();
+    // So that the cost of a drawing includes the page's work.
+    flushSync();
   }
 
   /** Everything that this screen knows now. The history keeps it. */

@@ -1,0 +1,44 @@
+/** What people do in lessons, at the printer and in the hall. */
+import { lessons } from '#lib/lessons/content/index.ts';
+import { onScreen, order, withOne, type Act, type ActContext } from './act.ts';
+
+const lessonCommands = ['next', 'next', 'next', 'skip', 'back', 'playAgain', 'leave'] as const;
+
+/** Somebody in the hall who looks at the screen, whoever the step names. */
+function inHall(weight: number, press: (guest: Guest, context: ActContext) => unknown): Act {
+  return {
+    weight,
+    run(context) {
+      const guests = context.room.people.flatMap(({ guest, isLooking }) => (isLooking && guest) || []);
+      return withOne(context.random, guests, (guest) => press(guest, context));
+    },
+  };
+}
+
+type Guest = NonNullable<ActContext['person']['guest']>;
+
+export const activityActs = {
+  'start a lesson': order(2, ({ screen, random, ledger }) => {
+    const choice = { lesson: random.pick(lessons).id };
+    ledger.noteLesson();
+    const isScored = random.chance(500);
+    return screen.lessons.lead.give({ type: 'start', choice, isScored, isByName: false, holder: null });
+  }),
+  'lead the lesson': order(8, ({ screen: { lessons }, random }) =>
+    lessons.isOn && lessons.lead.give({ type: random.pick(lessonCommands) }),
+  ),
+  'take part in the lesson': onScreen(4, ({ screen: { lessons }, random }) => {
+    if (!lessons.view) return false;
+    return lessons.view.phase === 'ask' ? lessons.answer(random.between(0, 1)) : lessons.press();
+  }),
+  print: onScreen(2, ({ screen: { printer } }) => {
+    const desk = printer.printing?.desk;
+    return desk ? desk.perform({ type: 'print' }) : false;
+  }),
+  'write in the hall': inHall(4, (guest, { ledger }) => guest.write({ key: ledger.newKey(), value: 'x' })),
+  'raise a hand': inHall(2, (guest) => guest.raiseHand(!guest.state.isHandRaised)),
+  'vote in the hall': inHall(3, (guest, { random }) => {
+    const question = guest.state.view.lesson?.question;
+    return question ? guest.vote({ turn: question.turn, answer: random.between(0, 1) }) : false;
+  }),
+} satisfies Record<string, Act>;

@@ -1,0 +1,146 @@
+/** What people do to their own replicas and clients. They press what their screens show. */
+import { lyingDisk, slowDisk } from '#protocols/contract/disk-fault.ts';
+import { isBuiltIn, protocolNamed, protocolNames, protocols } from '#protocols/registry.ts';
+import type { ReplicaAction } from '#lib/controls/actions.ts';
+import type { ButtonView } from '#lib/ui/controls/buttons.ts';
+import { stepByHand } from '#lib/ui/controls/hand/hand.ts';
+import { onScreen, withOne, type Act, type ScreenContext } from './act.ts';
+
+/** By protocol: the ids on its menu of lies. */
+const lies = new Map(
+  await Promise.all(
+    protocolNames.map(async (name) => {
+      const { signed, harness } = protocols[name];
+      const offered = (await harness()).behaviours.filter((lie) => signed || !lie.needsSignatures);
+      return [name, offered.map(({ id }) => id)] as const;
+    }),
+  ),
+);
+
+const perform = ({ screen }: ScreenContext, action: ReplicaAction): void =>
+  screen.session.controls.perform(action);
+
+/** Presses one of the six buttons. If that opens a choice, `choose` gives the action, or `null` to close it. */
+function press(
+  context: ScreenContext,
+  control: ButtonView['control'],
+  choose: () => ReplicaAction | null = () => null,
+): boolean {
+  const pressed = context.view.replica?.buttons.find((one) => one.control === control)?.press;
+  if (!pressed || pressed.type === 'refuse') return false;
+  const action = pressed.type === 'perform' ? pressed.action : choose();
+  if (action) perform(context, action);
+  return action !== null;
+}
+
+/** Most people stay within what the protocol tolerates. */
+function mayLie({ ledger, screen, random }: ScreenContext): boolean {
+  if (!ledger.toleratesLie(screen.session) && !random.chance(150)) return false;
+  ledger.noteLiar(screen.session);
+  return true;
+}
+
+function lie(context: ScreenContext): ReplicaAction | null {
+  const { protocol } = context.view.header;
+  const menu = isBuiltIn(protocol) ? (lies.get(protocol) ?? []) : [];
+  if (menu.length === 0 || !mayLie(context)) return null;
+  const behaviour = { what: context.random.pick(menu), to: null, with: [], when: null };
+  return { type: 'behave', behaviours: [behaviour] };
+}
+
+function write(context: ScreenContext): boolean {
+  const { view, random, ledger, screen } = context;
+  if (view.header.phase !== 'running') return false;
+  if (protocolNamed(view.header.protocol).instances) return propose(screen.session, view, random.pick([0, 1]));
+  perform(context, { type: 'send', command: { op: 'put', key: ledger.newKey(), value: 'x' } });
+  return true;
+}
+
+/** Gives the replica the input or the toss that it waits for. Returns whether it waited for one. */
+export function propose(
+  { controls }: ScreenContext['screen']['session'],
+  { seats }: ScreenContext['view'],
+  value: 0 | 1,
+): boolean {
+  const open = seats.find(({ mine }) => mine)?.summary?.instances?.open;
+  if (open?.wantsToss) controls.perform({ type: 'operate', operation: { type: 'toss' } });
+  if (!open?.wantsInput) return open?.wantsToss ?? false;
+  controls.perform({ type: 'operate', operation: { type: 'propose', instance: open.instance, value } });
+  return true;
+}
+
+const linkFaults = [
+  { cut: 'both' },
+  { cut: 'in' },
+  { cut: 'out' },
+  { delayMs: 2_000, jitterMs: 500 },
+  { loss: 300, duplicate: 200, reorder: 200 },
+] as const;
+
+export const controlActs = {
+  write: onScreen(12, write),
+  read: onScreen(1, (context) => {
+    const { header } = context.view;
+    if (header.phase !== 'running' || protocolNamed(header.protocol).instances) return false;
+    const read = context.random.pick(header.ways);
+    perform(context, { type: 'send', command: { op: 'get', key: 'k1', read } });
+    return true;
+  }),
+  crash: onScreen(6, (context) => press(context, 'Crash')),
+  pause: onScreen(2, (context) => press(context, 'Pause')),
+  cut: onScreen(3, (context) => press(context, 'Cut')),
+  'link fault': onScreen(2, (context) => {
+    const { view, random } = context;
+    const others = view.seats.filter(({ mine }) => !mine && view.header.seated);
+    return withOne(random, others, ({ id: peer }) =>
+      perform(context, { type: 'setLink', fault: { peer, ...random.pick(linkFaults) } }),
+    );
+  }),
+  lie: onScreen(3, (context) => press(context, 'Lie', () => lie(context))),
+  clock: onScreen(2, (context) =>
+    press(context, 'Clock', () => {
+      const rate = context.random.pick([0.01, 0.5, 10] as const);
+      return { type: 'setDevice', device: { clock: { rate, offsetMs: 0 } } };
+    }),
+  ),
+  'slow disk': onScreen(2, (context) =>
+    press(context, 'Disk', () => {
+      const disk = slowDisk(context.random.pick([200, 1_000, 5_000]));
+      return { type: 'setDevice', device: { disk } };
+    }),
+  ),
+  'lying disk': onScreen(1, (context) =>
+    press(context, 'Disk', () =>
+      context.view.header.lies && mayLie(context)
+        ? { type: 'setDevice', device: { disk: lyingDisk } }
+        : null,
+    ),
+  ),
+  wipe: onScreen(2, (context) => {
+    if (context.view.replica?.diskKeptBecause !== null) return false;
+    perform(context, { type: 'crash' });
+    perform(context, { type: 'restartWiped' });
+    return true;
+  }),
+  /** Hands over, admits or removes. The leader does it, whoever the step names. */
+  'lead the cluster': {
+    weight: 3,
+    run({ room, random }) {
+      const leader = room.people.find(({ isLooking, view }) => isLooking && view?.leadership);
+      const acts = leader?.view?.leadership?.flatMap((member) => member.acts) ?? [];
+      const offered = acts.filter(({ disabledBecause }) => disabledBecause === null);
+      return withOne(random, offered, ({ operation }) =>
+        leader?.screen?.session.controls.perform({ type: 'operate', operation }),
+      );
+    },
+  },
+  'step by hand': onScreen(3, ({ screen, view: { hand }, random }) => {
+    const delivers = hand?.messages.map(({ deliver }) => deliver) ?? [];
+    const steps = [...delivers, ...(hand?.timers.map(({ expire }) => expire) ?? [])];
+    return withOne(random, steps, (step) => step && stepByHand(screen.session, step));
+  }),
+  'check the history': onScreen(1, ({ screen }) => screen.inquire(false)),
+  'change the wish for a seat': onScreen(1, ({ screen: { session } }) =>
+    session.setWantsSeat(!session.gossip.wantsSeat),
+  ),
+} satisfies Record<string, Act>;

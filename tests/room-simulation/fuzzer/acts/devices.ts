@@ -1,0 +1,95 @@
+/** What happens to tabs, devices, the network and the server. */
+import type { Random } from '#lib/simulator/random.ts';
+import type { DeviceTraits } from '../../world/device.ts';
+import { roomsAddress, type Ending } from '../../world/tab.ts';
+import { withOne, type Act, type ActContext } from './act.ts';
+
+/** An act that needs a loaded page. It is possible unless `happen` returns `false`. */
+const onPage = (weight: number, happen: (context: ActContext) => unknown): Act => ({
+  weight,
+  run: (context) => context.person.tab.state === 'open' && happen(context) !== false,
+});
+
+export const drawTraits = (random: Random): DeviceTraits => ({
+  skewMs: random.pick([0, 0, 1_500, -40_000, 3_600_000]),
+  countsSleep: random.chance(500),
+  isIsolated: random.chance(150),
+  isSecure: random.chance(500),
+});
+
+const drawEnding = (random: Random): Ending =>
+  random.pick<Ending>(['goodbye', 'goodbye', 'killed', 'vanished', { lateMs: 1_000 }]);
+
+function invite({ room, random }: ActContext, route: 'r' | 'watch'): boolean {
+  if (room.isFull) return false;
+  room.invite(drawTraits(random), route);
+  return true;
+}
+
+function duplicate({ room, person, random, ledger }: ActContext): boolean {
+  const first = person.tab;
+  const [session] = person.sessions;
+  const isTwin = session !== undefined && ledger.toleratesLie(session) && random.chance(300);
+  if (isTwin) ledger.noteLiar(session);
+  person.wish = isTwin ? 'twin' : 'take over';
+  const copy = first.duplicate();
+  person.tab = copy;
+  first.setHidden(true);
+  // The person closes the tab that has no seat.
+  room.world.scheduler.after(6_000, () => {
+    const keepsFirst = isTwin && person.tab === copy;
+    if (keepsFirst) person.tab = first;
+    (keepsFirst ? copy : first).close();
+    person.wish = 'take over';
+  });
+  return true;
+}
+
+export const deviceActs = {
+  reload: onPage(4, ({ person, random }) => person.tab.reload(drawEnding(random))),
+  'reload with a late goodbye': onPage(2, ({ person, random }) =>
+    person.tab.reload({ lateMs: random.between(500, 8_000) }),
+  ),
+  close: onPage(3, ({ person, random }) => person.tab.close(drawEnding(random))),
+  back: onPage(2, ({ person }) => person.tab.navigate(roomsAddress)),
+  'back and forward': onPage(2, ({ person: { tab }, room, random }) => {
+    const { address } = tab;
+    tab.navigate(roomsAddress);
+    room.world.scheduler.after(random.pick([5, 50, 400]), () => tab.navigate(address));
+  }),
+  'leave the site': onPage(1, ({ person }) => person.tab.leaveSite()),
+  duplicate: onPage(2, (context) => context.person.screen !== null && duplicate(context)),
+  hide: onPage(1, ({ person }) => person.tab.setHidden(true)),
+  'freeze the tab': onPage(2, ({ person }) => person.tab.freeze()),
+  sleep: onPage(3, ({ person }) => person.device.sleep()),
+  offline: onPage(3, ({ person, random }) => person.setNetwork(random.pick(['offline', 'silent']))),
+  'new network': onPage(3, ({ person, random }) => {
+    person.device.address++;
+    if (random.chance(500)) person.tab.emit({ type: 'network' });
+  }),
+  'silent socket': onPage(3, ({ person, random }) => {
+    const open = person.tab.page?.sockets.filter(({ isOpen }) => isOpen) ?? [];
+    return withOne(random, open, ({ connection }) => connection.cut());
+  }),
+  'silent channel': onPage(3, ({ person, random }) => {
+    const open = person.tab.page?.channels.filter(({ isOpen }) => isOpen) ?? [];
+    return withOne(random, open, (channel) => channel.dieSilently());
+  }),
+  'silent database': onPage(2, ({ person, random }) => {
+    const which = random.pick(['page', 'workers', 'all']);
+    const page = person.tab.page?.thread;
+    person.browser.dropConnections((thread) => which === 'all' || (thread === page) === (which === 'page'));
+  }),
+  /** Not the founder: that browser has the only key of the room. */
+  'clear the site data': onPage(1, ({ person, room }) => person !== room.founder && person.browser.clearData()),
+  latecomer: { weight: 4, run: (context) => invite(context, 'r') },
+  'late screen': { weight: 1, run: (context) => invite(context, 'watch') },
+  'restart the server': {
+    weight: 3,
+    run({ room: { world }, random }) {
+      world.server.stop(random.pick(['killed', 'vanished']));
+      world.scheduler.after(random.pick([500, 5_000, 30_000]), () => world.server.start());
+      return true;
+    },
+  },
+} satisfies Record<string, Act>;

@@ -1,0 +1,77 @@
+/** Many seeds: what each has shown, and the report over all of them. */
+import { actNames, type ActName } from './acts/index.ts';
+import { textOfPlan } from './plan.ts';
+import { playSeed, type RoomRun, type SeedOptions } from './play.ts';
+import { rareStateNames, type RareState } from './rare-states.ts';
+import { shrink } from './shrink.ts';
+
+/** A smaller campaign may miss a rare state by chance. */
+const seedsForCoverage = 300;
+
+export interface SeedOutcome extends Pick<RoomRun, 'recovered' | 'digest'> {
+  readonly seed: number;
+  readonly protocol: string;
+  readonly acts: readonly ActName[];
+  readonly reached: readonly RareState[];
+  /** The lines that explain a failure; `null` if the room has kept its promises. */
+  readonly failure: readonly string[] | null;
+}
+
+export async function outcomeOf(
+  seed: number,
+  options: SeedOptions & { readonly shrinks: boolean },
+): Promise<SeedOutcome> {
+  const { happened, ...run } = await playSeed(seed, options);
+  const { recovered, digest, reached, plan } = run;
+  const failure = run.failure && failureLines(options.shrinks ? await shrink(run) : run);
+  const acts = happened.map(({ act }) => act);
+  return { seed, protocol: plan.setup.protocol, acts, reached, recovered, digest, failure };
+}
+
+export function failureLines({ failure, plan }: RoomRun): readonly string[] {
+  const command = `npm run rooms -- --verbose --plan "${textOfPlan(plan)}"`;
+  return [...(failure?.message.split('\n') ?? []), command];
+}
+
+const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
+
+export function progressLine({ seed, protocol, digest, recovered }: SeedOutcome): string {
+  const result = recovered ? `back after ${seconds(recovered.tookMs)}` : 'FAILED';
+  return `seed ${seed}, ${protocol}, run ${digest}: ${result}`;
+}
+
+/** The report, and whether the campaign has passed. */
+export function reportOf(outcomes: readonly SeedOutcome[]) {
+  const counts = <Name extends string>(names: readonly Name[], of: (one: SeedOutcome) => readonly Name[]) =>
+    names.map((name) => [name, outcomes.filter((one) => of(one).includes(name)).length] as const);
+  const protocols = [...new Set(outcomes.map(({ protocol }) => protocol))].sort();
+  const acts = counts(actNames, (one) => one.acts);
+  const states = [
+    ...counts(rareStateNames, (one) => one.reached),
+    ['too few disks for a quorum', outcomes.filter(({ recovered }) => recovered?.hadNoQuorum).length] as const,
+  ];
+  const missed = [...acts, ...states].flatMap(([name, runs]) => (runs === 0 ? name : []));
+  const failed = outcomes.filter(({ failure }) => failure).map(({ seed }) => seed);
+  const times = outcomes.flatMap(({ recovered }) => recovered?.tookMs ?? []).sort((a, b) => a - b);
+  const at = (share: number): string => seconds(times[Math.floor(share * (times.length - 1))] ?? 0);
+  const lines = [
+    ...table('Runs of each protocol', counts(protocols, ({ protocol }) => [protocol])),
+    ...table('Runs that reached each act', acts),
+    ...table('Runs that reached each rare state', states),
+    '',
+    `From the end of the faults to the last answer, in virtual time: median ${at(0.5)}, 99 % ${at(0.99)}, longest ${at(1)}.`,
+    ...(missed.length > 0 ? [`No run reached: ${missed.join(', ')}.`] : []),
+    ...(failed.length > 0 ? [`Failed seeds: ${failed.join(', ')}.`] : []),
+    `${outcomes.length - failed.length} passed, ${failed.length} failed`,
+  ];
+  const isShallow = missed.length > 0 && outcomes.length >= seedsForCoverage;
+  return { lines, hasPassed: failed.length === 0 && !isShallow };
+}
+
+function table(title: string, rows: readonly (readonly [string, number])[]): readonly string[] {
+  const cells = rows.map(([name, runs]) => `${String(runs).padStart(6)} ${name.padEnd(31)}`);
+  const lines = Array.from({ length: Math.ceil(cells.length / 3) }, (_, row) =>
+    cells.slice(3 * row, 3 * row + 3).join('').trimEnd(),
+  );
+  return ['', `${title}:`, ...lines];
+}

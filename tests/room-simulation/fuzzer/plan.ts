@@ -1,0 +1,128 @@
+/** What a seed stands for: a room, and the careless acts of its people. */
+import { protocolNamed, roomProtocolNames, seatsEnough, type RoomProtocolName } from '#protocols/registry.ts';
+import { Random } from '#lib/simulator/random.ts';
+import { isSame } from '#protocols/kit/same.ts';
+import { BadArguments } from '#cli/command.ts';
+import { integer, oneOf } from '#cli/command-line.ts';
+import { personNames, type RoomSetup } from '../classroom.ts';
+import { plainDevice, type DeviceTraits } from '../world/device.ts';
+import { drawTraits } from './acts/devices.ts';
+import { actNames, acts, type ActName } from './acts/index.ts';
+
+const mainProtocols: readonly RoomProtocolName[] = ['raft', 'pbft', 'hotstuff'];
+const otherProtocols = roomProtocolNames.filter((name) => !mainProtocols.includes(name));
+
+/** Pauses after a step, in ms. The long ones outlast the time limits of links and orders. */
+const pauses = [50, 50, 300, 300, 300, 300, 1_000, 1_000, 1_000, 1_000, 1_000, 1_000, 3_000, 3_000, 3_000, 3_000, 6_000, 6_000, 12_000, 25_000];
+
+export interface Step {
+  readonly act: ActName;
+  /** The person, modulo the number of those who can do it. */
+  readonly who: number;
+  /** The seed of its details. */
+  readonly choice: number;
+  /** Whether the person presses twice. */
+  readonly isDouble: boolean;
+  /** Until the next step. */
+  readonly pauseMs: number;
+}
+
+export interface Plan {
+  readonly seed: number;
+  readonly setup: RoomSetup;
+  readonly steps: readonly Step[];
+}
+
+/** Odd seeds take Raft, PBFT and HotStuff in turn, and even seeds the rest of the registry. */
+export function protocolOf(seed: number): RoomProtocolName {
+  const names = seed % 2 === 1 ? mainProtocols : otherProtocols;
+  return names[Math.floor(seed / 2) % names.length] as RoomProtocolName;
+}
+
+export function setupOf(seed: number, protocol = protocolOf(seed)): RoomSetup {
+  const random = new Random(seed, 'setup');
+  const least = seatsEnough(protocol);
+  const seats = Math.min(random.between(least, Math.max(least, 5)), protocolNamed(protocol).votersMax);
+  const bots = random.chance(300) ? random.between(1, seats - 2) : 0;
+  const people = Array.from({ length: seats - bots }, () => drawTraits(random));
+  const pace = random.pick(['wifi', 'wifi', 'wifi', 'wifi', 'wifi', 'wifi', 'lecture', 'fast'] as const);
+  return { protocol, pace, switches: [], people, bots };
+}
+
+/** Draws steps without end. Each seed leaves out half of the acts, so that the others meet more often (swarm testing). */
+export function* stepsOf(seed: number): Generator<Step, never> {
+  const random = new Random(seed, 'steps');
+  const chosen = actNames.filter((name) => name === 'write' || random.chance(500));
+  const bag = chosen.flatMap((name) => Array<ActName>(acts[name].weight).fill(name));
+  for (;;) {
+    yield {
+      act: random.pick(bag),
+      who: random.between(0, 59),
+      choice: random.between(0, 999),
+      isDouble: random.chance(150),
+      pauseMs: random.pick(pauses),
+    };
+  }
+}
+
+// A plan as text, for a command line or a test:
+// `7 raft wifi; Ana, Ben isolated, bot; crash 0 412 1000, new epoch 0 3 12000 twice`
+
+const traitWords = {
+  isolated: { isIsolated: true },
+  insecure: { isSecure: false },
+  stops: { countsSleep: false },
+} as const;
+
+function textOfPerson(traits: Partial<DeviceTraits>, index: number): string {
+  const full = { ...plainDevice, ...traits };
+  const words = Object.entries(traitWords).filter(([, trait]) => isSame({ ...full, ...trait }, full));
+  return [personNames[index], ...words.map(([word]) => word), ...(full.skewMs === 0 ? [] : [full.skewMs])].join(' ');
+}
+
+export function textOfPlan({ seed, setup, steps }: Plan): string {
+  const head = [seed, setup.protocol, setup.pace, ...setup.switches].join(' ');
+  const seats = [...setup.people.map(textOfPerson), ...Array<string>(setup.bots).fill('bot')];
+  const acts = steps.map(({ act, who, choice, pauseMs, isDouble }) =>
+    [act, who, choice, pauseMs, ...(isDouble ? ['twice'] : [])].join(' '),
+  );
+  return [head, seats.join(', '), acts.join(', ')].join('; ');
+}
+
+function traitsOfText(text: string): Partial<DeviceTraits> {
+  const words = text.split(' ').slice(1);
+  const known = Object.keys(traitWords) as (keyof typeof traitWords)[];
+  const traitOf = (word: string) =>
+    /^-?\d+$/.test(word) ? { skewMs: Number(word) } : traitWords[oneOf('A device', word, known)];
+  return Object.assign({}, ...words.map(traitOf)) as Partial<DeviceTraits>;
+}
+
+function stepOfText(text: string): Step {
+  const [, act, who, choice, pauseMs, twice] = /^(\D+) (\d+) (\d+) (\d+)( twice)?$/.exec(text) ?? [];
+  if (act === undefined) throw new BadArguments(`A step is like "crash 0 412 1000", not "${text}".`);
+  const numbers = { who: Number(who), choice: Number(choice), pauseMs: Number(pauseMs) };
+  return { act: oneOf('A step', act, actNames), ...numbers, isDouble: twice !== undefined };
+}
+
+/** @throws BadArguments if `text` is not what {@link textOfPlan} writes */
+export function planOfText(text: string): Plan {
+  const listOf = (part = ''): string[] => part.split(',').flatMap((item) => item.trim() || []);
+  const [head = '', seatList, stepList] = text.split(';');
+  const [seed = '', protocol = '', pace = '', ...switches] = head.trim().split(' ');
+  const seats = listOf(seatList);
+  const people = seats.filter((seat) => seat !== 'bot').map(traitsOfText);
+  if (people.length < 1 || people.length > personNames.length) {
+    throw new BadArguments(`A plan has 1 to ${personNames.length} people.`);
+  }
+  return {
+    seed: integer("A plan's seed", seed, 0, Number.MAX_SAFE_INTEGER),
+    setup: {
+      protocol: oneOf("A plan's protocol", protocol, roomProtocolNames),
+      pace: oneOf("A plan's pace", pace, ['wifi', 'lecture', 'fast']),
+      switches,
+      people,
+      bots: seats.length - people.length,
+    },
+    steps: listOf(stepList).map(stepOfText),
+  };
+}

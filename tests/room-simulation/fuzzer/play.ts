@@ -1,0 +1,142 @@
+/** Plays one room: opens it, lets its people act, ends the faults, and checks its promises. */
+import { Random } from '#lib/simulator/random.ts';
+import { Classroom, RoomFailure } from '../classroom.ts';
+import type { Person } from '../person.ts';
+import { acts } from './acts/index.ts';
+import { Ledger } from './ledger.ts';
+import { detailsOf } from './pictures.ts';
+import { setupOf, stepsOf, type Plan, type Step } from './plan.ts';
+import { rareStateNames, rareStates, type RareState } from './rare-states.ts';
+import { Recovery, type Recovered } from './recovery.ts';
+
+/** Somebody who is away comes back for their step, and waits this long for the screen, in ms. */
+const returnMs = 3_000;
+const doublePressMs = 80;
+/** A seed gives up after so many steps that were not possible. */
+const drawsMax = 1_000;
+
+export interface RoomRun {
+  /** With the steps that were possible. It plays the same run again. */
+  readonly plan: Plan;
+  readonly failure: { readonly kind: string; readonly message: string } | null;
+  readonly recovered: Recovered | null;
+  readonly reached: readonly RareState[];
+  /** Equal in equal runs. */
+  readonly digest: string;
+}
+
+/** Gets a line for each step, and the screens at the end. */
+export type Narrator = (line: string) => void;
+
+class Player {
+  readonly taken: Step[] = [];
+  readonly reached = new Set<RareState>();
+  readonly #room: Classroom;
+  readonly #ledger: Ledger;
+  readonly #narrate: Narrator | undefined;
+
+  constructor(room: Classroom, narrate?: Narrator) {
+    this.#room = room;
+    this.#ledger = new Ledger(room);
+    this.#narrate = narrate;
+    room.onGlance = () => {
+      this.#ledger.look();
+      for (const name of rareStateNames) if (room.people.some(rareStates[name])) this.reached.add(name);
+    };
+  }
+
+  /** Takes `step` if it is possible, or if its person had to come back for it. Otherwise nothing happens. */
+  async take(step: Step): Promise<boolean> {
+    const room = this.#room;
+    const person = this.#personFor(step);
+    const wasAway = !person.isLooking || person.device.network !== 'online';
+    if (wasAway) {
+      this.taken.push(step);
+      this.#tell(`${person.name} comes back`);
+      person.comeBack();
+      await room.until(returnMs, () => person.view ?? person.guest);
+    }
+    const context = { room, ledger: this.#ledger, person };
+    const act = (): boolean => acts[step.act].run({ ...context, random: new Random(step.choice, '') });
+    if (!act()) return false;
+    if (!wasAway) this.taken.push(step);
+    this.#tell(`${person.name}: ${step.act}${step.isDouble ? ', twice' : ''}`);
+    if (step.isDouble) await room.pass(doublePressMs);
+    if (step.isDouble && person.isLooking) act();
+    await room.pass(step.pauseMs);
+    return true;
+  }
+
+  recover(): Promise<Recovered> {
+    this.#tell('the faults end');
+    return new Recovery(this.#room, this.#ledger).run();
+  }
+
+  tellScreens(): void {
+    for (const { name, view, place } of this.#room.people) {
+      this.#tell(`${name} sees ${view ? '' : `the page “${place?.at}”`}`);
+      if (view) for (const line of detailsOf(view)) this.#narrate?.(`             ${line}`);
+    }
+  }
+
+  #personFor({ act, who }: Step): Person {
+    const { people, founder } = this.#room;
+    const leads = (person: Person) => person === founder || person.view?.header.facilitator;
+    const able = acts[act].isOrder ? people.filter(leads) : people;
+    return able[who % able.length] as Person;
+  }
+
+  #tell(line: string): void {
+    this.#narrate?.(`${(this.#room.now / 1_000).toFixed(2).padStart(7)} s  ${line}`);
+  }
+}
+
+type Script = Omit<Plan, 'steps'> & { act(player: Player): Promise<void> };
+
+function play({ seed, setup, act }: Script, narrate?: Narrator): Promise<RoomRun> {
+  return Classroom.play(seed, async (room) => {
+    const player = new Player(room, narrate);
+    let recovered: Recovered | null = null;
+    let failure: RoomRun['failure'] = null;
+    try {
+      await room.start(setup);
+      await act(player);
+      recovered = await player.recover();
+    } catch (error) {
+      const kind = error instanceof RoomFailure ? error.kind : 'exception';
+      const message = error instanceof RoomFailure ? error.message : String((error as Error).stack);
+      failure = { kind, message };
+    }
+    if (narrate) player.tellScreens();
+    const plan = { seed, setup, steps: player.taken };
+    return { plan, failure, recovered, reached: [...player.reached], digest: room.world.digest };
+  });
+}
+
+export function playPlan(plan: Plan, narrate?: Narrator): Promise<RoomRun> {
+  const act = async (player: Player): Promise<void> => {
+    for (const step of plan.steps) await player.take(step);
+  };
+  return play({ ...plan, act }, narrate);
+}
+
+export interface SeedOptions {
+  /** How many acts must really happen. */
+  readonly acts: number;
+  readonly protocol?: Plan['setup']['protocol'] | undefined;
+}
+
+/** Also resolves to the acts that happened. */
+export async function playSeed(seed: number, options: SeedOptions, narrate?: Narrator) {
+  const happened: Step[] = [];
+  const act = async (player: Player): Promise<void> => {
+    const steps = stepsOf(seed);
+    for (let draws = 0; happened.length < options.acts; draws++) {
+      if (draws === drawsMax) throw new RoomFailure('stuck', 'nobody can do anything');
+      const step = steps.next().value;
+      if (await player.take(step)) happened.push(step);
+    }
+  };
+  const run = await play({ seed, setup: setupOf(seed, options.protocol), act }, narrate);
+  return { ...run, happened };
+}

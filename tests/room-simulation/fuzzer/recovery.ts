@@ -1,0 +1,256 @@
+/** The faults end, people undo what they have pressed, and the room must come back by itself. */
+import { protocolNamed } from '#protocols/registry.ts';
+import type { RoomSession } from '#lib/room/session.ts';
+import { lineOf, put, RoomFailure, type Classroom } from '../classroom.ts';
+import type { Person } from '../person.ts';
+import { propose } from './acts/controls.ts';
+import { epochOf } from './acts/orders.ts';
+import type { Ledger } from './ledger.ts';
+import { differenceOf, pictureOf } from './pictures.ts';
+
+/** What a room promises once the faults have ended, in ms. */
+export const promises = {
+  /** Everybody is in the room again, and all screens show the same people. */
+  returnMs: 60_000,
+  /** From then on, everybody's write is answered. */
+  answerMs: 60_000,
+  /** From then on, all screens agree. */
+  agreeMs: 30_000,
+} as const;
+
+/** People undo something at most this often, in ms. */
+const undoEveryMs = 2_000;
+
+export interface Recovered {
+  /** From the end of the faults to the last answer, in ms. */
+  readonly tookMs: number;
+  /** Whether too few disks were left, so that the facilitator began an empty epoch. */
+  readonly hadNoQuorum: boolean;
+}
+
+export class Recovery {
+  readonly #room: Classroom;
+  readonly #ledger: Ledger;
+  #undoneAt = -Infinity;
+
+  constructor(room: Classroom, ledger: Ledger) {
+    this.#room = room;
+    this.#ledger = ledger;
+  }
+
+  /** @throws RoomFailure if the room breaks one of its {@link promises} */
+  async run(): Promise<Recovered> {
+    const room = this.#room;
+    room.world.server.start();
+    const begun = room.now;
+    // *Heal all* comes while the others are still away. It alone must end their cuts, clocks and disks.
+    await this.#expect('outside', promises.returnMs, () => this.#whoIsOutside([room.founder]), [room.founder]);
+    void room.orders.healAll();
+    await room.pass(300);
+    await this.#expect('outside', promises.returnMs, () => this.#whoIsOutside(this.#admitted) ?? this.#differs(['epoch', 'people']));
+    const hadNoQuorum = await this.#serve();
+    const tookMs = room.now - begun;
+    await this.#expect('screens differ', promises.agreeMs, () => this.#differs() ?? this.#faultLeft());
+    this.#checkSafety();
+    return { tookMs, hadNoQuorum };
+  }
+
+  /** Everybody whom no facilitator has removed. */
+  get #admitted(): readonly Person[] {
+    return this.#room.people.filter(({ place }) => place?.at !== 'trouble' || place.trouble !== 'removed');
+  }
+
+  get #members(): readonly Person[] {
+    return this.#admitted.filter(({ guest }) => guest === null);
+  }
+
+  get #session(): RoomSession | undefined {
+    return this.#room.founder.screen?.session;
+  }
+
+  /** Gets everybody's write answered, in an empty epoch if the running one promises nothing. Returns whether it had no quorum. */
+  async #serve(): Promise<boolean> {
+    let hadNoQuorum = false;
+    if (!this.#ledger.isHarmed) {
+      const check = this.#answerCheck();
+      await this.#expect('no answer', promises.answerMs, () => (this.#hasQuorum() ? check() : null));
+      if (this.#hasQuorum()) return false;
+      hadNoQuorum = true;
+      await this.#expect('no quorum, and not shown', promises.agreeMs, () => this.#whoSeesQuorum());
+    }
+    await this.#startEmpty();
+    await this.#expect('no answer', promises.answerMs, this.#answerCheck());
+    return hadNoQuorum;
+  }
+
+  async #startEmpty(): Promise<void> {
+    const { founder, orders } = this.#room;
+    const epoch = this.#session?.run?.genesis.epoch ?? 0;
+    founder.screen?.session.setWantsSeat(true);
+    await this.#room.pass(1_000);
+    const { view } = founder;
+    const choice = view && (epochOf(view, view.header.protocol, 'empty') ?? epochOf(view, 'raft', 'empty'));
+    if (choice) void orders.newEpoch(choice);
+    const isNew = () => (founder.view?.header.epoch ?? 0) > epoch;
+    await this.#expect('no new epoch', promises.agreeMs, () =>
+      isNew() ? this.#differs(['epoch']) : `the founder sees “${founder.view?.header.problem}”`,
+    );
+  }
+
+  /** Whether enough voters are here with their disks, under each configuration that a replica knows. */
+  #hasQuorum(): boolean {
+    const run = this.#session?.run;
+    if (!run) return false;
+    const sessions = this.#members.flatMap((person) => person.sessions);
+    const sound = sessions.filter(({ run: own }) => !own?.lostWrites.hasLost).map(({ id }) => id);
+    const { quorum } = protocolNamed(run.genesis.protocol);
+    const configurations = sessions.flatMap(({ run: own }) => (own ? [own.membership.voters, own.membership.votersOld] : []));
+    return configurations.every((voters) => {
+      const here = voters.filter((id) => sound.includes(id));
+      return voters.length === 0 || here.length >= quorum(voters.length, run.genesis.switches);
+    });
+  }
+
+  /** A liar that has lost writes counts as faulty, and is still shown as running. */
+  #whoSeesQuorum(): string | null {
+    if (this.#hasQuorum()) return null;
+    const blind = this.#members.find(({ view }) => {
+      const faulty = view?.seats.filter(({ hasLostWrites }) => hasLostWrites).length ?? 0;
+      return !view || view.header.alive - faulty >= view.header.quorum;
+    });
+    return blind ? `${blind.name} counts ${blind.view?.header.alive} alive` : null;
+  }
+
+  /** Returns a check that writes for each person, again only if a screen says that the outcome will not come. */
+  #answerCheck(): () => string | null {
+    const keys = new Map<Person, { readonly key: string; readonly by: unknown }>();
+    const decidedBefore = new Map<string, number>();
+    const isAnswered = (person: Person): boolean => {
+      const { view, guest, screen } = person;
+      const protocol = this.#room.founder.view?.header.protocol ?? 'raft';
+      if (protocolNamed(protocol).instances) return this.#hasDecided(person, decidedBefore);
+      const sent = keys.get(person);
+      const state = sent && sent.by === (guest ?? screen) ? stateOf(person, sent.key) : 'unknown';
+      if (state === 'done' || state === 'waiting') return state === 'done';
+      if (guest ? !guest.state.isHostHeard : !view) return false;
+      const key = this.#ledger.newKey();
+      if (guest) guest.write({ key, value: 'x' });
+      else put(person, key);
+      keys.set(person, { key, by: guest ?? screen });
+      return false;
+    };
+    return () => {
+      const writers = this.#admitted.filter(({ link }) => !link.includes('watch'));
+      const waiting = writers.filter((person) => !isAnswered(person));
+      const words = waiting.map((one) => `${one.name} (${stateOf(one, keys.get(one)?.key ?? '')})`);
+      return waiting.length > 0 ? words.join(', ') : null;
+    };
+  }
+
+  /** Without clients, every seat gives its input, and must decide one more instance. */
+  #hasDecided({ view, screen }: Person, before: Map<string, number>): boolean {
+    if (!view || !screen || !view.header.seated) return true;
+    const open = view.seats.find(({ mine }) => mine)?.summary?.instances?.open;
+    if (!open) return false;
+    const name = `${view.header.epoch} ${screen.session.id}`;
+    before.set(name, before.get(name) ?? open.instance);
+    const last = Math.max(...[...before].flatMap(([key, at]) => (key.startsWith(`${view.header.epoch} `) ? at : [])));
+    if (open.instance <= last || open.wantsToss) propose(screen.session, view, 1);
+    return open.instance > last || (open.instance === last && open.decision !== null);
+  }
+
+  #whoIsOutside(people: readonly Person[]): string | null {
+    const isInside = ({ view, guest, isLooking }: Person): boolean =>
+      isLooking && (guest ? guest.state.isHostHeard : view?.header.signaling.state === 'connected' && !view.header.group);
+    const outside = people.filter((person) => !isInside(person));
+    const words = outside.map(({ name, place, tab }) => {
+      const where = place?.at === 'trouble' ? `${place.trouble} ${place.detail}` : place?.at;
+      return `${name} (${where}; server: ${tab.app?.signaling.state})`;
+    });
+    return outside.length > 0 ? words.join(', ') : null;
+  }
+
+  #differs(parts?: Parameters<typeof differenceOf>[1]): string | null {
+    const pictures = this.#members.map(({ name, view }) => [name, view && pictureOf(view)] as const);
+    return differenceOf(pictures, parts);
+  }
+
+  /** What *Heal all* and the people's own presses should have ended. */
+  #faultLeft(): string | null {
+    const { view } = this.#room.founder;
+    const here = new Set(this.#members.flatMap(({ sessions }) => sessions.map(({ id }) => id)));
+    const faulty = view?.seats.find(({ id, condition, stale, faults, clock, disk }) => {
+      const hasFault = condition !== 'running' || stale || faults.length > 0 || clock.rate !== 1 || disk;
+      return here.has(id) && hasFault;
+    });
+    return faulty ? `the seat of ${faulty.name} still has a fault: ${pictureOf(view as NonNullable<typeof view>).faults}` : null;
+  }
+
+  #checkSafety(): void {
+    const genesis = this.#session?.run?.genesis;
+    const { view } = this.#room.founder;
+    if (!genesis || !view) throw new RoomFailure('outside', 'the founder has no epoch');
+    const accused = view.seats.find(({ id, liar }) => liar === 'convicted' && id !== this.#ledger.liar);
+    if (accused) throw new RoomFailure('false conviction', accused.name);
+    if (view.seats.some(({ fork }) => fork)) throw new RoomFailure('fork', 'with at most one liar');
+    if (protocolNamed(genesis.protocol).instances) return;
+    const stored = new Set(view.store.entries.map(({ key }) => key));
+    const lost = this.#ledger.owedBy(genesis).filter((key) => !stored.has(key));
+    if (lost.length > 0) throw new RoomFailure('lost write', lost.join(', '));
+  }
+
+  /** Waits until `problemOf` finds nothing. Meanwhile `people` come back, and undo what their screens show. */
+  async #expect(kind: string, msMax: number, problemOf: () => string | null, people = this.#room.people): Promise<void> {
+    let problem: string | null = null;
+    const isWell = await this.#room.until(msMax, () => {
+      this.#undo(people);
+      problem = problemOf() ?? this.#orderLeft();
+      return problem === null;
+    });
+    if (!isWell) throw new RoomFailure(kind, `after ${msMax / 1_000} s: ${problem}`);
+  }
+
+  /** An order that keeps the room from serving. A deputy's order may arrive at any time. */
+  #orderLeft(): string | null {
+    const { frozen, partition, split, conductor, printer } = this.#session?.charter ?? {};
+    const left = Object.entries({ frozen, partition, split, conductor, printer }).find(([, value]) => value);
+    return left ? `the charter still has ${left[0]}` : null;
+  }
+
+  #undo(people: readonly Person[]): void {
+    const room = this.#room;
+    if (room.now - this.#undoneAt < undoEveryMs) return;
+    this.#undoneAt = room.now;
+    for (const person of people) {
+      person.comeBack();
+      person.tab.app?.screens.choose(0);
+      for (const session of person.sessions) undoPresses(session);
+    }
+    const { screen, view } = room.founder;
+    const charter = screen?.session.charter;
+    if (!screen || !charter) return;
+    const { orders, lessons } = screen;
+    if (charter.frozen !== null) void orders.freeze(false);
+    if (charter.partition) void orders.healAll();
+    if (charter.split) void orders.callBack();
+    if (charter.conductor) void lessons.lead.give({ type: 'leave' });
+    else if (charter.printer) void orders.closePrinter();
+    if (view?.door?.entry !== 'open') void orders.setEntry('open');
+    if (view?.people.isBlank) void orders.blankWall(false);
+  }
+}
+
+/** *Restart*, *Wake* and *Stop lying*. Nobody restarts a replica that has halted without a press. */
+function undoPresses({ machine, controls, forensics }: RoomSession): void {
+  if (machine?.condition === 'crashed') controls.perform({ type: 'restart' });
+  if (machine?.condition === 'paused') controls.perform({ type: 'wake' });
+  if (forensics.isLying) controls.perform({ type: 'behave', behaviours: [] });
+}
+
+/** A write that is not on the screen yet is waiting. */
+function stateOf(person: Person, key: string): 'waiting' | 'done' | 'refused' | 'unknown' {
+  if (!person.guest) return lineOf(person, key)?.state ?? 'waiting';
+  const outcome = person.guest.state.writes.find((write) => write.key === key)?.outcome;
+  if (outcome?.type === 'answered') return outcome.result.ok ? 'done' : 'refused';
+  return outcome?.type ?? 'unknown';
+}

@@ -1,0 +1,32 @@
+/** Makes the plan of a failed run as short and plain as it can be while it fails in the same way. */
+import type { Plan, Step } from './plan.ts';
+import { playPlan, type RoomRun } from './play.ts';
+
+/** Plans with one thing less than `plan`, the boldest first. */
+function* smallerThan(plan: Plan): Generator<(plan: Plan) => Plan | null> {
+  const withSteps = (change: (steps: readonly Step[]) => readonly Step[] | null) => (now: Plan) => {
+    const steps = change(now.steps);
+    return steps && { ...now, steps };
+  };
+  for (const size of [8, 4, 2, 1, 1]) {
+    for (let end = plan.steps.length; end >= size; end -= size) {
+      yield withSteps((steps) => (end <= steps.length ? steps.toSpliced(end - size, size) : null));
+    }
+  }
+  for (let i = 0; i < plan.steps.length; i++) {
+    yield withSteps((steps) => (steps[i]?.isDouble ? steps.with(i, { ...steps[i], isDouble: false }) : null));
+  }
+  yield (now) => ({ ...now, setup: { ...now.setup, people: now.setup.people.map(() => ({})) } });
+  yield (now) => (now.setup.pace === 'wifi' ? null : { ...now, setup: { ...now.setup, pace: 'wifi' } });
+}
+
+/** @param failed a run with a failure */
+export async function shrink(failed: RoomRun): Promise<RoomRun> {
+  let best = failed;
+  for (const change of smallerThan(failed.plan)) {
+    const plan = change(best.plan);
+    const run = plan && (await playPlan(plan));
+    if (run && run.failure?.kind === failed.failure?.kind) best = run;
+  }
+  return best;
+}

@@ -1,0 +1,112 @@
+/** Somebody with one device in a simulated room, who does what the screen asks for. */
+import type { HallGuest } from '#lib/hall/guest.ts';
+import type { RoomSession } from '#lib/room/session.ts';
+import { founderIn } from '#lib/ui/addresses/addresses.ts';
+import type { TabPlace } from '#lib/ui/app/place.ts';
+import type { RoomScreen } from '#lib/ui/room/room-screen.svelte.ts';
+import type { RoomView } from '#lib/ui/room/view.ts';
+import type { Browser } from './world/browser.ts';
+import type { Device } from './world/device.ts';
+import { Tab } from './world/tab.ts';
+import type { World } from './world/world.ts';
+
+/** A person presses a button of a page that refuses them at most this often, in ms. */
+const retryMs = 3_000;
+
+export class Person {
+  readonly name: string;
+  readonly browser: Browser;
+  /** The tab that this person looks at. */
+  tab: Tab;
+  /** The invitation that this person has, from `#` on. */
+  link: string;
+  /** What this person does on the page of a duplicated tab. */
+  wish: 'take over' | 'twin' = 'take over';
+  readonly #world: World;
+  #pressedAt = -Infinity;
+
+  constructor(world: World, browser: Browser, link: string) {
+    this.#world = world;
+    this.name = browser.device.name;
+    this.browser = browser;
+    this.link = link;
+    this.tab = new Tab(world, browser, link);
+  }
+
+  get device(): Device {
+    return this.browser.device;
+  }
+
+  get screen(): RoomScreen | null {
+    return this.tab.screen;
+  }
+
+  get view(): RoomView | null {
+    return this.tab.view;
+  }
+
+  get place(): TabPlace | null {
+    return this.tab.app?.place ?? null;
+  }
+
+  /** `null` outside the hall. */
+  get guest(): HallGuest | null {
+    return this.place?.at === 'hall' ? this.place.visit.guest : null;
+  }
+
+  /** This person's session, then those of the bots in the tab. */
+  get sessions(): readonly RoomSession[] {
+    return this.tab.app?.screens.all.map(({ session }) => session) ?? [];
+  }
+
+  /** Whether this person looks at a running page of the room. */
+  get isLooking(): boolean {
+    const { state, isHidden, address } = this.tab;
+    return state === 'open' && !isHidden && !this.device.isAsleep && /^#\/(r|watch)\//.test(address);
+  }
+
+  setNetwork(network: Device['network']): void {
+    const wasKnown = this.device.network === 'offline';
+    this.device.network = network;
+    if (wasKnown !== (network === 'offline')) this.tab.emit({ type: wasKnown ? 'online' : 'offline' });
+  }
+
+  /** Wakes the device, finds a network, and opens the room's link again if the page is gone. */
+  comeBack(): void {
+    this.device.wake();
+    this.setNetwork('online');
+    if (this.tab.state === 'closed') this.tab = new Tab(this.#world, this.browser, this.link);
+    this.tab.show();
+    if (this.tab.state === 'open' && !this.isLooking) this.tab.navigate(this.link);
+  }
+
+  /** Gives a name, or presses the first button of a page that stands between this person and the room. */
+  followScreen(): void {
+    const { app, address } = this.tab;
+    const { now } = this.#world.scheduler;
+    if (!app || app.busy || !this.isLooking || now - this.#pressedAt < retryMs) return;
+    const { place } = app;
+    const isAsked = place.at === 'name' || (place.at === 'trouble' && place.trouble !== 'waiting');
+    if (!isAsked) return;
+    if (place.at === 'trouble' && place.trouble !== 'seatOffers') this.#pressedAt = now;
+    const code = /^#\/\w+\/(\w+)/.exec(address)?.[1] ?? '';
+    if (place.at === 'name') return void app.join(code, this.name);
+    switch (place.trouble) {
+      case 'seatOffers':
+        return app.seatOffers[0] && void app.resume(app.seatOffers[0].id);
+      case 'duplicatedTab':
+        if (this.wish === 'twin') return void app.beTwin();
+        return void app.takeOver({ code, founder: founderIn(address) });
+      case 'nameTaken':
+        return void app.joinOnAnotherDevice(code);
+      case 'lostStorage':
+        return app.askName(code);
+      case 'moved':
+      case 'twin':
+      case 'removed':
+        return;
+      default:
+        return this.tab.navigate(address);
+    }
+  }
+}

@@ -1,0 +1,144 @@
+/** What the tabs of one browser share: IndexedDB, notes, Web Locks and broadcast channels. */
+import * as fakeIndexedDb from 'fake-indexeddb';
+import type { Locks, Notes, TabChannel } from '#lib/platform/platform.ts';
+import type { Device } from './device.ts';
+import type { Thread } from './thread.ts';
+
+// The package `idb` finds IndexedDB's classes by their global names. They have no state: each browser has its own factory.
+for (const [name, value] of Object.entries(fakeIndexedDb)) {
+  if (name.startsWith('IDB')) Object.assign(globalThis, { [name]: value });
+}
+
+/** Time for a message from a tab to its browser, or to another tab, in ms. */
+const hopMs = 1;
+
+/** A page that has ended writes nothing. */
+export const notesOf = (texts: Map<string, string>, page: Thread): Notes => ({
+  get: (key) => texts.get(key) ?? null,
+  set: (key, value) => page.isAlive && Boolean(texts.set(key, value)),
+  drop: (key) => void (page.isAlive && texts.delete(key)),
+  keys: () => [...texts.keys()],
+});
+
+interface LockRequest {
+  readonly name: string;
+  readonly grant: () => void;
+  isGranted: boolean;
+}
+
+interface OpenChannel extends TabChannel {
+  readonly name: string;
+  readonly page: Thread;
+}
+
+export class Browser {
+  readonly device: Device;
+  readonly notes = new Map<string, string>();
+  #factory = new fakeIndexedDb.IDBFactory();
+  /** The open connections to its databases, with their threads. */
+  readonly #connections = new Map<IDBDatabase, Thread>();
+  /** Earliest first. The first request for each name holds that lock. */
+  #locks: LockRequest[] = [];
+  readonly #channels = new Set<OpenChannel>();
+
+  constructor(device: Device) {
+    this.device = device;
+  }
+
+  /** IndexedDB for `thread`. Its connections close when it ends. */
+  indexedDbFor(thread: Thread): IDBFactory {
+    // Promises of a thread that has ended still settle here. What they do must not reach the disk.
+    const factory = thread.isAlive ? this.#factory : new fakeIndexedDb.IDBFactory();
+    const open = (name: string, version?: number): IDBOpenDBRequest => {
+      const request = factory.open(name, version);
+      request.addEventListener('success', () => this.#noteConnection(request.result, thread));
+      return request;
+    };
+    return Object.assign(Object.create(factory) as IDBFactory, { open });
+  }
+
+  /** Closes the connections of the threads that `isMeant` without an event, as an iPhone does to a tab that slept. */
+  dropConnections(isMeant: (thread: Thread) => boolean): void {
+    for (const [db, thread] of this.#connections) if (isMeant(thread)) db.close();
+  }
+
+  /** Clears the site's data, as a person does in the browser's settings. Open connections get a `close` event. */
+  clearData(): void {
+    this.notes.clear();
+    this.#factory = new fakeIndexedDb.IDBFactory();
+    for (const [db, thread] of this.#connections) {
+      thread.post(hopMs, () => fakeIndexedDb.forceCloseDatabase(db as never));
+    }
+  }
+
+  #noteConnection(db: IDBDatabase, thread: Thread): void {
+    if (!thread.isAlive) return db.close();
+    this.#connections.set(db, thread);
+    thread.onEnd(() => {
+      this.#connections.delete(db);
+      db.close();
+    });
+  }
+
+  /** Exclusive Web Locks for `page`. They are released when it ends. */
+  locksFor(page: Thread): Locks {
+    const request = (name: string, { signal }: LockOptions, use: () => Promise<unknown>) =>
+      new Promise((resolve, reject) => {
+        const release = (): void => this.#release(asked);
+        const grant = (): void => page.post(hopMs, () => void use().then(resolve).then(release));
+        const asked = { name, grant, isGranted: false };
+        signal?.addEventListener('abort', () => {
+          if (asked.isGranted) return;
+          release();
+          reject(signal.reason as Error);
+        });
+        if (!page.isAlive) return;
+        page.onEnd(release);
+        this.#locks.push(asked);
+        this.#grantLocks();
+      });
+    const query = (): Promise<LockManagerSnapshot> =>
+      new Promise((resolve) => {
+        const held = () => this.#locks.filter(({ isGranted }) => isGranted);
+        page.post(hopMs, () => resolve({ held: held().map(({ name }) => ({ name })) }));
+      });
+    return { request, query } as Locks;
+  }
+
+  #release(request: LockRequest): void {
+    this.#locks = this.#locks.filter((other) => other !== request);
+    this.#grantLocks();
+  }
+
+  #grantLocks(): void {
+    for (const request of this.#locks) {
+      const first = this.#locks.find(({ name }) => name === request.name);
+      if (request !== first || request.isGranted) continue;
+      request.isGranted = true;
+      request.grant();
+    }
+  }
+
+  openChannel(page: Thread, name: string): TabChannel {
+    const channel: OpenChannel = {
+      name,
+      page,
+      onmessage: null,
+      postMessage: (message: unknown) => {
+        for (const other of this.#channels) {
+          if (page.isAlive && other !== channel && other.name === name) this.#post(other, message);
+        }
+      },
+      close: () => void this.#channels.delete(channel),
+    };
+    this.#channels.add(channel);
+    return channel;
+  }
+
+  #post(channel: OpenChannel, message: unknown): void {
+    const event = { data: structuredClone(message) } as MessageEvent;
+    channel.page.post(hopMs, () => {
+      if (this.#channels.has(channel)) channel.onmessage?.call(channel as never, event);
+    });
+  }
+}

@@ -1,0 +1,77 @@
+/** An ordered, reliable connection between two devices, such as TCP or SCTP. Sockets and data channels are made of it. */
+import type { Random } from '#lib/simulator/random.ts';
+import type { Device } from './device.ts';
+
+/** A packet that did not arrive is sent again after this long, in ms. */
+const retransmitMs = 400;
+
+/** One direction. */
+class Pipe {
+  readonly #connection: Connection;
+  readonly #random: Random;
+  #waiting: (() => void)[] = [];
+
+  constructor(connection: Connection, random: Random) {
+    this.#connection = connection;
+    this.#random = random;
+  }
+
+  send(arrive: () => void): void {
+    if (this.#connection.isDead || this.#waiting.push(arrive) > 1) return;
+    // Mostly a few ms, and now and then 80.
+    const latencyMs = 2 + Math.floor(80 * (this.#random.next() / 2 ** 32) ** 4);
+    this.#connection.near.scheduler.after(latencyMs, () => this.#deliver());
+  }
+
+  #deliver(): void {
+    const { isDead, isPassable, near } = this.#connection;
+    if (isDead) return;
+    if (!isPassable) return near.scheduler.after(retransmitMs, () => this.#deliver());
+    // Each message is a task of its own.
+    for (const arrive of this.#waiting.splice(0)) near.scheduler.after(0, arrive);
+  }
+}
+
+export class Connection {
+  readonly near: Device;
+  readonly far: Device;
+  /** From `near` to `far`, and back. */
+  readonly out: Pipe;
+  readonly back: Pipe;
+  readonly #addresses: readonly [number, number];
+  #isCut = false;
+  #stalledUntil = 0;
+
+  constructor(near: Device, far: Device) {
+    this.near = near;
+    this.far = far;
+    this.#addresses = [near.address, far.address];
+    const random = near.randomFor(`connection to ${far.name}`);
+    this.out = new Pipe(this, random);
+    this.back = new Pipe(this, random);
+  }
+
+  /** Whether nothing will ever pass again. Neither end is told. */
+  get isDead(): boolean {
+    const [near, far] = this.#addresses;
+    return this.#isCut || near !== this.near.address || far !== this.far.address;
+  }
+
+  /** Whether a packet passes now. */
+  get isPassable(): boolean {
+    const isStalled = this.near.scheduler.now < this.#stalledUntil;
+    return !this.isDead && !isStalled && this.near.isReachable && this.far.isReachable;
+  }
+
+  /** Ends it without an event, as a NAT does that has forgotten it. */
+  cut(): void {
+    this.#isCut = true;
+  }
+
+  /** Holds all packets for `ms`. */
+  stall(ms: number): void {
+    this.#stalledUntil = this.near.scheduler.now + ms;
+  }
+}
+
+export type { Pipe };

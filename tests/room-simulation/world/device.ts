@@ -1,0 +1,85 @@
+/** A phone, a laptop or the server's machine: its clocks, its sleep, and its place in the network. */
+import { Random } from '#lib/simulator/random.ts';
+import type { Scheduler } from './scheduler.ts';
+
+/** When every world begins, in ms since 1970. */
+const firstMoment = Date.UTC(2027, 0, 15, 9);
+
+export interface DeviceTraits {
+  /** Its time of day is wrong by this much, in ms. */
+  readonly skewMs: number;
+  /** Whether its monotonic clock goes on while it sleeps, as on Windows. On phones and Macs it stands still. */
+  readonly countsSleep: boolean;
+  /** Its Wi-Fi keeps devices apart, so that only the server can relay. */
+  readonly isIsolated: boolean;
+  /** Whether its page came over https. Without that, a browser has no Web Locks. */
+  readonly isSecure: boolean;
+}
+
+export const plainDevice: DeviceTraits = {
+  skewMs: 0,
+  countsSleep: true,
+  isIsolated: false,
+  isSecure: true,
+};
+
+export class Device {
+  readonly name: string;
+  readonly scheduler: Scheduler;
+  readonly traits: DeviceTraits;
+  /** `offline`: the device knows that it has no network. `silent`: it does not know. */
+  network: 'online' | 'offline' | 'silent' = 'online';
+  /** Changes with each new network. No connection survives that. */
+  address = 0;
+  readonly #seed: number;
+  readonly #draws = new Map<string, number>();
+  #sleep: { readonly since: number; readonly tasks: (() => void)[] } | null = null;
+  #uncountedMs = 0;
+
+  constructor(name: string, world: { scheduler: Scheduler; seed: number }, traits: DeviceTraits) {
+    this.name = name;
+    this.scheduler = world.scheduler;
+    this.traits = traits;
+    this.#seed = world.seed;
+  }
+
+  /** A new generator. The draws of other devices and purposes do not change it, so a run with fewer steps stays alike. */
+  randomFor(purpose: string): Random {
+    const count = this.#draws.get(purpose) ?? 0;
+    this.#draws.set(purpose, count + 1);
+    return new Random(this.#seed, `${this.name}/${purpose}/${count}`);
+  }
+
+  /** The monotonic clock, in ms. */
+  get uptime(): number {
+    return this.scheduler.now - this.#uncountedMs;
+  }
+
+  get wallClock(): number {
+    return firstMoment + Math.floor(this.scheduler.now) + this.traits.skewMs;
+  }
+
+  get isAsleep(): boolean {
+    return this.#sleep !== null;
+  }
+
+  get isReachable(): boolean {
+    return this.network === 'online' && !this.isAsleep;
+  }
+
+  sleep(): void {
+    this.#sleep ??= { since: this.scheduler.now, tasks: [] };
+  }
+
+  onWake(task: () => void): void {
+    this.#sleep?.tasks.push(task);
+  }
+
+  wake(): void {
+    if (!this.#sleep) return;
+    const { since, tasks } = this.#sleep;
+    this.#sleep = null;
+    if (!this.traits.countsSleep) this.#uncountedMs += this.scheduler.now - since;
+    for (const task of tasks) this.scheduler.after(0, task);
+  }
+}

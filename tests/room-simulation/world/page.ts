@@ -1,0 +1,114 @@
+/** One load of a page in a simulated browser: the {@link MemberPlatform} that the real code of a room runs on. */
+import type { WebRtc } from '#lib/mesh/webrtc/attempt.ts';
+import type { MemberPlatform, Platform } from '#lib/platform/platform.ts';
+import type { TabEvent } from '#lib/tab/lifecycle.ts';
+import { notesOf, type Browser } from './browser.ts';
+import type { SocketLink } from './server.ts';
+import { Thread } from './thread.ts';
+import { SimulatedAttempt } from './web-rtc.ts';
+import { Port, startWorker } from './workers.ts';
+import type { World } from './world.ts';
+
+/** What a page knows of its tab. */
+export interface PageHost {
+  readonly browser: Browser;
+  readonly notes: Map<string, string>;
+  readonly href: string;
+  readonly isHidden: boolean;
+  reload(): void;
+}
+
+export class Page {
+  readonly thread: Thread;
+  readonly platform: MemberPlatform;
+  readonly sockets: SocketLink[] = [];
+  readonly channels: SimulatedAttempt[] = [];
+  readonly #world: World;
+  readonly #browser: Browser;
+  readonly #listeners = new Set<(event: TabEvent) => void>();
+
+  constructor(world: World, tab: PageHost, { isReloaded } = { isReloaded: false }) {
+    const { browser } = tab;
+    const { device } = browser;
+    const thread = new Thread(device);
+    const locks = device.traits.isSecure ? browser.locksFor(thread) : null;
+    this.#world = world;
+    this.#browser = browser;
+    this.thread = thread;
+    this.platform = {
+      ...this.#platformOf(thread),
+      browserNotes: notesOf(browser.notes, thread),
+      tabNotes: notesOf(tab.notes, thread),
+      locks: () => locks,
+      openChannel: (name) => browser.openChannel(thread, name),
+      openSocket: (_, events) => {
+        const socket = world.server.connect(thread, events);
+        this.sockets.push(socket);
+        return socket;
+      },
+      fetch: () => this.#fetchAddresses(),
+      href: () => tab.href,
+      isReloaded: () => isReloaded,
+      reload: () => thread.post(0, () => tab.reload()),
+      isHidden: () => tab.isHidden,
+      isOnline: () => device.network !== 'offline',
+      onTabEvent: (listener) => {
+        this.#listeners.add(listener);
+        return () => this.#listeners.delete(listener);
+      },
+      persistStorage: () => Promise.resolve(false),
+      startWorker: (program) => startWorker(thread, program, (own) => this.#platformOf(own)),
+      createPorts: () => Port.pair(thread, thread) as unknown as [MessagePort, MessagePort],
+      webRtc: this.#webRtc(),
+      deviceFacts: async () => {
+        const secure = device.traits.isSecure;
+        return { webRtc: true, candidates: ['host'], secure, persisted: false };
+      },
+    };
+  }
+
+  emit(event: TabEvent): void {
+    for (const listener of [...this.#listeners]) listener(event);
+  }
+
+  #platformOf(thread: Thread): Platform {
+    const { scheduler, name } = thread.device;
+    const random = thread.device.randomFor('thread');
+    return {
+      clock: thread,
+      random: () => random.next() / 2 ** 32,
+      randomBytes: (length) => Uint8Array.from({ length }, () => random.next() >>> 24),
+      crypto: this.#world.keys.cryptographyFor(thread),
+      indexedDB: () => this.#browser.indexedDbFor(thread),
+      load: (importing) =>
+        new Promise((resolve, reject) => {
+          const load = (): void => scheduler.waitFor(importing().then(resolve, reject));
+          thread.post(random.between(5, 200), load);
+        }),
+      warn: (text) => scheduler.noteError(`${name} warns: ${text}`),
+      reportError: scheduler.noteError,
+    };
+  }
+
+  #webRtc(): WebRtc {
+    return {
+      isAvailable: () => true,
+      start: (options, events) => {
+        const attempt = new SimulatedAttempt(this.#world, this.thread, options, events);
+        this.channels.push(attempt);
+        return attempt;
+      },
+    };
+  }
+
+  /** A room asks its server only for the server's other addresses. */
+  #fetchAddresses(): ReturnType<MemberPlatform['fetch']> {
+    return new Promise((resolve, reject) => {
+      this.thread.post(20, () => {
+        const isAnswered = this.#world.server.isUp && this.thread.device.isReachable;
+        if (isAnswered) resolve({ status: 200, json: async () => [] });
+        else reject(new TypeError('Failed to fetch'));
+      });
+    });
+  }
+}

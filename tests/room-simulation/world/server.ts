@@ -1,0 +1,193 @@
+/** The real signaling server on a simulated machine, and the WebSockets to it. */
+import { EventEmitter } from 'node:events';
+import type { IncomingMessage, Server as HttpServer } from 'node:http';
+import type { Duplex } from 'node:stream';
+import type { WebSocket } from 'ws';
+import type { Upgrade } from '#signaling/network/sockets.ts';
+import { signalPath } from '#signaling/rules/messages.ts';
+import type { ServerPlatform } from '#signaling/server/platform.ts';
+import { createSignaling } from '#signaling/server/server.ts';
+import type { Socket, SocketEvents } from '#lib/platform/platform.ts';
+import { Connection } from './connection.ts';
+import type { Device } from './device.ts';
+import { Thread } from './thread.ts';
+import type { World } from './world.ts';
+
+/** The close codes for a connection that broke, and for a close without a code (RFC 6455 §7.4.1). */
+const abnormalClosure = 1006;
+const noStatus = 1005;
+
+/** The server's end of a socket: what the server uses of the package `ws`. */
+class ServerSocket extends EventEmitter {
+  readonly OPEN = 1;
+  readyState = 1;
+  readonly #link: SocketLink;
+
+  constructor(link: SocketLink) {
+    super();
+    this.#link = link;
+  }
+
+  send(data: string | Buffer, sent?: () => void): void {
+    const message = typeof data === 'string' ? data : new Uint8Array(data).buffer;
+    this.#link.toTab((events) => events.message(message), data.length);
+    if (sent) this.#link.server.post(0, sent);
+  }
+
+  /** A browser answers by itself, also while the page is frozen. */
+  ping(): void {
+    const { connection, page } = this.#link;
+    connection.back.send(() => page.isAlive && this.#link.toServer(() => this.emit('pong')));
+  }
+
+  close(code = noStatus): void {
+    if (this.readyState !== this.OPEN) return;
+    this.readyState = 3;
+    this.#link.closeAtTab(code);
+    this.#link.server.post(0, () => this.emit('close'));
+  }
+
+  terminate(): void {
+    this.close(abnormalClosure);
+  }
+}
+
+/** One WebSocket with both its ends. */
+export class SocketLink implements Socket {
+  readonly connection: Connection;
+  readonly page: Thread;
+  readonly server: Thread;
+  readonly far = new ServerSocket(this);
+  readonly #world: World;
+  /** `null` once the tab's end has closed. */
+  #events: SocketEvents | null;
+
+  constructor(world: World, page: Thread, events: SocketEvents) {
+    this.#world = world;
+    this.page = page;
+    this.server = world.server.thread;
+    this.#events = events;
+    this.connection = new Connection(page.device, this.server.device);
+    // The system closes the sockets of a process that ends.
+    page.onEnd(() => this.close());
+    this.server.onEnd(() => this.far.terminate());
+  }
+
+  get isOpen(): boolean {
+    return this.#events !== null;
+  }
+
+  send(message: string | Uint8Array<ArrayBuffer>): void {
+    if (!this.isOpen) return;
+    const data = Buffer.from(message as Uint8Array);
+    this.#world.noteMessage(data.length);
+    this.toServer(() => this.far.emit('message', data, typeof message !== 'string'));
+  }
+
+  close(): void {
+    this.#events = null;
+    this.toServer(() => this.far.close());
+  }
+
+  toServer(arrive: () => void): void {
+    this.connection.out.send(() => this.server.enter(arrive));
+  }
+
+  toTab(arrive: (events: SocketEvents) => void, bytes = 0): void {
+    this.#world.noteMessage(bytes);
+    this.connection.back.send(() => this.page.enter(() => this.#events && arrive(this.#events)));
+  }
+
+  closeAtTab(code: number): void {
+    this.toTab(() => this.fail(code));
+  }
+
+  /** Tells the page that the socket has closed. */
+  fail(code = abnormalClosure): void {
+    const events = this.#events;
+    this.#events = null;
+    events?.close(code);
+  }
+}
+
+export class SimulatedServer {
+  readonly #world: World;
+  readonly #device: Device;
+  thread: Thread;
+  #http = new EventEmitter();
+  #sockets: SocketLink[] = [];
+
+  constructor(world: World, device: Device) {
+    this.#world = world;
+    this.#device = device;
+    this.thread = this.#boot();
+  }
+
+  get isUp(): boolean {
+    return this.thread.isAlive;
+  }
+
+  /** Starts a new process, which knows no room. */
+  start(): void {
+    if (!this.isUp) this.thread = this.#boot();
+  }
+
+  /** `killed`: the system closes its sockets. `vanished`: the machine is gone, and nobody is told. */
+  stop(how: 'killed' | 'vanished'): void {
+    if (how === 'vanished') for (const { connection } of this.#sockets) connection.cut();
+    this.#sockets = [];
+    this.thread.end();
+  }
+
+  /** Opens a WebSocket from `page`. */
+  connect(page: Thread, events: SocketEvents): SocketLink {
+    const link = new SocketLink(this.#world, page, events);
+    if (page.device.network === 'offline' || !this.isUp) page.post(20, () => link.fail());
+    else {
+      // A whole class is behind one address.
+      const request = { url: signalPath, headers: {}, socket: { remoteAddress: '10.0.0.1' } };
+      // A stream that is corked already needs no tick of Node.
+      const stream = { writableCorked: 1, socket: link.far };
+      const http = this.#http;
+      link.toServer(() => http.emit('upgrade', request as IncomingMessage, stream, null));
+      this.#sockets.push(link);
+    }
+    return link;
+  }
+
+  #boot(): Thread {
+    const thread = new Thread(this.#device);
+    const { noteError } = this.#device.scheduler;
+    this.#http = new EventEmitter();
+    createSignaling({
+      server: this.#http as HttpServer,
+      platform: platformOf(thread),
+      log: { info: () => undefined, warn: noteError, error: (_, error) => noteError(error) },
+    });
+    return thread;
+  }
+}
+
+const socketOf = ({ stream }: Upgrade): WebSocket =>
+  (stream as Duplex & { socket: WebSocket }).socket;
+
+function platformOf(thread: Thread): ServerPlatform {
+  const random = thread.device.randomFor('server');
+  return {
+    now: () => thread.now(),
+    wallClock: () => thread.wallClock(),
+    after(ms, run) {
+      const timer = thread.setTimeout(run, ms);
+      return () => thread.clear(timer);
+    },
+    randomBelow: (n) => random.between(0, n - 1),
+    createSockets: () => ({
+      accept(upgrade, opened) {
+        const socket = socketOf(upgrade);
+        const meter = opened(socket);
+        socket.once('close', () => meter.close());
+      },
+      refuse: (upgrade, tell) => tell(socketOf(upgrade)),
+    }),
+  };
+}

@@ -1,0 +1,173 @@
+/** A tab of a simulated browser, with the real {@link App} in its page. It does what the routes and components would do. */
+import { founderIn } from '#lib/ui/addresses/addresses.ts';
+import { App } from '#lib/ui/app/app.svelte.ts';
+import * as memberCode from '#lib/ui/app/member-code.ts';
+import type { MemberPlatform } from '#lib/platform/platform.ts';
+import { repeat } from '#lib/tab/clock.ts';
+import type { TabEvent } from '#lib/tab/lifecycle.ts';
+import type { RoomScreen } from '#lib/ui/room/room-screen.svelte.ts';
+import type { RoomView } from '#lib/ui/room/view.ts';
+import type { Browser } from './browser.ts';
+import { Page, type PageHost } from './page.ts';
+import type { World } from './world.ts';
+
+const site = 'https://synod.test/';
+export const roomsAddress = '#/rooms';
+/** Time from a press to the first script of the next page, in ms. */
+const pageLoadMs = 250;
+
+export type SimulatedApp = App<typeof memberCode & { readonly platform: MemberPlatform }>;
+
+/** What the others get of a page that ends: its goodbye in time or after `lateMs`, only closed sockets, or nothing. */
+export type Ending = 'goodbye' | { readonly lateMs: number } | 'killed' | 'vanished';
+
+const roomIn = (address: string) => /^#\/(r|watch)\/(\w+)/.exec(address);
+
+export class Tab implements PageHost {
+  readonly browser: Browser;
+  readonly notes: Map<string, string>;
+  /** The part of the address from `#` on. */
+  address: string;
+  isHidden = false;
+  /** `cached`: the person is on another site, and the browser keeps this page for Back. */
+  state: 'loading' | 'open' | 'frozen' | 'cached' | 'closed' = 'loading';
+  #loaded: { readonly page: Page; readonly app: SimulatedApp } | null = null;
+  readonly #world: World;
+
+  constructor(world: World, browser: Browser, address: string, notes = new Map<string, string>()) {
+    this.#world = world;
+    this.browser = browser;
+    this.address = address;
+    this.notes = notes;
+    this.#loadSoon(false);
+  }
+
+  get href(): string {
+    return site + this.address;
+  }
+
+  /** `null` while no page is loaded. */
+  get page(): Page | null {
+    return this.#loaded?.page ?? null;
+  }
+
+  get app(): SimulatedApp | null {
+    return this.#loaded?.app ?? null;
+  }
+
+  /** The screen of the tab's person; `null` outside a room, and in the hall. */
+  get screen(): RoomScreen | null {
+    return this.app?.screens.all[0] ?? null;
+  }
+
+  /** What that screen has drawn last. */
+  get view(): RoomView | null {
+    return this.screen?.view ?? null;
+  }
+
+  /** Follows a link within the page. */
+  navigate(address: string): void {
+    const wasInRoom = roomIn(this.address) !== null;
+    this.address = address;
+    if (roomIn(address) || wasInRoom) this.#route();
+  }
+
+  reload(ending: Ending = 'goodbye'): void {
+    if (!this.#loaded) return;
+    this.#unload(ending);
+    this.state = 'loading';
+    this.#loadSoon(true);
+  }
+
+  close(ending: Ending = 'goodbye'): void {
+    this.#unload(ending);
+    this.state = 'closed';
+  }
+
+  /** The copy has the same address, and a copy of the tab's notes. */
+  duplicate(): Tab {
+    return new Tab(this.#world, this.browser, this.address, new Map(this.notes));
+  }
+
+  setHidden(isHidden: boolean): void {
+    if (isHidden === this.isHidden) return;
+    this.isHidden = isHidden;
+    if (this.page) this.page.thread.timerStepMs = isHidden ? 1_000 : 0;
+    this.emit({ type: isHidden ? 'hidden' : 'visible' });
+  }
+
+  /** The browser stops the page and its workers. The device still answers. */
+  freeze(): void {
+    this.setHidden(true);
+    this.#stop('frozen', { type: 'freeze' });
+  }
+
+  /** Goes to another site. The browser closes the sockets of the page that it keeps. */
+  leaveSite(): void {
+    const { page } = this;
+    this.#stop('cached', { type: 'pagehide' });
+    for (const socket of page?.sockets ?? []) socket.toServer(() => socket.far.terminate());
+  }
+
+  /** Brings a hidden, frozen or cached page to the front. */
+  show(): void {
+    if (this.state === 'frozen' || this.state === 'cached') {
+      this.page?.thread.resume();
+      this.emit(this.state === 'frozen' ? { type: 'resume' } : { type: 'pageshow', kept: true });
+      this.state = 'open';
+    }
+    this.setHidden(false);
+  }
+
+  emit(event: TabEvent): void {
+    const { page } = this;
+    page?.thread.post(0, () => page.emit(event));
+  }
+
+  #stop(state: 'frozen' | 'cached', event: TabEvent): void {
+    const { page } = this;
+    if (!page || this.state !== 'open') return;
+    this.state = state;
+    this.emit(event);
+    page.thread.post(0, () => this.state === state && page.thread.freeze());
+  }
+
+  #loadSoon(isReloaded: boolean): void {
+    this.#world.scheduler.after(pageLoadMs, () => {
+      if (this.state !== 'loading') return;
+      const page = new Page(this.#world, this, { isReloaded });
+      const { platform } = page;
+      const app = new App(platform, async () => ({ ...memberCode, platform }));
+      this.#loaded = { page, app };
+      this.state = 'open';
+      app.onEntered = (code, address) => {
+        if (roomIn(this.address)?.[2] !== code) this.navigate(address);
+      };
+      void app.rendezvous.learn();
+      repeat(page.thread, 250, () => {
+        if (this.screen) this.screen.session.controls.onWipe = () => void app.wipe();
+      });
+      this.#route();
+    });
+  }
+
+  #route(): void {
+    const [, route, code] = roomIn(this.address) ?? [];
+    if (!code) return void this.app?.goHome();
+    const link = { code, founder: founderIn(this.address) };
+    void (route === 'watch' ? this.app?.watch(link, null) : this.app?.arrive(link, null));
+  }
+
+  #unload(ending: Ending): void {
+    const { page } = this;
+    if (!page) return;
+    for (const { connection } of [...page.sockets, ...page.channels]) {
+      if (ending === 'vanished') connection?.cut();
+      if (typeof ending === 'object') connection?.stall(ending.lateMs);
+    }
+    const saysGoodbye = ending !== 'killed' && ending !== 'vanished' && this.state === 'open';
+    if (saysGoodbye) page.emit({ type: 'pagehide' });
+    page.thread.end();
+    this.#loaded = null;
+  }
+}

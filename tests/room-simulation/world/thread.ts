@@ -1,0 +1,92 @@
+/** A page, a worker or the server, as the scheduler sees it: something that has timers, and can be stopped or ended. */
+import type { Clock, TimerHandle } from '#lib/tab/clock.ts';
+import type { Device } from './device.ts';
+
+export class Thread implements Clock {
+  readonly device: Device;
+  isAlive = true;
+  /** Its timers fire only at multiples of this, in ms, as those of a hidden page do. */
+  timerStepMs = 0;
+  readonly #parent: Thread | null;
+  readonly #startedAt: number;
+  readonly #timers = new Set<TimerHandle>();
+  #lastTimer = 0;
+  readonly #onEnd = new Set<() => void>();
+  #isFrozen = false;
+  /** The tasks of this thread and of its workers that became due while it was frozen. */
+  #held: (() => void)[] = [];
+
+  /** A thread with a `parent` is frozen with it, and ends with it. */
+  constructor(device: Device, parent: Thread | null = null) {
+    this.device = device;
+    this.#parent = parent;
+    this.#startedAt = device.uptime;
+    if (parent) this.onEnd(parent.onEnd(() => this.end()));
+  }
+
+  /** Runs `task` on this thread, now or as soon as it runs again. Call it only at the top of a scheduler's task. */
+  enter(task: () => void): void {
+    if (!this.isAlive) return;
+    const page = this.#parent ?? this;
+    if (this.device.isAsleep) this.device.onWake(() => this.enter(task));
+    else if (page.#isFrozen) page.#held.push(() => this.enter(task));
+    else task();
+  }
+
+  /** Runs `task` on this thread after `ms`. */
+  post(ms: number, task: () => void): void {
+    if (this.isAlive) this.device.scheduler.after(ms, () => this.enter(task));
+  }
+
+  freeze(): void {
+    this.#isFrozen = true;
+  }
+
+  resume(): void {
+    this.#isFrozen = false;
+    for (const task of this.#held.splice(0)) this.device.scheduler.after(0, task);
+  }
+
+  /** Returns a function that takes `listener` back. */
+  onEnd(listener: () => void): () => void {
+    this.#onEnd.add(listener);
+    return () => this.#onEnd.delete(listener);
+  }
+
+  end(): void {
+    if (!this.isAlive) return;
+    this.isAlive = false;
+    for (const listener of this.#onEnd) listener();
+  }
+
+  now(): number {
+    return this.device.uptime - this.#startedAt;
+  }
+
+  wallClock(): number {
+    return this.device.wallClock;
+  }
+
+  setTimeout(fn: () => void, ms: number): TimerHandle {
+    const handle = ++this.#lastTimer;
+    // As in a browser, whole milliseconds count.
+    const earliest = this.now() + Math.max(1, Math.ceil(ms));
+    const step = this.timerStepMs;
+    const dueAt = step > 0 ? Math.ceil(earliest / step) * step : earliest;
+    const fire = (): void => {
+      if (!this.#timers.has(handle)) return;
+      // The clock of a device may stand still while it sleeps.
+      const leftMs = dueAt - this.now();
+      if (leftMs > 0.001) return this.post(leftMs, fire);
+      this.#timers.delete(handle);
+      fn();
+    };
+    this.#timers.add(handle);
+    this.post(dueAt - this.now(), fire);
+    return handle;
+  }
+
+  clear(handle: TimerHandle): void {
+    this.#timers.delete(handle);
+  }
+}

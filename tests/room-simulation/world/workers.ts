@@ -1,0 +1,95 @@
+/** Workers and their ports. The programs are the real ones. */
+import type { Platform, WorkerHandle, WorkerProgram } from '#lib/platform/platform.ts';
+import { ClientProcess } from '#lib/tab/client/client-process.ts';
+import { checkHistory } from '#lib/tab/client/history-check.ts';
+import { clockProgram } from '#lib/tab/clock.ts';
+import { ReplicaProcess } from '#lib/tab/replica/replica-process.ts';
+import { Thread } from './thread.ts';
+
+/** Time for a message between two threads, in ms. */
+const hopMs = 0.125;
+
+type Receiver = (event: { readonly data: never }) => void;
+
+/** One end of a MessageChannel. It keeps its messages until it has a receiver. */
+export class Port {
+  #thread: Thread;
+  #other: Port | null = null;
+  #receiver: Receiver | null = null;
+  #early: unknown[] = [];
+
+  private constructor(thread: Thread) {
+    this.#thread = thread;
+  }
+
+  static pair(near: Thread, far: Thread): readonly [Port, Port] {
+    const ports = [new Port(near), new Port(far)] as const;
+    ports[0].#other = ports[1];
+    ports[1].#other = ports[0];
+    return ports;
+  }
+
+  set onmessage(receiver: Receiver) {
+    this.#receiver = receiver;
+    const early = this.#early.splice(0);
+    for (const data of early) this.#thread.post(0, () => this.#receive(data));
+  }
+
+  /** A port that is transferred must be the field `port` of the message. */
+  postMessage(message: unknown, [transferred]: readonly unknown[] = []): void {
+    const other = this.#other;
+    if (!other || !this.#thread.isAlive) return;
+    const port = transferred instanceof Port ? transferred : null;
+    if (port) port.#thread = other.#thread;
+    const data = port ? { ...(message as object), port } : copyOf(message);
+    // The other end may move to another thread meanwhile.
+    this.#thread.device.scheduler.after(hopMs, () =>
+      other.#thread.enter(() => other.#receive(data)),
+    );
+  }
+
+  close(): void {
+    this.#other = null;
+    this.#receiver = () => undefined;
+  }
+
+  #receive(data: unknown): void {
+    if (this.#receiver) this.#receiver({ data: data as never });
+    else this.#early.push(data);
+  }
+}
+
+const copyOf = (message: unknown): unknown =>
+  typeof message === 'object' && message !== null ? structuredClone(message) : message;
+
+type Program = (platform: Platform, post: (message: unknown) => void) => (data: never) => void;
+
+const programs: Readonly<Record<WorkerProgram, Program>> = {
+  clock: ({ clock }, post) => clockProgram(clock, () => post(null)),
+  replica(platform, post) {
+    const replica = new ReplicaProcess(platform, post);
+    return (data) => replica.onMessage(data);
+  },
+  client(platform, post) {
+    const client = new ClientProcess(platform, post);
+    return (data) => client.onMessage(data);
+  },
+  history: (_, post) => (data) => checkHistory(data, post),
+};
+
+/** Starts `program` in a new thread below `page`. What the worker has posted before its end still arrives. */
+export function startWorker(
+  page: Thread,
+  program: WorkerProgram,
+  platformOf: (thread: Thread) => Platform,
+): WorkerHandle {
+  const thread = new Thread(page.device, page);
+  const [outer, inner] = Port.pair(page, thread);
+  const loadMs = page.device.randomFor(`${program} worker`).between(10, 150);
+  thread.post(loadMs, () => {
+    const receive = programs[program](platformOf(thread), (message) => inner.postMessage(message));
+    inner.onmessage = ({ data }) => receive(data);
+  });
+  if (!page.isAlive) thread.end();
+  return Object.assign(outer, { terminate: () => thread.end(), onerror: null }) as WorkerHandle;
+}

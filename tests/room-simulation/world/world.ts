@@ -1,0 +1,38 @@
+/** A signaling server and any number of devices in one process, under one virtual clock and one seed. */
+import { createHash } from 'node:crypto';
+import { Browser } from './browser.ts';
+import { Device, plainDevice, type DeviceTraits } from './device.ts';
+import { Keys } from './keys.ts';
+import { Scheduler } from './scheduler.ts';
+import { SimulatedServer } from './server.ts';
+import type { SimulatedAttempt } from './web-rtc.ts';
+
+export class World {
+  readonly seed: number;
+  readonly scheduler = new Scheduler();
+  readonly keys = new Keys();
+  readonly server: SimulatedServer;
+  /** By the numbers that stand for their offers and answers. */
+  readonly attempts: SimulatedAttempt[] = [];
+  readonly #trace = createHash('sha1');
+
+  constructor(seed: number) {
+    this.seed = seed;
+    this.server = new SimulatedServer(this, new Device('server', this, plainDevice));
+  }
+
+  /** A browser on a new device. `name` must be new too. */
+  addBrowser(name: string, traits: Partial<DeviceTraits> = {}): Browser {
+    return new Browser(new Device(name, this, { ...plainDevice, ...traits }));
+  }
+
+  /** A message of this size enters the network now. */
+  noteMessage(bytes: number): void {
+    this.#trace.update(`${this.scheduler.now} ${bytes};`);
+  }
+
+  /** 16 hex digits over the time and the size of every message so far, and the number of tasks. */
+  get digest(): string {
+    return this.#trace.copy().update(`${this.scheduler.tasks}`).digest('hex').slice(0, 16);
+  }
+}

@@ -32,7 +32,8 @@ export function watchPath(
   };
   look();
   setTimeout(look, meshLimits.lateCandidateMs);
-  connection?.sctp?.transport.iceTransport.addEventListener('selectedcandidatepairchange', look);
+  // Firefox has `iceTransport` since version 125.
+  connection?.sctp?.transport.iceTransport?.addEventListener('selectedcandidatepairchange', look);
 }
 
 /** {@link Channel.pulse}: counts answers of the ICE agent at the other end to our checks, every few seconds. */

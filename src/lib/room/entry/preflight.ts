@@ -102,7 +102,8 @@ function tryServer(url: string): Promise<ServerTrial> {
 
 async function findDisk(): Promise<DiskFinding> {
   const storage = navigator.storage as StorageManager | undefined;
-  const estimate = await storage?.estimate().catch(() => undefined);
+  // Safari has `estimate` since version 17.
+  const estimate = await storage?.estimate?.().catch(() => undefined);
   const writeMs = await tryDisk();
   const persisted = await isPersisted();
   return { writeMs, persisted, quota: estimate?.quota ?? null };

@@ -7,8 +7,9 @@
   const { kind, onClose }: { kind: UpgradeNoteKind; onClose: () => void } = $props();
   const { title, text, offersReload } = $derived(upgradeNotes[kind]);
 
-  // As a popover, it also lies over the sheet in which a part was missed.
-  const shown: Attachment<HTMLElement> = (note) => note.showPopover();
+  // As a popover, it also lies over the sheet in which a part was missed. Safari has popovers since
+  // version 17, and Firefox since 125. Before that, the style alone places the note.
+  const shown: Attachment<HTMLElement> = (note) => note.showPopover?.();
 </script>
 
 {#key kind}
@@ -28,6 +29,9 @@
 
 <style>
   aside {
+    position: fixed;
+    inset: 0 0 auto;
+    z-index: 30;
     display: flex;
     gap: var(--s2) var(--s3);
     align-items: center;

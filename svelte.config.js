@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import adapter from '@sveltejs/adapter-static';
 import { buildVersionNow } from './src/cli/setup/build.mjs';
 import { filesAt } from './src/cli/setup/files.mjs';
+import { browserCheckHash, withBrowserCheck } from './src/lib/version/browsers.mjs';
 
 const page = 'build/index.html';
 const version = buildVersionNow();
@@ -36,7 +37,7 @@ const anyPath = {
   /** @param {import('@sveltejs/kit').Builder} builder */
   async adapt(builder) {
     await toFiles.adapt(builder);
-    const text = readFileSync(page, 'utf8');
+    const text = withBrowserCheck(readFileSync(page, 'utf8'));
     const moved = text.replaceAll(/"\/(?=_app\/|favicon\.svg")/g, '"./');
     // The policy names the scripts of the page by their hashes.
     const hashes = hashesOf(text).map((hash, i) => [hash, hashesOf(moved)[i] ?? hash]);
@@ -64,7 +65,7 @@ export default {
       mode: 'hash',
       directives: {
         'default-src': ['none'],
-        'script-src': ['self', ...hashesOf(readFileSync('src/app.html', 'utf8'))],
+        'script-src': ['self', browserCheckHash, ...hashesOf(readFileSync('src/app.html', 'utf8'))],
         'worker-src': ['self'],
         // Svelte sets style attributes.
         'style-src': ['self', 'unsafe-inline'],

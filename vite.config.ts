@@ -8,6 +8,7 @@ import { expandMedia } from './src/lib/ui/kit/styles/media.ts';
 import { translationPlugin } from './src/lib/ui/translation/vite-plugin.ts';
 import { apiPlugin } from './src/lib/sandbox/vite-plugin.ts';
 import { withoutReasonsPlugin } from './src/lib/tab/vite-plugin.ts';
+import { buildTarget } from './src/lib/version/browsers.mjs';
 import { onDemandPlugins } from './src/lib/version/vite-plugin.ts';
 import { signalingPlugin } from './signaling/vite-plugin.ts';
 
@@ -67,8 +68,13 @@ export default defineConfig({
     __VERSION__: JSON.stringify(svelteConfig.kit?.version?.name),
     __CODE_VERSION__: JSON.stringify(codeVersionNow()),
   },
-  // The code of a room is one chunk. Every room needs all of it, so splitting it would save nothing.
-  build: { chunkSizeWarningLimit: 700, reportCompressedSize: false, rolldownOptions: { checks } },
+  build: {
+    target: buildTarget,
+    // The code of a room is one chunk. Every room needs all of it, so splitting it would save nothing.
+    chunkSizeWarningLimit: 700,
+    reportCompressedSize: false,
+    rolldownOptions: { checks },
+  },
   // Listed here, because Vite finds the packages that only a worker imports too late, and then reloads the page.
   optimizeDeps: {
     include: [

@@ -1,13 +1,17 @@
 /** Adds `embed.html` to the build and to the dev server. It has its own entry, and shares chunks with the main page. */
 import { readFileSync } from 'node:fs';
 import type { Plugin, Rolldown } from 'vite';
+import { browserCheckHash, withBrowserCheck } from '#lib/version/browsers.mjs';
 
 const entry = 'src/lib/ui/embed/main.ts';
 
-const documentWith = (tags: readonly string[]): string =>
-  readFileSync('src/lib/ui/embed/embed.html', 'utf8').replace('<!-- files -->', tags.join('\n'));
-
-const scriptTag = (path: string): string => `<script type="module" src="./${path}"></script>`;
+function documentWith(script: string, styles: readonly string[]): string {
+  const links = styles.map((path) => `<link rel="stylesheet" href="./${path}" />`);
+  return withBrowserCheck(readFileSync('src/lib/ui/embed/embed.html', 'utf8'))
+    .replace("script-src 'self'", `$& '${browserCheckHash}'`)
+    .replace('<!-- styles -->', links.join('\n'))
+    .replace('<!-- script -->', `<script type="module" src="./${script}"></script>`);
+}
 
 /** The style sheets of the chunk `name` and of its static imports, those of the imports first. */
 function stylesOf(bundle: Rolldown.OutputBundle, name: string, seen = new Set<string>()): string[] {
@@ -35,10 +39,7 @@ export function embedPlugin(): Plugin {
       handler(_options, bundle) {
         if (chunk === null) return;
         const script = this.getFileName(chunk);
-        const styles = stylesOf(bundle, script).map(
-          (path) => `<link rel="stylesheet" href="./${path}" />`,
-        );
-        const source = documentWith([...styles, scriptTag(script)]);
+        const source = documentWith(script, stylesOf(bundle, script));
         this.emitFile({ type: 'asset', fileName: 'embed.html', source });
       },
     },
@@ -46,7 +47,7 @@ export function embedPlugin(): Plugin {
       middlewares.use('/embed.html', (_request, response) => {
         response.setHeader('Content-Type', 'text/html');
         // Vite's hot reload needs a WebSocket.
-        const html = documentWith([scriptTag(entry)]);
+        const html = documentWith(entry, []);
         response.end(html.replace("default-src 'none';", "$& connect-src 'self';"));
       });
     },

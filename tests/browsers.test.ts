@@ -1,0 +1,146 @@
+/** The oldest browsers have all that the page needs, and the check at its start refuses exactly the older ones. */
+import { readFileSync } from 'node:fs';
+import { parse } from 'acorn';
+import { describe, expect, test } from 'vitest';
+import { filesAt } from '#cli/setup/files.mjs';
+import {
+  browserCheck,
+  browserNames,
+  oldestBrowsers,
+  requiredFunctions,
+  requiredStyles,
+} from '#lib/version/browsers.mjs';
+import {
+  browsers,
+  builtIn,
+  builtInsIn,
+  firstVersion,
+  isSince,
+  stylesIn,
+  type Feature,
+} from './setup/compatibility.ts';
+import { isFullSize } from './setup/size.ts';
+import { readSources, sourceOf } from './setup/sources.ts';
+
+/** The code asks before it uses these classes and members, and works without them. */
+const optionalBuiltIns = [
+  'BroadcastChannel',
+  'Clipboard',
+  'HTMLElement.prototype.showPopover',
+  'IDBFactory.prototype.databases',
+  'Intl.Segmenter',
+  'LockManager',
+  'Navigator.prototype.vibrate',
+  'RTCDtlsTransport.prototype.iceTransport',
+  'StorageManager.prototype.estimate',
+  'StorageManager.prototype.persist',
+  'StorageManager.prototype.persisted',
+  'WakeLock',
+  'WakeLockSentinel',
+];
+
+/** The build rewrites these, or adds a prefix. */
+const rewrittenStyles = [
+  'hyphens',
+  'light-dark()',
+  'text-decoration: dotted',
+  'text-size-adjust',
+  'user-select',
+];
+/** A browser without these draws a page that is only less neat. */
+const optionalStyles = [
+  'align-content: safe',
+  'line-clamp',
+  'scrollbar-width',
+  'scrollbar-width: thin',
+  'text-wrap',
+  'text-wrap: balance',
+  'text-wrap: pretty',
+];
+
+const isTooNew = (feature: Feature): boolean =>
+  browsers.some((browser) => firstVersion(feature, browser) > oldestBrowsers[browser]);
+
+/** Whether `list` has the feature, or its whole class. */
+const isIn = (list: readonly string[], { name }: Feature): boolean =>
+  list.some((entry) => entry === name || name.startsWith(`${entry.replace('Intl.', '')}.`));
+
+const namesOf = (features: readonly Feature[]): string[] =>
+  [...new Set(features.map(({ name }) => name))].sort();
+
+test('the README names the oldest browsers', () => {
+  expect(readFileSync('README.md', 'utf8')).toContain(browserNames);
+});
+
+test('a browser that knows only ES5 can parse the check', () => {
+  expect(() => parse(browserCheck, { ecmaVersion: 5 })).not.toThrow();
+});
+
+test.each(browsers)('the oldest %s is the first that passes the check', (browser) => {
+  const functions = requiredFunctions.flatMap(builtIn);
+  expect(functions.map(({ name }) => name)).toEqual(requiredFunctions);
+  const required = [...functions, ...requiredStyles.flatMap(stylesIn)];
+  const versions = required.map((feature) => firstVersion(feature, browser));
+  expect(Math.max(...versions)).toBe(oldestBrowsers[browser]);
+});
+
+describe('styles', () => {
+  test('new ones are found', () => {
+    const css = '@scope (a) { b:popover-open { field-sizing: content; top: round(1rcap, 1px); } }';
+    expect(namesOf(stylesIn(css).filter(isTooNew))).toEqual([
+      ':popover-open',
+      '@scope',
+      'field-sizing',
+      'field-sizing: content',
+      'rcap',
+      'round()',
+    ]);
+  });
+
+  test('the oldest browsers have all that we need', () => {
+    const sheets = filesAt('src').flatMap((path) => {
+      if (path.endsWith('.css')) return [readFileSync(path, 'utf8')];
+      if (!path.endsWith('.svelte')) return [];
+      return readFileSync(path, 'utf8').match(/<style>.*<\/style>/s) ?? [];
+    });
+    const tooNew = namesOf(sheets.flatMap(stylesIn).filter(isTooNew));
+    expect(tooNew).toEqual([...rewrittenStyles, ...optionalStyles].sort());
+  });
+});
+
+// TypeScript needs many seconds for the types of the whole page.
+if (isFullSize) {
+  describe('built-ins', { timeout: 180_000 }, () => {
+    test('new ones are found, and our own names are not', () => {
+      const code = `
+        Object.groupBy([], String); AbortSignal.any([]); new Set().union(new Set());
+        new Map().keys().toArray(); document.body.checkVisibility(); window.requestIdleCallback(f);
+        ({ difference() {} }).difference(); [].map(String);`;
+      const uses = builtInsIn([sourceOf('src/X.svelte', `<script>${code}</script>`)]);
+      expect(namesOf(uses.filter(isTooNew))).toEqual([
+        'AbortSignal.any',
+        'Element.prototype.checkVisibility',
+        'Iterator.prototype.toArray',
+        'Object.groupBy',
+        'Set.prototype.union',
+        'requestIdleCallback',
+      ]);
+    });
+
+    test('each newer one is optional, or the check requires it', () => {
+      const inBrowser = readSources().filter(
+        ({ path }) =>
+          /^(src\/(?!cli\/)|protocols\/|signaling\/rules\/)/.test(path) &&
+          !/(vite-plugin\.ts|-node\.ts|\.mjs)$/.test(path),
+      );
+      const unchecked = builtInsIn(inBrowser)
+        .filter((use) => !isIn(optionalBuiltIns, use))
+        .filter(
+          (use) =>
+            isTooNew(use) ||
+            (use.isFunction && isSince(use, 2020) && !isIn(requiredFunctions, use)),
+        );
+      expect([...new Set(unchecked.map(({ name, path }) => `${name} in ${path}`))]).toEqual([]);
+    });
+  });
+}

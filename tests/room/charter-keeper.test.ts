@@ -258,12 +258,12 @@ describe('when two facilitators order at once', () => {
 });
 
 test('a stored charter of an older version is left unread, and the founder begins again', async () => {
-  const value = { charter: { version: 5, room: code }, succession: [] };
+  const value = { charter: { version: 6, room: code }, succession: [] };
   const keeper = keeperOf(ana, { get: () => ({ ok: true, value }) });
   await keeper.load();
   expect(keeper.newest).toBeNull();
   await keeper.order(() => ({}));
-  expect(keeper.newest?.charter).toMatchObject({ version: 6, genesis: null });
+  expect(keeper.newest?.charter).toMatchObject({ version: 7, genesis: null });
 });
 
 test('an order is not lost if the next one arrives while the disk still writes it', async () => {

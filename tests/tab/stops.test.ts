@@ -18,3 +18,7 @@ test('[T1] a seat cannot pass on a stop that no facilitator has signed', () => {
   expect(hasForeignStop(proposal(founder, stop), [founder])).toBe(false);
   expect(hasForeignStop(proposal(guest, { op: 'get', key: 'x' }), [founder])).toBe(false);
 });
+
+test('[T1] once the end is ordered, the stop of a withdrawn deputy passes', () => {
+  expect(hasForeignStop(proposal(guest, stop), 'anybody')).toBe(false);
+});

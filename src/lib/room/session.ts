@@ -383,7 +383,7 @@ export class RoomSession {
     const { charter, before } = news;
     if (before && charter.heals !== before.heals) this.controls.perform({ type: 'healMine' });
     if (charter.genesis) this.#enter(charter.genesis.genesis);
-    this.run?.setFacilitators(this.facilitators);
+    this.run?.setStoppers(charter.next ? 'anybody' : this.facilitators);
     if (!charter.lies && this.forensics.isLying) this.forensics.behave([]);
     if (!charter.lies) this.controls.stopLyingDisk();
     this.freeze.order(charter);

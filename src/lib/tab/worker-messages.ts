@@ -27,6 +27,7 @@ import type { Deal } from '#lib/host/crypto/threshold-bls.ts';
 import type { LoadOptions } from './client/load.ts';
 import type { HandStep, WaitingInput } from './replica/waiting.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
+import type { Stoppers } from './replica/stops.ts';
 
 /** The epoch of a replica or a client. */
 export interface EpochSetting {
@@ -76,7 +77,7 @@ export type ToReplica =
   | DeviceChange
   | { readonly type: 'section'; readonly from: MemberId; readonly section: Section }
   /** Who may end the epoch from now on. Before the first such message, nobody may. */
-  | { readonly type: 'facilitators'; readonly facilitators: readonly MemberId[] }
+  | { readonly type: 'stoppers'; readonly stoppers: Stoppers }
   /** The prefixes of the keys whose changes the page wants from now on. It may come before `boot`. */
   | { readonly type: 'watch'; readonly prefixes: readonly string[] }
   /** A direct connection to the client worker of the same tab. */

@@ -122,6 +122,26 @@ test('a new epoch may start empty, even when the old one has no majority, and ma
   await waitCommitted(tabs, 'first', 'entry');
 });
 
+test('a new epoch without a quorum waits on all screens, outlasts a reload, and begins when the quorum is back', async () => {
+  const { tabs, epoch } = await begin();
+  const ana = at(tabs, 0);
+  await write(ana.page, 'kept', 'state');
+  await waitCommitted(tabs, 'kept', 'state');
+  for (const { page } of without(tabs, ana)) await press(lever(page, 'Crash'));
+  await order(ana.page, 'New epoch');
+  await press(lever(ana.page, `Start epoch ${epoch + 1}`));
+  const note = (page: Page) => page.getByText(`Epoch ${epoch + 1} waits until a quorum`);
+  for (const { page } of tabs) await expect(note(page)).toBeVisible();
+  await ana.page.reload();
+  await expect(note(ana.page)).toContainText('starts empty begins at once');
+  await press(lever(at(tabs, 1).page, 'Restart'));
+  for (const { page } of tabs) {
+    await expectEpoch(page, epoch + 1);
+    await expect(note(page)).toHaveCount(0);
+  }
+  await waitCommitted(tabs, 'kept', 'state');
+});
+
 test('freezing stops every clock, and a replica that is cut off meanwhile thaws with the room on all screens', async () => {
   const { tabs, profile } = await begin();
   const ana = at(tabs, 0);

@@ -73,14 +73,17 @@ test('by keyboard, the facilitator turns fencing on, a guest prints, and the pri
 
 test('[LK7, LK11] tickets and watches go on in an epoch that carries its data, and begin anew in an empty one', async () => {
   const [ana, ben, , dan] = await openPrinter(await beginEpoch());
-  const newEpoch = (state: 'carried' | 'empty') =>
-    ana.evaluate(async (chosen) => {
+  const newEpoch = async (state: 'carried' | 'empty'): Promise<void> => {
+    const before = await epochOf(ana);
+    await ana.evaluate(async (chosen) => {
       const { orders, session } = globalThis.synod.screen ?? {};
       const seats = session?.run?.membership.voters ?? [];
       const plan = { protocol: 'zab', profile: 'wifi', seats, bug: null, switches: [] } as const;
       await orders?.switchPrinter({ guard: 'fencing' });
       await orders?.newEpoch({ ...plan, state: chosen });
     }, state);
+    await expect.poll(() => epochOf(ana)).not.toBe(before);
+  };
   const print = async (page: number, ticket: number): Promise<void> => {
     await expect.poll(() => epochOf(ben)).toBe(await epochOf(ana));
     await expect(lever(ben, 'Print my page')).toBeEnabled();

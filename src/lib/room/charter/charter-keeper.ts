@@ -30,6 +30,7 @@ import {
   signedOrderProblem,
   textSignerOf,
 } from './charter.ts';
+import { type CharterAndDoor, withoutRemoved } from './next-epoch.ts';
 import type { Seat } from '../seats/seats.ts';
 
 const recordKey = (room: string): string => `charter/${room}`;
@@ -145,6 +146,11 @@ export class CharterKeeper {
     return this.#change(({ door }) => ({ door: change(door) }));
   }
 
+  /** Facilitators only: changes both in one order, so that no tab sees one change without the other. */
+  orderWithDoor(change: Change<CharterAndDoor>): Promise<void> {
+    return this.#change(change);
+  }
+
   /** Founder only: changes the list of deputies. Does nothing if the list would be too long. */
   async delegate(change: (before: readonly MemberId[]) => readonly MemberId[]): Promise<void> {
     const { seat, founder } = this.#options;
@@ -254,11 +260,12 @@ function consistent({ charter, door, deputies }: Terms, founder: MemberId): Term
   const bots = charter.bots.filter(
     ({ id, tab }) => !isFacilitator(id) && !removed.includes(id) && !removed.includes(tab),
   );
-  const { conductor } = charter;
+  const { conductor, next } = charter;
   return {
     charter: {
       ...charter,
       bots,
+      next: next && withoutRemoved(next, removed, bots),
       conductor: conductor !== null && isFacilitator(conductor) ? conductor : null,
     },
     door: {

@@ -10,6 +10,7 @@ import { paceSchema } from '#protocols/contract/timing.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { sha256Hex } from '#protocols/kit/encoding/digest.ts';
 import { canonical } from '#protocols/kit/encoding/canonical.ts';
+import { isSame } from '#protocols/kit/same.ts';
 import { idsSchema } from '#protocols/contract/summary.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { defaultProtocol } from '#protocols/registry.ts';
@@ -61,11 +62,22 @@ const signedGenesisSchema = v.strictObject({
 });
 export type SignedGenesis = v.InferOutput<typeof signedGenesisSchema>;
 
+/** An epoch that is ordered, and begins with the state of the running one when that has committed its `stop`. */
+const nextEpochSchema = v.strictObject({
+  /** Its genesis, except for `carried`. So every facilitator who sees the end signs the same one. */
+  draft: genesisSchema,
+  /** The seats that are bots. One that the charter no longer lists was removed. */
+  bots: v.pipe(v.array(replicaIdSchema), v.maxLength(botsMax)),
+  /** The members who go to the hall when it begins. */
+  toHall: v.pipe(v.array(replicaIdSchema), v.maxLength(authorityLimits.hallMembersMax)),
+});
+export type NextEpoch = v.InferOutput<typeof nextEpochSchema>;
+
 /** A guest may run a group, and must not get a text on its screens this way. */
 const botNameSchema = v.pipe(v.string(), v.regex(/^Bot \d{1,3}$/));
 
 export const charterSchema = v.strictObject({
-  version: v.literal(6),
+  version: v.literal(7),
   room: roomFieldSchema,
   /** Settings of the next epoch, shown in the lobby. */
   profile: paceSchema,
@@ -73,6 +85,8 @@ export const charterSchema = v.strictObject({
   switches: switchesSchema,
   /** The running epoch; `null` in the lobby. */
   genesis: v.nullable(signedGenesisSchema),
+  /** `null` unless an epoch waits for the end of the running one. */
+  next: v.nullable(nextEpochSchema),
   /** Since when the room is frozen, by the facilitator's clock; `null`: it is not. */
   frozen: v.nullable(integerSchema),
   /** Whether people deliver messages and let timers expire by hand during this freeze. */
@@ -129,12 +143,13 @@ export type SignedCharter = v.InferOutput<typeof signedCharterSchema>;
 /** The charter of a room that has just been opened. */
 export function firstCharter(room: string): Charter {
   return {
-    version: 6,
+    version: 7,
     room,
     profile: 'wifi',
     protocol: defaultProtocol,
     switches: [],
     genesis: null,
+    next: null,
     frozen: null,
     byHand: false,
     heals: 0,
@@ -215,19 +230,40 @@ export async function charterProblem(
   if (charter.bots.some(({ id }) => facilitatorsOf(order).includes(id))) {
     return 'a charter that calls a facilitator a bot';
   }
+  return (await genesisProblem(charter, known)) ?? nextEpochProblem(charter, known);
+}
+
+async function genesisProblem(charter: Charter, known: Charter | null): Promise<string | null> {
   if (!charter.genesis || canonical(charter.genesis) === canonical(known?.genesis ?? null)) {
     return null;
   }
   const { genesis, publicKey, signature } = charter.genesis;
-  if (genesis.room !== room.code) return "another room's genesis";
+  if (genesis.room !== charter.room) return "another room's genesis";
   const isGood = await isSigned({ publicKey, text: genesisText(genesis), signature });
-  return isGood ? rosterKeysProblem(genesis.roster) : 'a genesis with a false signature';
+  return isGood ? rosterKeysProblem(genesis.roster, known) : 'a genesis with a false signature';
+}
+
+/** Other facilitators sign the draft as it is, so it must pass the checks of a genesis. */
+async function nextEpochProblem(
+  { room, genesis, next }: Charter,
+  known: Charter | null,
+): Promise<string | null> {
+  if (!next) return null;
+  const { draft } = next;
+  if (!genesis || draft.room !== room || draft.epoch !== countAfter(genesis.genesis.epoch)) {
+    return 'a next epoch that does not follow the running one';
+  }
+  return rosterKeysProblem(draft.roster, known);
 }
 
 const isSigned = ({ publicKey, text, signature }: SignedText): Promise<boolean> =>
   verifySignature(hexToBytes(publicKey), utf8ToBytes(text), hexToBytes(signature));
 
-async function rosterKeysProblem(roster: readonly RosterSeat[]): Promise<string | null> {
+async function rosterKeysProblem(
+  roster: readonly RosterSeat[],
+  known: Charter | null,
+): Promise<string | null> {
+  if (isSame(roster, known?.next?.draft.roster)) return null;
   const honest = roster.every(({ id, publicKey }) => {
     const key = hexToBytes(publicKey);
     return memberIdOf(key) === id && isAcceptableKey(key);

@@ -126,12 +126,14 @@ export class DoorKeeper {
     }, ids);
   }
 
-  /** Opens the hall. Whoever has a place in the running cluster or in a group stays a member; the others go there. */
+  /** Opens the hall. Whoever has a place in this epoch, the next or a group stays a member; the others go there. */
   openHall(): Promise<void> {
     const { run, charter } = this.#session;
     const bots = new Set(charter?.bots.map(({ id }) => id));
     const drawn = charter?.split?.groups.flatMap(({ members }) => members.map(({ id }) => id));
-    const seated = (drawn ?? run?.membership.members ?? []).filter((id) => !bots.has(id));
+    const planned = charter?.next?.draft.roster.map(({ id }) => id) ?? [];
+    const seats = [...(run?.membership.members ?? []), ...planned];
+    const seated = (drawn ?? seats).filter((id) => !bots.has(id));
     return this.#change((door) => (door.hall ? door : withHall(door, seated)));
   }
 

@@ -4,7 +4,7 @@
  */
 import type { ReadMode } from '#protocols/contract/client.ts';
 import type { Command } from '#protocols/contract/commands.ts';
-import type { ClientId, MemberId, ReplicaId } from '#protocols/contract/ids.ts';
+import type { ClientId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { ServiceSnapshot } from '#protocols/contract/service.ts';
 import { soundDevice, type DeviceSettings } from '#lib/controls/actions.ts';
 import type { HistoryPage } from '#lib/tab/client/client-history.ts';
@@ -15,6 +15,7 @@ import {
   ReplicaMachine,
 } from '#lib/tab/replica/replica-machine.ts';
 import type { LoadOptions } from '#lib/tab/client/load.ts';
+import type { Stoppers } from '#lib/tab/replica/stops.ts';
 import type { HandStep, WaitingInput } from '#lib/tab/replica/waiting.ts';
 import type { EpochSetting, LoadReport } from '#lib/tab/worker-messages.ts';
 import { settingOf, versionProblem, type Genesis } from './genesis.ts';
@@ -66,7 +67,7 @@ export class EpochRun {
   #base: ServiceSnapshot | null = null;
   #frozen = false;
   #device = soundDevice;
-  #facilitators: readonly MemberId[] = [];
+  #stoppers: Stoppers = [];
   #watched: readonly string[] = [];
 
   constructor(
@@ -124,7 +125,7 @@ export class EpochRun {
     );
     this.machine.setFrozen(this.#frozen);
     this.machine.setDevice(this.#device);
-    this.machine.setFacilitators(this.#facilitators);
+    this.machine.setStoppers(this.#stoppers);
     this.machine.watch(this.#watched);
     await this.restart();
   }
@@ -178,9 +179,9 @@ export class EpochRun {
   }
 
   /** Sets who may end the epoch. */
-  setFacilitators(facilitators: readonly MemberId[]): void {
-    this.#facilitators = facilitators;
-    this.machine?.setFacilitators(facilitators);
+  setStoppers(stoppers: Stoppers): void {
+    this.#stoppers = stoppers;
+    this.machine?.setStoppers(stoppers);
   }
 
   /** The news `watched` then tells the changes of the keys with these prefixes, if this tab has a replica (WT1). */

@@ -1,6 +1,7 @@
 /** The founding statement of an epoch: who votes, under which rules and timing, from which state. */
 import * as v from 'valibot';
 import { canonical } from '#protocols/kit/encoding/canonical.ts';
+import { isSame } from '#protocols/kit/same.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/contract/client.ts';
 import { digestSchema, sha256Hex } from '#protocols/kit/encoding/digest.ts';
 import { sharesNeeded } from '#protocols/kit/signatures/threshold.ts';
@@ -78,7 +79,10 @@ export const genesisSchema = v.pipe(
     bug: v.nullable(planNameSchema),
     /** The protocol's switches that are on, by name. */
     switches: switchesSchema,
-    /** Milliseconds since 1970 on the facilitator's machine. */
+    /**
+     * Milliseconds since 1970 on the facilitator's machine. An epoch that waits for a `stop` keeps the time of the one
+     * before, so that two facilitators who order the same one name the same cluster.
+     */
     createdAt: integerSchema,
   }),
   v.check(
@@ -109,6 +113,14 @@ export const genesisDigest = (genesis: Genesis): string => sha256Hex(genesisText
 /** Whether `genesis` starts with the store at which `before` ended. */
 export const continues = (genesis: Genesis, before: Genesis): boolean =>
   genesis.carried?.cluster === genesisDigest(before);
+
+/** Whether both have the same number, rules and seats. Two orders of one plan may differ in names and random keys. */
+export const isSamePlan = (one: Genesis, other: Genesis): boolean =>
+  isSame(planOf(one), planOf(other));
+
+function planOf({ epoch, protocol, profile, roster, bug, switches }: Genesis) {
+  return { epoch, protocol, profile, seats: roster.map(({ id }) => id), bug, switches };
+}
 
 /** The short name of the cluster that every envelope carries: 16 hex digits. */
 export const clusterOf = (genesis: Genesis): string => genesisDigest(genesis).slice(0, 16);

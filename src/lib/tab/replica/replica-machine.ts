@@ -11,6 +11,7 @@ import type { Section } from '#lib/mesh/transport.ts';
 import { reportMissingPart, watchLoading } from '#lib/version/missing-parts.ts';
 import { Windows } from '../window.ts';
 import type { EpochSetting, FromReplica, Testimony, ToReplica } from '../worker-messages.ts';
+import type { Stoppers } from './stops.ts';
 
 export type MachineState =
   | { readonly condition: 'starting' | 'running' | 'paused' | 'crashed' }
@@ -49,7 +50,7 @@ export class ReplicaMachine {
   #windows = new Windows();
   #frozen = false;
   #device = soundDevice;
-  #facilitators: readonly MemberId[] = [];
+  #stoppers: Stoppers = [];
   #watched: readonly string[] = [];
   /** The current or last incarnation; 0 before the first start. */
   #incarnation = 0;
@@ -109,7 +110,7 @@ export class ReplicaMachine {
       frozen: this.#frozen,
       device: this.#device,
     });
-    this.setFacilitators(this.#facilitators);
+    this.setStoppers(this.#stoppers);
     if (this.#behaviours.length > 0) this.behave(this.#behaviours);
     this.#become({ condition: 'starting' });
   }
@@ -175,9 +176,9 @@ export class ReplicaMachine {
   }
 
   /** Sets who may end the epoch, also if the replica starts later. */
-  setFacilitators(facilitators: readonly MemberId[]): void {
-    this.#facilitators = facilitators;
-    this.#post({ type: 'facilitators', facilitators });
+  setStoppers(stoppers: Stoppers): void {
+    this.#stoppers = stoppers;
+    this.#post({ type: 'stoppers', stoppers });
   }
 
   /** Sets the prefixes of the keys whose changes it tells, also after a restart. It first tells their values. */

@@ -36,7 +36,7 @@ import { Recorder } from './recorder.ts';
 import { Poller } from './poller.ts';
 import { PlainClock } from '../clock.ts';
 import { ScreenFeed } from './screen-feed.ts';
-import { hasForeignStop, isForeignStop } from './stops.ts';
+import { hasForeignStop, isForeignStop, type Stoppers } from './stops.ts';
 import { TabEnvironment } from './tab-environment.ts';
 import { SwitchableReplica, type AnyReplica } from './switchable-replica.ts';
 import { waitingOf } from './waiting.ts';
@@ -58,7 +58,7 @@ const publishMs = { live: 50, lecture: 100 } as const;
 type Boot = Extract<ToReplica, { type: 'boot' }>;
 type Live = Exclude<
   ToReplica,
-  { type: 'boot' | 'traceWanted' | 'traceTaken' | 'facilitators' | 'watch' }
+  { type: 'boot' | 'traceWanted' | 'traceTaken' | 'stoppers' | 'watch' }
 >;
 
 /** A running replica that has read its disk. */
@@ -98,7 +98,7 @@ export class ReplicaProcess {
   #early: Live[] = [];
   /** Resolves when the lies that were ordered last are loaded. */
   #liesLoaded: Promise<void> = Promise.resolve();
-  #facilitators: readonly MemberId[] = [];
+  #stoppers: Stoppers = [];
   #lies: LieShown[] = [];
   #liesTold = 0;
   /** What the page does not know yet of a written lie. */
@@ -124,7 +124,7 @@ export class ReplicaProcess {
     if (message.type === 'boot') void this.#start(message).catch(reportError);
     else if (message.type === 'traceWanted') this.#running?.feed.showNow();
     else if (message.type === 'traceTaken') this.#running?.feed.taken();
-    else if (message.type === 'facilitators') this.#facilitators = message.facilitators;
+    else if (message.type === 'stoppers') this.#stoppers = message.stoppers;
     else if (message.type === 'watch') this.#watching.set(message.prefixes);
     else if (this.#running) this.#handle(this.#running, message);
     else this.#early.push(message);
@@ -329,7 +329,7 @@ export class ReplicaProcess {
         });
       // Without signatures nobody can tell who asked for a `stop`, and a lying replica can do worse.
       const { signed } = protocolNamed((this.#boot as Boot).epoch.protocol);
-      if (signed && hasForeignStop(decoded.value.messages, this.#facilitators))
+      if (signed && hasForeignStop(decoded.value.messages, this.#stoppers))
         return this.#post({ type: 'refused', from, as: 'lie' });
       return gate.receive(from, { type: 'envelope', from, envelope: decoded.value });
     }
@@ -340,7 +340,7 @@ export class ReplicaProcess {
   }
 
   #request(gate: Running['gate'], from: MemberId, all: readonly ClientMessage[]): void {
-    const requests = all.filter((request) => !isForeignStop(request, this.#facilitators));
+    const requests = all.filter((request) => !isForeignStop(request, this.#stoppers));
     if (requests.length > 0) gate.receive(from, { type: 'requests', requests });
   }
 

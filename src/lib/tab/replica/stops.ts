@@ -6,11 +6,18 @@ import { isQuery, type ClientMessage } from '#protocols/contract/client.ts';
 import { ownerOf, type MemberId } from '#protocols/contract/ids.ts';
 import { claimsIn } from '#lib/host/crypto/claims.ts';
 
-export const isForeignStop = (request: ClientMessage, facilitators: readonly MemberId[]): boolean =>
+/**
+ * The facilitators, or anybody once they have ordered the end. The `stop` of a deputy who was withdrawn since may be in
+ * a proposal, and replicas that refused every message with it could commit nothing more.
+ */
+export type Stoppers = readonly MemberId[] | 'anybody';
+
+export const isForeignStop = (request: ClientMessage, stoppers: Stoppers): boolean =>
   !isQuery(request) &&
   request.command.op === 'stop' &&
-  !facilitators.includes(ownerOf(request.client));
+  stoppers !== 'anybody' &&
+  !stoppers.includes(ownerOf(request.client));
 
 /** Whether a replica's message passes on such a request, with its client's signature. */
-export const hasForeignStop = (message: unknown, facilitators: readonly MemberId[]): boolean =>
-  claimsIn(message).requests.some((request) => isForeignStop(request, facilitators));
+export const hasForeignStop = (message: unknown, stoppers: Stoppers): boolean =>
+  claimsIn(message).requests.some((request) => isForeignStop(request, stoppers));

@@ -115,7 +115,7 @@
   {#if stuck && plan.state === 'carried'}
     <p class="force stuck">
       Only {header.alive} of {header.voters} are heard and {header.quorum} are needed, so the running
-      cluster cannot commit its end now. Heal the room first, or start empty.
+      cluster cannot commit its end now. The next epoch will wait until it can, unless it starts empty.
     </p>
   {/if}
   <button

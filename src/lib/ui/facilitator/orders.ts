@@ -2,7 +2,6 @@
  * What a facilitator can order, from any screen: the lobby, the dock of a running room, *People* and lessons all press
  * these buttons. Most orders become a new charter (room/charter). Errors are shown as sentences.
  */
-import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import type { PaceChoice } from '#protocols/contract/timing.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
@@ -12,13 +11,11 @@ import type { Sides } from '#lib/room/charter/charter.ts';
 import type { Facilitator } from '#lib/room/charter/facilitator.ts';
 import { bringAndLink } from '#lib/room/entry/hall-moves.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
-import type { RoomSession } from '#lib/room/session.ts';
-import { isSharing, type RosterSeat } from '#lib/room/epoch/genesis.ts';
 import type { Drawn } from '#lib/room/epoch/split.ts';
-import { giveSeat, seatOrder, type SeatGift } from '#lib/ui/bots/bots.ts';
+import { giveSeat, type SeatGift } from '#lib/ui/bots/bots.ts';
 import { hallStatusOf } from '#lib/ui/status/hall.ts';
 import { type Moderating, moderatingOf } from './moderating.ts';
-import { type Seating, seatingOf } from './seating.ts';
+import { plannedVoters, reseat, type Seating, seatingOf } from './seating.ts';
 import { type EpochChoice, firstChoice, firstGuests } from '#lib/ui/epoch/choice.ts';
 
 /** What the person at a screen may ask of the room. Each resolves when the order is written; what fails is said. */
@@ -29,6 +26,7 @@ export interface Orders extends Moderating, Seating {
   chooseProfile(profile: PaceChoice): Promise<void>;
   /** Starts the first epoch with everybody who wants a seat, up to the protocol's maximum. A hall fills it up. */
   start(): Promise<void>;
+  /** An epoch that carries the state may still wait when this resolves: see `RoomHeader.nextEpoch`. */
   newEpoch(plan: EpochChoice): Promise<void>;
   /** Sends everybody drawn to the room of its group. */
   split(groups: readonly (readonly Drawn[])[]): Promise<void>;
@@ -87,13 +85,13 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
 
   const newEpoch = async (choice: EpochChoice): Promise<void> => {
     say('');
-    const problem = await startEpoch(visit, choice);
-    if (problem !== '') say(problem);
+    const outcome = await facilitator.epochs.order(choice);
+    if (!outcome.ok) say(outcome.error);
   };
 
   return {
     ...moderatingOf(visit),
-    ...seatingOf(visit, (choice) => startEpoch(visit, choice)),
+    ...seatingOf(visit),
     newEpoch,
     chooseProtocol: (protocol) => beforeStart(facilitator.setProtocol(protocol)),
     turnSwitch: (name, on) => beforeStart(facilitator.turnSwitch(name, on)),
@@ -137,37 +135,13 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
       if (!run) return;
       const change = { person: person.id, bot: bot.id };
       const leader = visit.bots.sessions.find(({ id }) => id === by);
-      if (leader) {
+      // An epoch that waits has its own roster, and would undo a change of this one.
+      if (leader && !session.charter?.next) {
         const operation = giveSeat(run.membership, change);
         return leader.controls.perform({ type: 'operate', operation });
       }
-      const { protocol, profile, bug, switches } = run.genesis;
-      const voters = run.membership.voters.map((id) => (id === bot.id ? person.id : id));
-      const seats = seatOrder(protocol, voters, session.charter?.bots ?? []);
-      await newEpoch({ protocol, profile, seats, state: 'carried', bug, switches });
+      const voters = plannedVoters(session).map((id) => (id === bot.id ? person.id : id));
+      say(await reseat(visit, [...new Set(voters)]));
     },
   };
-}
-
-/** Resolves to what went wrong; empty if nothing did. */
-async function startEpoch(
-  { facilitator, session }: Visit,
-  { seats, ...plan }: EpochChoice,
-): Promise<string> {
-  if (isSharing(plan.protocol, plan.switches)) await session.gossip.shareKeys.gather(seats);
-  const roster = seats.map((id) => rosterSeat(session, id)).filter((seat) => seat !== null);
-  const outcome = await facilitator.startEpoch({ ...plan, seats: roster });
-  return outcome.ok ? '' : outcome.error;
-}
-
-function rosterSeat(session: RoomSession, id: MemberId): RosterSeat | null {
-  const { run, options, gossip, relays, id: own } = session;
-  const member = gossip.members.get(id);
-  const shareKey = member?.shareKey ? { shareKey: member.shareKey } : {};
-  const seated = run?.genesis.roster.find((seat) => seat.id === id);
-  const name = session.moderation.nameOf(id);
-  if (seated) return { ...seated, name, ...shareKey };
-  const publicKey = id === own ? options.seat.signer.publicKey : relays.keyOf(id);
-  if (!publicKey) return null;
-  return { id, name, publicKey: bytesToHex(publicKey), ...shareKey };
 }

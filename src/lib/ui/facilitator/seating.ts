@@ -3,8 +3,8 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { bringAndLink } from '#lib/room/entry/hall-moves.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
+import type { RoomSession } from '#lib/room/session.ts';
 import { seatOrder } from '#lib/ui/bots/bots.ts';
-import type { EpochChoice } from '#lib/ui/epoch/choice.ts';
 import { count } from '#lib/ui/kit/words/amounts.ts';
 
 export interface Seating {
@@ -14,24 +14,34 @@ export interface Seating {
    * new seats. Resolves to what went wrong; empty if nothing did.
    */
   giveSeats(guests: readonly MemberId[]): Promise<string>;
-  /** If that member votes, an epoch without it starts first. Resolves as {@link giveSeats} does. */
+  /** A member who votes goes when an epoch without it begins. Resolves as {@link giveSeats} does. */
   sendToHall(member: MemberId): Promise<string>;
 }
 
-/** @param startEpoch resolves to what went wrong; empty if nothing did */
-export function seatingOf(
-  visit: Visit,
-  startEpoch: (choice: EpochChoice) => Promise<string>,
-): Seating {
-  const { session, door } = visit;
-  const voters = (): readonly MemberId[] => session.run?.membership.voters ?? [];
+/** The voters of the epoch that waits, or else of the running one. So a change of seats keeps those that still wait. */
+export const plannedVoters = ({ charter, run }: RoomSession): readonly MemberId[] =>
+  charter?.next?.draft.roster.map(({ id }) => id) ?? run?.membership.voters ?? [];
 
-  async function reseat(next: readonly MemberId[]): Promise<string> {
-    if (!session.run) return '';
-    const { protocol, profile, bug, switches } = session.run.genesis;
-    const seats = seatOrder(protocol, next, session.charter?.bots ?? []);
-    return startEpoch({ protocol, profile, seats, state: 'carried', bug, switches });
-  }
+const plannedRules = ({ charter, run }: RoomSession) => charter?.next?.draft ?? run?.genesis;
+
+/** Orders an epoch with these voters, and the same rules and state. Resolves to what went wrong; empty if nothing did. */
+export async function reseat(
+  { session, facilitator }: Visit,
+  voters: readonly MemberId[],
+  toHall: readonly MemberId[] = [],
+): Promise<string> {
+  const rules = plannedRules(session);
+  if (!rules) return '';
+  const { protocol, profile, bug, switches } = rules;
+  const seats = seatOrder(protocol, voters, session.charter?.bots ?? []);
+  const plan = { protocol, profile, seats, bug, switches, toHall };
+  const outcome = await facilitator.epochs.order({ ...plan, state: 'carried' });
+  return outcome.ok ? '' : outcome.error;
+}
+
+export function seatingOf(visit: Visit): Seating {
+  const { session, door } = visit;
+  const voters = (): readonly MemberId[] => plannedVoters(session);
 
   /** The voters after `people` have come. Bots go first, and the last of them first. */
   function votersWith(people: readonly MemberId[]): readonly MemberId[] {
@@ -43,20 +53,22 @@ export function seatingOf(
   return {
     setHall: (isOpen) => (isOpen ? door.openHall() : door.closeHall()),
     async giveSeats(guests) {
-      const protocol = session.run && protocolNamed(session.run.genesis.protocol);
+      const rules = plannedRules(session);
+      const protocol = rules && protocolNamed(rules.protocol);
       if (protocol && votersWith(guests).length > protocol.votersMax) {
         return `${protocol.title} has at most ${protocol.votersMax} seats. Send somebody to the hall first.`;
       }
       const arrived = await bringAndLink(visit, guests);
-      const problem = arrived.length > 0 ? await reseat(votersWith(arrived)) : '';
+      const problem = arrived.length > 0 ? await reseat(visit, votersWith(arrived)) : '';
       const late = guests.length - arrived.length;
       return problem || (late > 0 ? `${count(late, 'guest')} did not connect in time.` : '');
     },
     async sendToHall(member) {
       const others = voters().filter((id) => id !== member);
-      const problem = others.length < voters().length ? await reseat(others) : '';
-      if (problem === '') await door.sendToHall([member]);
-      return problem;
+      const votes = [...voters(), ...(session.run?.membership.voters ?? [])].includes(member);
+      if (votes) return reseat(visit, others, [member]);
+      await door.sendToHall([member]);
+      return '';
     },
   };
 }

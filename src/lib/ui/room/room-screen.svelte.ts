@@ -34,7 +34,7 @@ import { seatsOf } from './picture.ts';
 import { whyNotStart } from '#lib/ui/epoch/choice.ts';
 import { vitalsOf } from '#lib/ui/measure/vitals.ts';
 import { hallStatusOf } from '#lib/ui/status/hall.ts';
-import { headerOf } from '#lib/ui/status/header.ts';
+import { headerOf, nextEpochOf } from '#lib/ui/status/header.ts';
 import { lobbyMembersOf } from '#lib/ui/model/members.ts';
 import { partitionHolds } from '#lib/ui/controls/forecast.ts';
 import type { People } from '#lib/ui/model/people-context.ts';
@@ -305,7 +305,8 @@ export class RoomScreen {
     const signaling = this.#signaling;
     const problem = this.#problem;
     const facilitation = facilitationOf(this.#visit);
-    const context = { signaling, problem, mayOrder, group, facilitation };
+    const nextEpoch = nextEpochOf(this.#visit);
+    const context = { signaling, problem, mayOrder, group, facilitation, nextEpoch };
     const known = headerOf(session, seats, context);
     const url = session.door.hall ? invitationToHall(this.#inviteUrl) : this.#inviteUrl;
     const inviteUrl = invitationBy(url, this.#filter()(known.facilitatorName));

@@ -3,7 +3,7 @@
   import type { MoveActions } from './facilitation.ts';
   import NewRoom from './NewRoom.svelte';
   import Icon from '#lib/ui/kit/Icon.svelte';
-  import { absenceSentence, betweenSentence, thawSentence } from './words.ts';
+  import { absenceSentence, betweenSentence, nextEpochSentence, thawSentence } from './words.ts';
 
   /** Important notes for everybody: problems, and what blocks the room, until when, and who can end it. */
   interface Props {
@@ -23,7 +23,11 @@
     {#if header.facilitation.mayMove && absence.home === ''}<NewRoom {header} {actions} />{/if}
   </div>
 {/each}
-{#if isBetweenEpochs}
+{#if header.nextEpoch?.isLate}
+  <p class="note gone row wrap" role="status">
+    <Icon name="epoch" size={18} /><span>{nextEpochSentence(header.nextEpoch, header)}</span>
+  </p>
+{:else if isBetweenEpochs && !header.nextEpoch}
   <p class="note gone row wrap" role="status">
     <Icon name="epoch" size={18} /><span>{betweenSentence(header)}</span>
   </p>

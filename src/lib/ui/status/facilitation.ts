@@ -79,7 +79,7 @@ export function facilitationOf({
   facilitator,
 }: Pick<Visit, 'session' | 'home' | 'facilitator'>): FacilitationView {
   const { gossip, freeze, run, options } = session;
-  const end = run && facilitator.agreedEnd(run);
+  const end = run && facilitator.epochs.agreedEnd(run);
   const away = home && absenceOf(home.session, home.code);
   const own = absenceOf(session, '');
   const isFounder = session.id === session.founder;

@@ -7,6 +7,7 @@ import type { PaceChoice } from '#protocols/contract/timing.ts';
 import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import type { GroupPlace } from '#lib/room/epoch/split.ts';
 import type { EpochRun } from '#lib/room/epoch/epoch-run.ts';
+import type { Visit } from '#lib/room/entry/room-entry.ts';
 import type { RoomSession } from '#lib/room/session.ts';
 import { type SeatView, isAlive, isUnheard } from '#lib/ui/model/seat.ts';
 import { nameTag } from '#lib/ui/model/foreign/tags.ts';
@@ -22,6 +23,18 @@ export interface GroupView {
   readonly home: string;
 }
 
+/** An epoch that is ordered and has not begun. */
+export interface NextEpochView {
+  readonly epoch: number;
+  /** `quorum`: the running cluster has to commit its end. `facilitator`: it has, and one has to sign the genesis. */
+  readonly waitsFor: 'quorum' | 'facilitator';
+  /** Whether it has waited for longer than usual. Only then do screens say so. */
+  readonly isLate: boolean;
+}
+
+/** A healthy cluster commits its end in less than this, in ms. */
+const usualWaitMs = 2_000;
+
 export interface RoomHeader {
   readonly code: string;
   /** The link in the QR code. */
@@ -32,6 +45,8 @@ export interface RoomHeader {
   /** Why it failed or ended, in words. */
   readonly problem: string;
   readonly epoch: number;
+  /** `null` when no epoch waits. */
+  readonly nextEpoch: NextEpochView | null;
   readonly protocol: RoomProtocolName;
   readonly protocolTitle: string;
   /** How its replicas can serve a read, by cost. */
@@ -76,12 +91,13 @@ export interface HeaderContext {
   readonly mayOrder: boolean;
   readonly group: GroupPlace | null;
   readonly facilitation: FacilitationView;
+  readonly nextEpoch: NextEpochView | null;
 }
 
 export function headerOf(
   session: RoomSession,
   seats: readonly SeatView[],
-  { signaling, problem, mayOrder, group, facilitation }: HeaderContext,
+  { signaling, problem, mayOrder, group, facilitation, nextEpoch }: HeaderContext,
 ): Omit<RoomHeader, 'inviteUrl' | 'tabUrl'> {
   const { run, charter, options } = session;
   const name = run?.setting.protocol ?? charter?.protocol ?? defaultProtocol;
@@ -96,6 +112,7 @@ export function headerOf(
     phase: removed ? 'removed' : !charter ? 'joining' : run ? 'running' : 'lobby',
     problem,
     epoch: run?.genesis.epoch ?? 0,
+    nextEpoch,
     protocol: name,
     protocolTitle: protocol.title,
     ways: ['log', ...protocol.reads(switches)],
@@ -119,6 +136,18 @@ export function headerOf(
     seated: run?.seated ?? false,
     unseatedBecause: unseatedBecause(session),
     group: groupView(group),
+  };
+}
+
+export function nextEpochOf({
+  session: { charter, run },
+  facilitator: { epochs },
+}: Pick<Visit, 'session' | 'facilitator'>): NextEpochView | null {
+  if (!charter?.next || !run) return null;
+  return {
+    epoch: charter.next.draft.epoch,
+    waitsFor: epochs.agreedEnd(run) ? 'facilitator' : 'quorum',
+    isLate: epochs.waitedMs >= usualWaitMs,
   };
 }
 

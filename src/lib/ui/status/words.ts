@@ -4,7 +4,7 @@ import { count } from '#lib/ui/kit/words/amounts.ts';
 import { runningTime, clock } from '#lib/ui/kit/words/durations.ts';
 import { shortList } from '#lib/ui/kit/words/names.ts';
 import type { AbsenceView, FacilitationView } from './facilitation.ts';
-import type { RoomHeader } from './header.ts';
+import type { NextEpochView, RoomHeader } from './header.ts';
 
 /** `5 seats, 4 heard, 3 needed`. */
 export function vitalsSentence(header: RoomHeader): string {
@@ -42,7 +42,16 @@ export function facilitatorNames({ facilitators }: FacilitationView): string {
   return shortList(names, names.length);
 }
 
-/** For a room between two epochs: its facilitator left too early, or the next epoch could not begin. */
+/** Says what an ordered epoch waits for. */
+export function nextEpochSentence(next: NextEpochView, { epoch, facilitator }: RoomHeader): string {
+  if (next.waitsFor === 'facilitator') {
+    return `Epoch ${epoch} has ended, so nobody can write. Epoch ${next.epoch} waits for a facilitator’s tab to start it.`;
+  }
+  const waits = `Epoch ${next.epoch} waits until a quorum of the running cluster commits the end of epoch ${epoch}.`;
+  return facilitator ? `${waits} An epoch that starts empty begins at once.` : waits;
+}
+
+/** For a room whose epoch has ended while no other is ordered. */
 export function betweenSentence({ epoch, facilitator }: RoomHeader): string {
   const who = facilitator ? 'You' : 'A facilitator';
   return `Epoch ${epoch} has ended and the next has not begun: nobody can write. ${who} can start it with “New epoch”, under “Room”.`;

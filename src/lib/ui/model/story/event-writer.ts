@@ -237,7 +237,9 @@ export class EventWriter {
   lostEpoch({ before, charter }: Adopted): string {
     const ended = before?.genesis;
     const goesOn = charter.genesis;
-    if (!ended || ended.signature === goesOn?.signature) return '';
+    // Two facilitators may sign the same genesis, and one that waits again comes back with its disks.
+    if (!ended || isSame(ended.genesis, goesOn?.genesis)) return '';
+    if (isSame({ ...ended.genesis, carried: null }, charter.next?.draft)) return '';
     if (goesOn && goesOn.genesis.epoch > ended.genesis.epoch) return '';
     const loss = `Two facilitators gave orders at the same time, and epoch ${ended.genesis.epoch} was undone. What was written in it may be lost.`;
     this.#book.add(loss, 'warning', []);

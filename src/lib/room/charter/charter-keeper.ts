@@ -30,6 +30,7 @@ import {
   signedOrderProblem,
   textSignerOf,
 } from './charter.ts';
+import { type CharterAndDoor, withoutRemoved } from './next-epoch.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { Platform } from '#lib/platform/platform.ts';
 
@@ -39,7 +40,7 @@ const recordKey = (room: string): string => `charter/${room}`;
 export const repeatedWithinMs = 60_000;
 
 export interface CharterKeeperOptions {
-  readonly platform: Pick<Platform, 'crypto'>;
+  readonly platform: Pick<Platform, 'crypto' | 'randomBytes'>;
   readonly seat: Pick<Seat, 'id' | 'signer' | 'get' | 'put'>;
   readonly code: string;
   /** Who opened the room. */
@@ -147,6 +148,11 @@ export class CharterKeeper {
     return this.#change(({ door }) => ({ door: change(door) }));
   }
 
+  /** Facilitators only: changes both in one order, so that no tab sees one change without the other. */
+  orderWithDoor(change: Change<CharterAndDoor>): Promise<void> {
+    return this.#change(change);
+  }
+
   /** Founder only: changes the list of deputies. Does nothing if the list would be too long. */
   async delegate(change: (before: readonly MemberId[]) => readonly MemberId[]): Promise<void> {
     const { seat, founder } = this.#options;
@@ -190,7 +196,7 @@ export class CharterKeeper {
       door: newest?.order.door ?? openDoor,
       deputies: newest?.order.delegation.deputies ?? [],
     };
-    const terms = consistent({ ...before, ...own.change(before) }, founder);
+    const terms = consistent({ ...before, ...own.change(before) }, this.#options);
     if (newest && canonical(terms) === canonical(before)) return;
     const rank = await this.#rankAfter(newest?.order ?? null, terms.deputies);
     if (!rank) return;
@@ -250,17 +256,18 @@ const countOf = ({ changes }: Charter, facilitator: MemberId): number =>
   changes.find(({ by }) => by === facilitator)?.count ?? 0;
 
 /** `terms` as every tab accepts them, whatever a change asked for. Of a list that is too long, the newest ids stay. */
-function consistent({ charter, door, deputies }: Terms, founder: MemberId): Terms {
+function consistent({ charter, door, deputies }: Terms, { founder, platform }: CharterKeeperOptions): Terms {
   const isFacilitator = (id: MemberId): boolean => id === founder || deputies.includes(id);
   const removed = door.removed.filter((id) => !isFacilitator(id));
   const bots = charter.bots.filter(
     ({ id, tab }) => !isFacilitator(id) && !removed.includes(id) && !removed.includes(tab),
   );
-  const { conductor } = charter;
+  const { conductor, next } = charter;
   return {
     charter: {
       ...charter,
       bots,
+      next: next && withoutRemoved(next, removed, bots, platform.randomBytes),
       conductor: conductor !== null && isFacilitator(conductor) ? conductor : null,
     },
     door: {

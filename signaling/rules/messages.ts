@@ -157,6 +157,8 @@ export const toServerSchema = v.variant('type', [
     guests: v.exactOptional(shortIdsSchema),
   }),
   v.strictObject({ type: v.literal('leave') }),
+  /** Asks for a `pong`. A page cannot see the pings of its WebSocket, and a socket can die without an event. */
+  v.strictObject({ type: v.literal('ping') }),
 ]);
 export type ToServer = v.InferOutput<typeof toServerSchema>;
 
@@ -271,6 +273,7 @@ export const toTabSchema = v.variant('type', [
     left: v.pipe(v.array(memberIdSchema), v.maxLength(signalingLimits.newsMax)),
   }),
   signalSchema,
+  v.strictObject({ type: v.literal('pong') }),
   v.strictObject({
     type: v.literal('error'),
     error: v.picklist(Object.keys(signalingErrors) as SignalingError[]),

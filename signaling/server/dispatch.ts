@@ -3,7 +3,7 @@ import type { RawData } from 'ws';
 import { admit, carryOrder } from './admission.ts';
 import { increment, type ServerCounts } from './counts.ts';
 import type { RoomDirectory } from '../rules/directory.ts';
-import { rebuke, slowDown, type Guest } from './guests.ts';
+import { rebuke, sendMessage, slowDown, type Guest } from './guests.ts';
 import { parseToServer } from '../rules/inbound.ts';
 import { messageCost, type AddressBuckets } from '../rules/rate.ts';
 import { relay } from './relay.ts';
@@ -49,6 +49,8 @@ export function dispatch(
     }
     case 'order':
       return carryOrder(context, guest, message.order);
+    case 'ping':
+      return sendMessage(guest, { type: 'pong' });
     case 'linked':
     case 'leave':
       return context.rooms.act(guest, message);

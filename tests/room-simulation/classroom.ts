@@ -84,7 +84,10 @@ export class Classroom {
   }
 
   /** Opens the room, and waits until all are in its lobby. */
-  async open({ people: [first, ...guests], bots }: Pick<RoomSetup, 'people' | 'bots'>): Promise<void> {
+  async open({
+    people: [first, ...guests],
+    bots,
+  }: Pick<RoomSetup, 'people' | 'bots'>): Promise<void> {
     const founder = this.invite(first);
     await this.#expect('the first page', () => founder.tab.app);
     void founder.tab.app?.startRoom(founder.name);
@@ -112,7 +115,7 @@ export class Classroom {
   /** Lets `ms` pass. People give their names, and press what a page that keeps them out asks for. */
   async pass(ms: number): Promise<void> {
     const { scheduler } = this.world;
-    for (const end = this.now + ms; this.now < end; ) {
+    for (const end = this.now + ms; this.now < end;) {
       await scheduler.run(Math.min(glanceMs, end - this.now));
       const [error] = scheduler.errors;
       if (error !== undefined) throw new RoomFailure('exception', error);
@@ -132,7 +135,11 @@ export class Classroom {
 
   async #expect<T>(what: string, look: () => T): Promise<NonNullable<T>> {
     const seen = await this.until(openingMsMax, look);
-    if (!seen) throw new RoomFailure('opening', `${what} did not come: ${this.founder.view?.header.problem}`);
+    if (!seen)
+      throw new RoomFailure(
+        'opening',
+        `${what} did not come: ${this.founder.view?.header.problem}`,
+      );
     return seen;
   }
 }

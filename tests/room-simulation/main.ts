@@ -14,15 +14,22 @@ async function playOne(options: RoomsArguments): Promise<number> {
   return run.failure ? 1 : 0;
 }
 
-async function playCampaign({ seeds: [first, last], jobs }: RoomsArguments, args: readonly string[]): Promise<number> {
+async function playCampaign(
+  { seeds: [first, last], jobs }: RoomsArguments,
+  args: readonly string[],
+): Promise<number> {
   const seeds = Array.from({ length: last - first + 1 }, (_, i) => first + i);
   const outcomes: SeedOutcome[] = [];
   const worker = new URL('./fuzzer/job.ts', import.meta.url);
   print(`Seeds ${first}..${last}`);
-  await workOver({ jobs: Math.min(jobs, seeds.length), worker, args }, seeds.values(), (outcome: SeedOutcome) => {
-    print(`${outcomes.push(outcome)} of ${seeds.length}: ${progressLine(outcome)}`);
-    for (const line of outcome.failure ?? []) print(`    ${line}`);
-  });
+  await workOver(
+    { jobs: Math.min(jobs, seeds.length), worker, args },
+    seeds.values(),
+    (outcome: SeedOutcome) => {
+      print(`${outcomes.push(outcome)} of ${seeds.length}: ${progressLine(outcome)}`);
+      for (const line of outcome.failure ?? []) print(`    ${line}`);
+    },
+  );
   const { lines, hasPassed } = reportOf(outcomes);
   lines.forEach(print);
   return hasPassed ? 0 : 1;

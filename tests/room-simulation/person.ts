@@ -62,13 +62,16 @@ export class Person {
   /** Whether this person looks at a running page of the room. */
   get isLooking(): boolean {
     const { state, isHidden, address } = this.tab;
-    return state === 'open' && !isHidden && !this.device.isAsleep && /^#\/(r|watch)\//.test(address);
+    return (
+      state === 'open' && !isHidden && !this.device.isAsleep && /^#\/(r|watch)\//.test(address)
+    );
   }
 
   setNetwork(network: Device['network']): void {
     const wasKnown = this.device.network === 'offline';
     this.device.network = network;
-    if (wasKnown !== (network === 'offline')) this.tab.emit({ type: wasKnown ? 'online' : 'offline' });
+    if (wasKnown !== (network === 'offline'))
+      this.tab.emit({ type: wasKnown ? 'online' : 'offline' });
   }
 
   /** Wakes the device, finds a network, and opens the room's link again if the page is gone. */

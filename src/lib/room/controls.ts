@@ -13,6 +13,7 @@ import {
 } from '#lib/controls/actions.ts';
 import { faultAfter, type LinkFault } from '#lib/controls/link-fault.ts';
 import type { RoomSession } from './session.ts';
+import { integerSchema } from '#protocols/contract/client.ts';
 
 export type ControlsNews =
   /** The client has sent a command. Its answer will have this `id`; `null`: there is no epoch, and nothing was sent. */
@@ -26,7 +27,11 @@ interface TabControlsOptions {
   readonly declare: () => void;
 }
 
-const deviceNoteSchema = v.pipe(v.string(), v.parseJson(), deviceSettingsSchema);
+const deviceNoteSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.strictObject({ device: deviceSettingsSchema, heals: v.nullable(integerSchema) }),
+);
 
 export class TabControls implements ReplicaControls {
   /** Wipes the disk. The page sets it, because it must enter the room again with a new key; `null` if it cannot. */
@@ -36,17 +41,20 @@ export class TabControls implements ReplicaControls {
   /** The key of the note that keeps {@link device} through a reload. */
   readonly #deviceNote: string;
   #device: DeviceSettings;
+  /** The count of *Heal all* that this tab has obeyed last; `null` before its first charter. */
+  #heals: number | null;
   #isDeclarationDue = false;
 
   constructor(session: RoomSession, options: TabControlsOptions) {
     this.#session = session;
     this.#options = options;
-    this.#deviceNote = `synod-device/${session.id}`;
+    this.#deviceNote = `synod-device/${session.options.code}/${session.id}`;
     const kept = v.safeParse(
       deviceNoteSchema,
       session.options.platform.tabNotes.get(this.#deviceNote),
     );
-    this.#device = kept.success ? kept.output : soundDevice;
+    this.#device = kept.success ? kept.output.device : soundDevice;
+    this.#heals = kept.success ? kept.output.heals : null;
   }
 
   get device(): DeviceSettings {
@@ -92,6 +100,13 @@ export class TabControls implements ReplicaControls {
     }
   }
 
+  /** Follows the charter's count of *Heal all*, also for one that came while this tab was away. */
+  followHeals(heals: number): void {
+    const isMissed = this.#heals !== null && this.#heals !== heals;
+    this.#heals = heals;
+    if (isMissed) this.#heal();
+  }
+
   /** The facilitator forbids lies. A disk that says "written" too early is one; a slow disk is not. */
   stopLyingDisk(): void {
     if (this.#device.disk?.type === 'lying') this.#setDevice({ ...this.#device, disk: null });
@@ -125,7 +140,7 @@ export class TabControls implements ReplicaControls {
     this.#device = device;
     const { tabNotes } = this.#session.options.platform;
     if (device === soundDevice) tabNotes.drop(this.#deviceNote);
-    else tabNotes.set(this.#deviceNote, JSON.stringify(device));
+    else tabNotes.set(this.#deviceNote, JSON.stringify({ device, heals: this.#heals }));
     this.#session.run?.setDevice(device);
     this.#options.declare();
   }

@@ -4,7 +4,6 @@
  */
 import type { MemberId, ReplicaId } from '#protocols/contract/ids.ts';
 import type { ValuePart } from '#lib/tab/worker-messages.ts';
-import { limits } from '#protocols/contract/limits.ts';
 import { timingOf } from '#protocols/contract/timing.ts';
 import { type Door, isInHall, openDoor, type SignedOrder } from '#signaling/rules/authority.ts';
 import type { LinkFault } from '#lib/controls/link-fault.ts';
@@ -27,7 +26,7 @@ import { RoomFiles } from './files/room-files.ts';
 import { Gossip } from './relays/gossip.ts';
 import { mutedWords, refusalFor, type GuardRefusal } from './guard/budgets.ts';
 import { Guard } from './guard/guard.ts';
-import { sectionOf, sectionOfBody, type Typed } from './guard/sections.ts';
+import { sectionOfBody, type Typed } from './guard/sections.ts';
 import {
   isOf,
   roomRows,
@@ -39,13 +38,7 @@ import {
 } from './guard/table.ts';
 import type { RoomMessage, Declaration, MachineReport, LookBackOrder } from './messages.ts';
 import { Relays, roomNow } from './relays/relays.ts';
-import {
-  declaredFaults,
-  machineReport,
-  ReportFilter,
-  reportPauseMs,
-  storeReport,
-} from './reports.ts';
+import { declaredFaults, reportPauseMs } from './reports.ts';
 import { Inquiry } from './epoch/inquiry.ts';
 import { Moderation } from './moderation/moderation.ts';
 import type { SessionOptions } from './session-options.ts';
@@ -56,6 +49,8 @@ import { silentFailure } from '#protocols/contract/sandbox.ts';
 import type { BankingMessage } from '#lib/banking/messages.ts';
 import type { PrintingMessage } from '#lib/printing/messages.ts';
 import type { Settled } from '#lib/tab/client/client-machine.ts';
+import { Reporter } from './reporter.ts';
+import { keptLostDisks } from './seats/lost-disk.ts';
 
 /** Events of a session, for screens and tests. */
 export type SessionNews =
@@ -118,7 +113,7 @@ export class RoomSession {
   inquiry: Inquiry | null = null;
   readonly #listeners = new Set<(news: SessionNews) => void>();
   readonly freeze: Freeze;
-  readonly #reports = new ReportFilter();
+  readonly reporter: Reporter = new Reporter(this, (news) => this.#tell(news));
   #left = false;
   #isSecret = false;
   readonly #changed = (): void => this.#tell({ type: 'changed' });
@@ -199,6 +194,8 @@ export class RoomSession {
   async begin(): Promise<void> {
     const { keeper } = this.gossip;
     await this.files.load();
+    for (const lost of await keptLostDisks(this.options.seat))
+      void this.forensics.receive(this.id, lost);
     await keeper.load();
     if (this.id === this.founder && !keeper.newest) await keeper.order(() => ({}));
     this.#reportLater();
@@ -280,22 +277,6 @@ export class RoomSession {
     if (this.gossip.members.note(id, { ...news, present: news.present || linked })) this.#changed();
   }
 
-  /** Reports the state of this tab's machine, and the faults that its owner has set. */
-  report(): void {
-    this.#reports.forget();
-    this.#reportNews();
-  }
-
-  #reportNews(to: 'all' | 'own screen' = 'all'): void {
-    const { run, machine, mesh } = this;
-    if (!run?.machine || !machine) return;
-    const settings = { ...this.controls.settings, faults: declaredFaults(run, mesh) };
-    const report = machineReport(run, machine, settings, this.options.pace());
-    const isDue = to === 'all' && this.#reports.passes(report, this.options.clock.now());
-    if (isDue && run.seated && !this.#isSecret) this.relays.messenger.tellAll(sectionOf(report));
-    this.#tell({ type: 'machine', from: this.id, report });
-  }
-
   /** Says goodbye and stops everything. */
   leave(reason: Farewell): void {
     if (this.#left) return;
@@ -368,7 +349,7 @@ export class RoomSession {
     const { members } = this.gossip;
     if (state === 'up') {
       this.gossip.greet(peer, since);
-      this.#reports.forget();
+      this.reporter.forget();
     }
     // With relays, links are dropped on purpose. Then only the signaling server says who is gone.
     const mustBeLinked = !this.charter?.relayed || this.isInHall(peer);
@@ -381,8 +362,8 @@ export class RoomSession {
 
   #adopt(news: Adopted): void {
     if (this.#left) return;
-    const { charter, before } = news;
-    if (before && charter.heals !== before.heals) this.controls.perform({ type: 'healMine' });
+    const { charter } = news;
+    this.controls.followHeals(charter.heals);
     if (charter.genesis) this.#enter(charter.genesis.genesis);
     this.run?.setStoppers(charter.next ? 'anybody' : this.facilitators);
     if (!charter.lies && this.forensics.isLying) this.forensics.behave([]);
@@ -422,23 +403,21 @@ export class RoomSession {
       case 'condition':
       case 'waiting':
         if (news.type === 'condition') this.machine = news.state;
-        this.report();
+        this.reporter.report();
         return this.#changed();
       case 'unstored':
         // The others hear at once that there are such writes, and their number with the regular report.
-        return this.#reportNews((news.unstored?.writes ?? 0) > 1 ? 'own screen' : 'all');
+        return this.reporter.reportChange((news.unstored?.writes ?? 0) > 1 ? 'own screen' : 'all');
       case 'trace':
         // For all screens; this tab's own shows it at once.
         if (run.seated && !this.#isSecretlyCutOff)
           this.relays.messenger.tellScreens(sectionOfBody('steps', news.bytes));
-        this.#reports.traced(this.options.clock.now());
+        this.reporter.traced();
         this.#onTrace(this.id, 'steps', news.bytes);
         return run.machine?.traceTaken();
       case 'store':
         if (this.inquiry) this.inquiry.executed = news.clients;
-        if (!run.seated) return;
-        this.#tell({ ...news, from: this.id });
-        return this.relays.tellStore(() => sectionOf(storeReport(run, news, this.moderation)));
+        return this.reporter.onStore(run, news);
       case 'ended':
         return void this.gossip.end(run.setting.cluster, news);
       case 'settled':
@@ -468,17 +447,15 @@ export class RoomSession {
     const { run } = this;
     if (run && !this.#isSecret)
       this.gossip.declare(run.setting.cluster, declaredFaults(run, this.mesh));
-    this.report();
+    this.reporter.report();
     // After a healing, screens must hear the log of the time of the cut, before a new leader replaces it.
     if (!this.#isSecret) run?.machine?.askForTrace();
   }
 
   #reportLater(): void {
     if (this.#left) return;
-    // In a large room, hidden pages and relays get no trace, and rely on these reports.
     const members = this.relays.messenger.linked().length + 1;
-    if (this.charter?.relayed || members > limits.smallRoomMax) this.report();
-    else this.#reportNews();
+    this.reporter.tick(members);
     this.gossip.remind();
     if (this.gossip.attendance.isAbandoned) this.freeze.suspend();
     else this.freeze.resume();

@@ -31,7 +31,11 @@ export interface RoomsArguments extends SeedOptions {
 
 export function roomsArguments(args: readonly string[]): RoomsArguments {
   const flags = ['no-shrink', 'verbose'] as const;
-  const given = parsed(args, ['seeds', 'count', 'acts', 'protocol', 'jobs', 'plan', ...flags], flags);
+  const given = parsed(
+    args,
+    ['seeds', 'count', 'acts', 'protocol', 'jobs', 'plan', ...flags],
+    flags,
+  );
   if (given.seeds && given.count) throw new BadArguments('Give --seeds or --count, not both.');
   const fresh = randomInt(1_000_000, 1_000_000_000);
   const count = integer('--count', given.count ?? '20', 1, 1_000_000);
@@ -43,7 +47,10 @@ export function roomsArguments(args: readonly string[]): RoomsArguments {
   return {
     seeds,
     acts: integer('--acts', given.acts ?? '16', 0, 500),
-    protocol: given.protocol === undefined ? undefined : oneOf('--protocol', given.protocol, roomProtocolNames),
+    protocol:
+      given.protocol === undefined
+        ? undefined
+        : oneOf('--protocol', given.protocol, roomProtocolNames),
     jobs: integer('--jobs', given.jobs ?? String(availableParallelism()), 1, 256),
     shrinks: given['no-shrink'] === undefined,
     plan: given.plan === undefined ? null : planOfText(given.plan),

@@ -42,20 +42,29 @@ export function progressLine({ seed, protocol, digest, recovered }: SeedOutcome)
 
 /** The report, and whether the campaign has passed. */
 export function reportOf(outcomes: readonly SeedOutcome[]) {
-  const counts = <Name extends string>(names: readonly Name[], of: (one: SeedOutcome) => readonly Name[]) =>
+  const counts = <Name extends string>(
+    names: readonly Name[],
+    of: (one: SeedOutcome) => readonly Name[],
+  ) =>
     names.map((name) => [name, outcomes.filter((one) => of(one).includes(name)).length] as const);
   const protocols = [...new Set(outcomes.map(({ protocol }) => protocol))].sort();
   const acts = counts(actNames, (one) => one.acts);
   const states = [
     ...counts(rareStateNames, (one) => one.reached),
-    ['too few disks for a quorum', outcomes.filter(({ recovered }) => recovered?.hadNoQuorum).length] as const,
+    [
+      'too few disks for a quorum',
+      outcomes.filter(({ recovered }) => recovered?.hadNoQuorum).length,
+    ] as const,
   ];
   const missed = [...acts, ...states].flatMap(([name, runs]) => (runs === 0 ? name : []));
   const failed = outcomes.filter(({ failure }) => failure).map(({ seed }) => seed);
   const times = outcomes.flatMap(({ recovered }) => recovered?.tookMs ?? []).sort((a, b) => a - b);
   const at = (share: number): string => seconds(times[Math.floor(share * (times.length - 1))] ?? 0);
   const lines = [
-    ...table('Runs of each protocol', counts(protocols, ({ protocol }) => [protocol])),
+    ...table(
+      'Runs of each protocol',
+      counts(protocols, ({ protocol }) => [protocol]),
+    ),
     ...table('Runs that reached each act', acts),
     ...table('Runs that reached each rare state', states),
     '',
@@ -71,7 +80,10 @@ export function reportOf(outcomes: readonly SeedOutcome[]) {
 function table(title: string, rows: readonly (readonly [string, number])[]): readonly string[] {
   const cells = rows.map(([name, runs]) => `${String(runs).padStart(6)} ${name.padEnd(31)}`);
   const lines = Array.from({ length: Math.ceil(cells.length / 3) }, (_, row) =>
-    cells.slice(3 * row, 3 * row + 3).join('').trimEnd(),
+    cells
+      .slice(3 * row, 3 * row + 3)
+      .join('')
+      .trimEnd(),
   );
   return ['', `${title}:`, ...lines];
 }

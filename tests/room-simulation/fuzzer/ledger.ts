@@ -66,7 +66,8 @@ export class Ledger {
       const genesis = screen?.session.run?.genesis;
       if (genesis) this.#noteEpoch(genesis);
       if (genesis && view?.header.epoch === genesis.epoch) {
-        for (const line of view.commands) this.#noteWrite(keyOf(line), line.state === 'done', genesis);
+        for (const line of view.commands)
+          this.#noteWrite(keyOf(line), line.state === 'done', genesis);
       }
       const hosts = this.#room.founder.screen?.session.run?.genesis;
       for (const { key, outcome } of guest?.state.writes ?? []) {

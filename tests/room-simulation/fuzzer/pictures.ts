@@ -16,7 +16,12 @@ function faultsOf({ name, condition, stale, summary, liar, faults, clock, disk }
   const convicted = liar === 'convicted' ? ' convicted' : '';
   if (condition === 'wiped') return `${name} wiped${convicted}`;
   if (stale || (summary === null && condition === 'unknown')) return `${name} silent${convicted}`;
-  const marks = [liar, faults.length > 0 && `${faults.length} links`, clock.rate !== 1 && 'clock', disk?.type];
+  const marks = [
+    liar,
+    faults.length > 0 && `${faults.length} links`,
+    clock.rate !== 1 && 'clock',
+    disk?.type,
+  ];
   return [name, condition, ...marks.filter(Boolean)].join(' ');
 }
 
@@ -50,7 +55,9 @@ export function differenceOf(
 /** What a screen shows, for somebody who looks for the cause of a failure. */
 export function detailsOf(view: RoomView): readonly string[] {
   const { header, members, seats, events } = view;
-  const links = members.flatMap(({ name, link }) => (link ? `${name} ${link.state} ${link.why || link.path}` : []));
+  const links = members.flatMap(({ name, link }) =>
+    link ? `${name} ${link.state} ${link.why || link.path}` : [],
+  );
   const roles = seats.map(({ name, summary }) => `${name} ${summary?.role} ${summary?.term}`);
   const parts = {
     ...pictureOf(view),
@@ -58,7 +65,10 @@ export function detailsOf(view: RoomView): readonly string[] {
     server: header.signaling.state,
     links: links.join(', '),
     problem: header.problem,
-    events: events.slice(-4).map(({ text }) => text).join(' | '),
+    events: events
+      .slice(-4)
+      .map(({ text }) => text)
+      .join(' | '),
   };
   return Object.entries(parts).map(([part, text]) => `${part}: ${text}`);
 }

@@ -1,5 +1,10 @@
 /** What a seed stands for: a room, and the careless acts of its people. */
-import { protocolNamed, roomProtocolNames, seatsEnough, type RoomProtocolName } from '#protocols/registry.ts';
+import {
+  protocolNamed,
+  roomProtocolNames,
+  seatsEnough,
+  type RoomProtocolName,
+} from '#protocols/registry.ts';
 import { Random } from '#lib/simulator/random.ts';
 import { isSame } from '#protocols/kit/same.ts';
 import { BadArguments } from '#cli/command.ts';
@@ -13,7 +18,10 @@ const mainProtocols: readonly RoomProtocolName[] = ['raft', 'pbft', 'hotstuff'];
 const otherProtocols = roomProtocolNames.filter((name) => !mainProtocols.includes(name));
 
 /** Pauses after a step, in ms. The long ones outlast the time limits of links and orders. */
-const pauses = [50, 50, 300, 300, 300, 300, 1_000, 1_000, 1_000, 1_000, 1_000, 1_000, 3_000, 3_000, 3_000, 3_000, 6_000, 6_000, 12_000, 25_000];
+const pauses = [
+  50, 50, 300, 300, 300, 300, 1_000, 1_000, 1_000, 1_000, 1_000, 1_000, 3_000, 3_000, 3_000, 3_000,
+  6_000, 6_000, 12_000, 25_000,
+];
 
 export interface Step {
   readonly act: ActName;
@@ -42,10 +50,22 @@ export function protocolOf(seed: number): RoomProtocolName {
 export function setupOf(seed: number, protocol = protocolOf(seed)): RoomSetup {
   const random = new Random(seed, 'setup');
   const least = seatsEnough(protocol);
-  const seats = Math.min(random.between(least, Math.max(least, 5)), protocolNamed(protocol).votersMax);
+  const seats = Math.min(
+    random.between(least, Math.max(least, 5)),
+    protocolNamed(protocol).votersMax,
+  );
   const bots = random.chance(300) ? random.between(1, seats - 2) : 0;
   const people = Array.from({ length: seats - bots }, () => drawTraits(random));
-  const pace = random.pick(['wifi', 'wifi', 'wifi', 'wifi', 'wifi', 'wifi', 'lecture', 'fast'] as const);
+  const pace = random.pick([
+    'wifi',
+    'wifi',
+    'wifi',
+    'wifi',
+    'wifi',
+    'wifi',
+    'lecture',
+    'fast',
+  ] as const);
   return { protocol, pace, switches: [], people, bots };
 }
 
@@ -76,8 +96,14 @@ const traitWords = {
 
 function textOfPerson(traits: Partial<DeviceTraits>, index: number): string {
   const full = { ...plainDevice, ...traits };
-  const words = Object.entries(traitWords).filter(([, trait]) => isSame({ ...full, ...trait }, full));
-  return [personNames[index], ...words.map(([word]) => word), ...(full.skewMs === 0 ? [] : [full.skewMs])].join(' ');
+  const words = Object.entries(traitWords).filter(([, trait]) =>
+    isSame({ ...full, ...trait }, full),
+  );
+  return [
+    personNames[index],
+    ...words.map(([word]) => word),
+    ...(full.skewMs === 0 ? [] : [full.skewMs]),
+  ].join(' ');
 }
 
 export function textOfPlan({ seed, setup, steps }: Plan): string {
@@ -98,8 +124,10 @@ function traitsOfText(text: string): Partial<DeviceTraits> {
 }
 
 function stepOfText(text: string): Step {
-  const [, act, who, choice, pauseMs, twice] = /^(\D+) (\d+) (\d+) (\d+)( twice)?$/.exec(text) ?? [];
-  if (act === undefined) throw new BadArguments(`A step is like "crash 0 412 1000", not "${text}".`);
+  const [, act, who, choice, pauseMs, twice] =
+    /^(\D+) (\d+) (\d+) (\d+)( twice)?$/.exec(text) ?? [];
+  if (act === undefined)
+    throw new BadArguments(`A step is like "crash 0 412 1000", not "${text}".`);
   const numbers = { who: Number(who), choice: Number(choice), pauseMs: Number(pauseMs) };
   return { act: oneOf('A step', act, actNames), ...numbers, isDouble: twice !== undefined };
 }

@@ -41,7 +41,8 @@ class Player {
     this.#narrate = narrate;
     room.onGlance = () => {
       this.#ledger.look();
-      for (const name of rareStateNames) if (room.people.some(rareStates[name])) this.reached.add(name);
+      for (const name of rareStateNames)
+        if (room.people.some(rareStates[name])) this.reached.add(name);
     };
   }
 
@@ -57,7 +58,8 @@ class Player {
       await room.until(returnMs, () => person.view ?? person.guest);
     }
     const context = { room, ledger: this.#ledger, person };
-    const act = (): boolean => acts[step.act].run({ ...context, random: new Random(step.choice, '') });
+    const act = (): boolean =>
+      acts[step.act].run({ ...context, random: new Random(step.choice, '') });
     if (!act()) return false;
     if (!wasAway) this.taken.push(step);
     this.#tell(`${person.name}: ${step.act}${step.isDouble ? ', twice' : ''}`);

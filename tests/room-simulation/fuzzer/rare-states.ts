@@ -2,15 +2,20 @@
 import type { PageProblem } from '#lib/ui/app/place.ts';
 import type { Person } from '../person.ts';
 
-const sees = (trouble: PageProblem) => ({ place }: Person): boolean =>
-  place?.at === 'trouble' && place.trouble === trouble;
+const sees =
+  (trouble: PageProblem) =>
+  ({ place }: Person): boolean =>
+    place?.at === 'trouble' && place.trouble === trouble;
 
 export const rareStates = {
-  'a link through the server': ({ view }) => view?.members.some(({ link }) => link?.path === 'relayed'),
-  'a page that is slow, not dead': ({ view }) => view?.members.some(({ link }) => link?.deviceAnswers),
+  'a link through the server': ({ view }) =>
+    view?.members.some(({ link }) => link?.path === 'relayed'),
+  'a page that is slow, not dead': ({ view }) =>
+    view?.members.some(({ link }) => link?.deviceAnswers),
   'no line to the server': ({ view }) => view?.header.signaling.state === 'reconnecting',
   'an abandoned room': ({ screen }) => screen?.session.gossip.attendance.isAbandoned,
-  'no quorum on a screen': ({ view }) => view && view.header.unheard === 0 && view.header.alive < view.header.quorum,
+  'no quorum on a screen': ({ view }) =>
+    view && view.header.unheard === 0 && view.header.alive < view.header.quorum,
   'an epoch that carries a state': ({ screen }) => screen?.session.run?.genesis.carried,
   'a change of members': ({ screen }) => {
     const run = screen?.session.run;
@@ -18,15 +23,19 @@ export const rareStates = {
   },
   'a wiped seat': ({ view }) => view?.seats.some(({ condition }) => condition === 'wiped'),
   'a convicted liar': ({ view }) => view?.seats.some(({ liar }) => liar === 'convicted'),
-  'a write without an outcome': ({ view }) => view?.commands.some(({ state }) => state === 'unknown'),
+  'a write without an outcome': ({ view }) =>
+    view?.commands.some(({ state }) => state === 'unknown'),
   'an order of a deputy': ({ screen }) =>
-    screen?.session.charter?.changes.some(({ by, count }) => by !== screen.session.founder && count > 0),
+    screen?.session.charter?.changes.some(
+      ({ by, count }) => by !== screen.session.founder && count > 0,
+    ),
   'a guest who waits at the door': sees('waiting'),
   'a locked door': sees('roomLocked'),
   'a removed guest': sees('removed'),
   'a name that is taken': sees('nameTaken'),
   'a seat that is lost': sees('lostStorage'),
-  'a write from the hall': ({ guest }) => guest?.state.writes.some(({ outcome }) => outcome.type === 'answered'),
+  'a write from the hall': ({ guest }) =>
+    guest?.state.writes.some(({ outcome }) => outcome.type === 'answered'),
   'the room of a group': ({ view }) => view?.header.group,
   'a question of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'ask',
   'a result of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'result',

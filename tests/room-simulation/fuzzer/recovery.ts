@@ -44,20 +44,32 @@ export class Recovery {
     room.world.server.start();
     const begun = room.now;
     // *Heal all* comes while the others are still away. It alone must end their cuts, clocks and disks.
-    await this.#expect('outside', promises.returnMs, () => this.#whoIsOutside([room.founder]), [room.founder]);
+    await this.#expect('outside', promises.returnMs, () => this.#whoIsOutside([room.founder]), [
+      room.founder,
+    ]);
     void room.orders.healAll();
     await room.pass(300);
-    await this.#expect('outside', promises.returnMs, () => this.#whoIsOutside(this.#admitted) ?? this.#differs(['epoch', 'people']));
+    await this.#expect(
+      'outside',
+      promises.returnMs,
+      () => this.#whoIsOutside(this.#admitted) ?? this.#differs(['epoch', 'people']),
+    );
     const hadNoQuorum = await this.#serve();
     const tookMs = room.now - begun;
-    await this.#expect('screens differ', promises.agreeMs, () => this.#differs() ?? this.#faultLeft());
+    await this.#expect(
+      'screens differ',
+      promises.agreeMs,
+      () => this.#differs() ?? this.#faultLeft(),
+    );
     this.#checkSafety();
     return { tookMs, hadNoQuorum };
   }
 
   /** Everybody whom no facilitator has removed. */
   get #admitted(): readonly Person[] {
-    return this.#room.people.filter(({ place }) => place?.at !== 'trouble' || place.trouble !== 'removed');
+    return this.#room.people.filter(
+      ({ place }) => place?.at !== 'trouble' || place.trouble !== 'removed',
+    );
   }
 
   get #members(): readonly Person[] {
@@ -73,7 +85,9 @@ export class Recovery {
     let hadNoQuorum = false;
     if (!this.#ledger.isHarmed) {
       const check = this.#answerCheck();
-      await this.#expect('no answer', promises.answerMs, () => (this.#hasQuorum() ? check() : null));
+      await this.#expect('no answer', promises.answerMs, () =>
+        this.#hasQuorum() ? check() : null,
+      );
       if (this.#hasQuorum()) return false;
       hadNoQuorum = true;
       await this.#expect('no quorum, and not shown', promises.agreeMs, () => this.#whoSeesQuorum());
@@ -89,7 +103,8 @@ export class Recovery {
     founder.screen?.session.setWantsSeat(true);
     await this.#room.pass(1_000);
     const { view } = founder;
-    const choice = view && (epochOf(view, view.header.protocol, 'empty') ?? epochOf(view, 'raft', 'empty'));
+    const choice =
+      view && (epochOf(view, view.header.protocol, 'empty') ?? epochOf(view, 'raft', 'empty'));
     if (choice) void orders.newEpoch(choice);
     const isNew = () => (founder.view?.header.epoch ?? 0) > epoch;
     await this.#expect('no new epoch', promises.agreeMs, () =>
@@ -104,7 +119,9 @@ export class Recovery {
     const sessions = this.#members.flatMap((person) => person.sessions);
     const sound = sessions.filter(({ run: own }) => !own?.lostWrites.hasLost).map(({ id }) => id);
     const { quorum } = protocolNamed(run.genesis.protocol);
-    const configurations = sessions.flatMap(({ run: own }) => (own ? [own.membership.voters, own.membership.votersOld] : []));
+    const configurations = sessions.flatMap(({ run: own }) =>
+      own ? [own.membership.voters, own.membership.votersOld] : [],
+    );
     return configurations.every((voters) => {
       const here = voters.filter((id) => sound.includes(id));
       return voters.length === 0 || here.length >= quorum(voters.length, run.genesis.switches);
@@ -154,14 +171,19 @@ export class Recovery {
     if (!open) return false;
     const name = `${view.header.epoch} ${screen.session.id}`;
     before.set(name, before.get(name) ?? open.instance);
-    const last = Math.max(...[...before].flatMap(([key, at]) => (key.startsWith(`${view.header.epoch} `) ? at : [])));
+    const last = Math.max(
+      ...[...before].flatMap(([key, at]) => (key.startsWith(`${view.header.epoch} `) ? at : [])),
+    );
     if (open.instance <= last || open.wantsToss) propose(screen.session, view, 1);
     return open.instance > last || (open.instance === last && open.decision !== null);
   }
 
   #whoIsOutside(people: readonly Person[]): string | null {
     const isInside = ({ view, guest, isLooking }: Person): boolean =>
-      isLooking && (guest ? guest.state.isHostHeard : view?.header.signaling.state === 'connected' && !view.header.group);
+      isLooking &&
+      (guest
+        ? guest.state.isHostHeard
+        : view?.header.signaling.state === 'connected' && !view.header.group);
     const outside = people.filter((person) => !isInside(person));
     const words = outside.map(({ name, place, tab }) => {
       const where = place?.at === 'trouble' ? `${place.trouble} ${place.detail}` : place?.at;
@@ -171,7 +193,9 @@ export class Recovery {
   }
 
   #differs(parts?: Parameters<typeof differenceOf>[1]): string | null {
-    const pictures = this.#members.map(({ name, view }) => [name, view && pictureOf(view)] as const);
+    const pictures = this.#members.map(
+      ({ name, view }) => [name, view && pictureOf(view)] as const,
+    );
     return differenceOf(pictures, parts);
   }
 
@@ -180,17 +204,22 @@ export class Recovery {
     const { view } = this.#room.founder;
     const here = new Set(this.#members.flatMap(({ sessions }) => sessions.map(({ id }) => id)));
     const faulty = view?.seats.find(({ id, condition, stale, faults, clock, disk }) => {
-      const hasFault = condition !== 'running' || stale || faults.length > 0 || clock.rate !== 1 || disk;
+      const hasFault =
+        condition !== 'running' || stale || faults.length > 0 || clock.rate !== 1 || disk;
       return here.has(id) && hasFault;
     });
-    return faulty ? `the seat of ${faulty.name} still has a fault: ${pictureOf(view as NonNullable<typeof view>).faults}` : null;
+    return faulty
+      ? `the seat of ${faulty.name} still has a fault: ${pictureOf(view as NonNullable<typeof view>).faults}`
+      : null;
   }
 
   #checkSafety(): void {
     const genesis = this.#session?.run?.genesis;
     const { view } = this.#room.founder;
     if (!genesis || !view) throw new RoomFailure('outside', 'the founder has no epoch');
-    const accused = view.seats.find(({ id, liar }) => liar === 'convicted' && id !== this.#ledger.liar);
+    const accused = view.seats.find(
+      ({ id, liar }) => liar === 'convicted' && id !== this.#ledger.liar,
+    );
     if (accused) throw new RoomFailure('false conviction', accused.name);
     if (view.seats.some(({ fork }) => fork)) throw new RoomFailure('fork', 'with at most one liar');
     if (protocolNamed(genesis.protocol).instances) return;
@@ -200,7 +229,12 @@ export class Recovery {
   }
 
   /** Waits until `problemOf` finds nothing. Meanwhile `people` come back, and undo what their screens show. */
-  async #expect(kind: string, msMax: number, problemOf: () => string | null, people = this.#room.people): Promise<void> {
+  async #expect(
+    kind: string,
+    msMax: number,
+    problemOf: () => string | null,
+    people = this.#room.people,
+  ): Promise<void> {
     let problem: string | null = null;
     const isWell = await this.#room.until(msMax, () => {
       this.#undo(people);
@@ -213,7 +247,9 @@ export class Recovery {
   /** An order that keeps the room from serving. A deputy's order may arrive at any time. */
   #orderLeft(): string | null {
     const { frozen, partition, split, conductor, printer } = this.#session?.charter ?? {};
-    const left = Object.entries({ frozen, partition, split, conductor, printer }).find(([, value]) => value);
+    const left = Object.entries({ frozen, partition, split, conductor, printer }).find(
+      ([, value]) => value,
+    );
     return left ? `the charter still has ${left[0]}` : null;
   }
 

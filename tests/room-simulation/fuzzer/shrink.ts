@@ -14,10 +14,13 @@ function* smallerThan(plan: Plan): Generator<(plan: Plan) => Plan | null> {
     }
   }
   for (let i = 0; i < plan.steps.length; i++) {
-    yield withSteps((steps) => (steps[i]?.isDouble ? steps.with(i, { ...steps[i], isDouble: false }) : null));
+    yield withSteps((steps) =>
+      steps[i]?.isDouble ? steps.with(i, { ...steps[i], isDouble: false }) : null,
+    );
   }
   yield (now) => ({ ...now, setup: { ...now.setup, people: now.setup.people.map(() => ({})) } });
-  yield (now) => (now.setup.pace === 'wifi' ? null : { ...now, setup: { ...now.setup, pace: 'wifi' } });
+  yield (now) =>
+    now.setup.pace === 'wifi' ? null : { ...now, setup: { ...now.setup, pace: 'wifi' } };
 }
 
 /** @param failed a run with a failure */

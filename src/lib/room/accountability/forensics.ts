@@ -177,10 +177,14 @@ export class RoomForensics {
     this.behave([...others, twin]);
   }
 
-  /** This tab's disk is about to be deleted. Resolves when everybody has been told. */
-  async loseDisk(): Promise<void> {
+  /**
+   * This tab's disk is about to be deleted. Tells everybody who is linked now, and resolves to all lost disks of the
+   * epoch, for the seat that comes next.
+   */
+  async loseDisk(): Promise<readonly DiskLost[]> {
     const { signer } = this.#options;
     if (this.#run) await this.#onLostDisk(await signDiskLost(this.#run.setting.cluster, signer));
+    return this.#lostDisks;
   }
 
   /** Handles what a member says. Returns what is wrong with it, `null` if nothing is. */

@@ -33,6 +33,7 @@ import {
 import { type CharterAndDoor, withoutRemoved } from './next-epoch.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { Platform } from '#lib/platform/platform.ts';
+import { SerialQueue } from '#lib/tab/serial.ts';
 
 const recordKey = (room: string): string => `charter/${room}`;
 
@@ -84,7 +85,7 @@ export class CharterKeeper {
   /** This tab's recent changes, each with its count in {@link Charter.changes}. */
   #recent: readonly (OwnChange & { readonly count: number })[] = [];
   /** Orders are written one after the other: each builds on the one before. */
-  #writing: Promise<void> = Promise.resolve();
+  readonly #writing = new SerialQueue();
 
   constructor(options: CharterKeeperOptions) {
     this.#options = options;
@@ -119,7 +120,7 @@ export class CharterKeeper {
     // A newer one may have come while the signatures were checked.
     if (!this.#isNews(signed.order) || this.#isWithdrawn(signed.order)) return null;
     await this.#adopt(signed);
-    void this.#inTurn(() => this.#repeatLost());
+    void this.#writing.run(() => this.#repeatLost());
     return null;
   }
 
@@ -169,13 +170,7 @@ export class CharterKeeper {
 
   #change(change: Change<Terms>): Promise<void> {
     const at = this.#options.clock.now();
-    return this.#inTurn(() => this.#write({ change, at }));
-  }
-
-  #inTurn(write: () => Promise<void>): Promise<void> {
-    const written = this.#writing.then(write);
-    this.#writing = written.catch(() => undefined);
-    return written;
+    return this.#writing.run(() => this.#write({ change, at }));
   }
 
   /** Two facilitators may build on the same charter. Only one of their charters holds, so the other writes again. */
@@ -256,7 +251,10 @@ const countOf = ({ changes }: Charter, facilitator: MemberId): number =>
   changes.find(({ by }) => by === facilitator)?.count ?? 0;
 
 /** `terms` as every tab accepts them, whatever a change asked for. Of a list that is too long, the newest ids stay. */
-function consistent({ charter, door, deputies }: Terms, { founder, platform }: CharterKeeperOptions): Terms {
+function consistent(
+  { charter, door, deputies }: Terms,
+  { founder, platform }: CharterKeeperOptions,
+): Terms {
   const isFacilitator = (id: MemberId): boolean => id === founder || deputies.includes(id);
   const removed = door.removed.filter((id) => !isFacilitator(id));
   const bots = charter.bots.filter(

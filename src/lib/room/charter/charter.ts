@@ -234,21 +234,27 @@ export async function charterProblem(
   return (await genesisProblem(charter, known, room)) ?? nextEpochProblem(charter, known, room);
 }
 
-async function genesisProblem(charter: Charter, known: Charter | null, checker: RoomChecker): Promise<string | null> {
+async function genesisProblem(
+  charter: Charter,
+  known: Charter | null,
+  checker: RoomChecker,
+): Promise<string | null> {
   if (!charter.genesis || canonical(charter.genesis) === canonical(known?.genesis ?? null)) {
     return null;
   }
   const { genesis, publicKey, signature } = charter.genesis;
   if (genesis.room !== charter.room) return "another room's genesis";
   const isGood = await isSigned({ publicKey, text: genesisText(genesis), signature }, checker);
-  return isGood ? rosterKeysProblem(genesis.roster, known, checker) : 'a genesis with a false signature';
+  return isGood
+    ? rosterKeysProblem(genesis.roster, known, checker)
+    : 'a genesis with a false signature';
 }
 
 /** Other facilitators sign the draft as it is, so it must pass the checks of a genesis. */
 async function nextEpochProblem(
   { room, genesis, next }: Charter,
   known: Charter | null,
- checker: RoomChecker,
+  checker: RoomChecker,
 ): Promise<string | null> {
   if (!next) return null;
   const { draft } = next;
@@ -267,7 +273,7 @@ const isSigned = (
 async function rosterKeysProblem(
   roster: readonly RosterSeat[],
   known: Charter | null,
- { platform }: RoomChecker,
+  { platform }: RoomChecker,
 ): Promise<string | null> {
   if (isSame(roster, known?.next?.draft.roster)) return null;
   const honest = roster.every(({ id, publicKey }) => {

@@ -204,7 +204,12 @@ const carriedFrom = (
 ): Genesis['carried'] => ({ cluster: genesisDigest(ended), index, state });
 
 /** The genesis of `plan` if it starts empty. */
-function draftOf(plan: EpochPlan, seats: readonly RosterSeat[], charter: Charter, { clock, randomBytes }: Platform): Genesis {
+function draftOf(
+  plan: EpochPlan,
+  seats: readonly RosterSeat[],
+  charter: Charter,
+  { clock, randomBytes }: Platform,
+): Genesis {
   return {
     version: 1,
     room: charter.room,

@@ -25,7 +25,12 @@ export function dealFor(
   randomBytes: Platform['randomBytes'],
 ): Pick<Genesis, 'deal'> {
   if (!protocolNamed(protocol).isDealt) return {};
-  return { deal: deal(roster.map(({ publicKey }) => publicKey), randomBytes) };
+  return {
+    deal: deal(
+      roster.map(({ publicKey }) => publicKey),
+      randomBytes,
+    ),
+  };
 }
 
 const hasSeat = ({ roster }: Genesis, member: MemberId): boolean =>

@@ -96,9 +96,9 @@ export class HallEntry {
     this.#seenAt = now;
   }
 
-  /** Connects at once if there is no line. */
+  /** Replaces the line unless it answers soon. */
   probe(): void {
-    if (!this.#signaling.connected) this.restart();
+    this.#signaling.probe();
   }
 
   /** Replaces the line. */

@@ -107,6 +107,7 @@ export class RoomEntry {
   #only: readonly MemberId[] | null = null;
   /** The founder of the room, while the server has this tab in the hall. */
   #hallOf: MemberId | null = null;
+  #hasLeft = false;
   #slept = { sleeps: 0, sleptMs: 0 };
   #restart: { at: number; state: 'due' | 'waits for signaling' | 'done' } = {
     at: -Infinity,
@@ -164,12 +165,12 @@ export class RoomEntry {
   /** Enters the room. A seat that was in it before comes back, even if the server no longer knows the room. */
   async go(): Promise<void> {
     const { code, founder, cameBackWiped } = this.#options;
+    if (this.#hasLeft) return;
     if (code === null) return this.#signaling.enter({ type: 'create' });
     const known = await this.#known(code);
-    if (known) {
-      await this.#goInside(code, known.facilitator, known.wantsSeat);
-      return this.#signaling.enter({ type: 'resume', code, founder: known.facilitator });
-    }
+    if (known) await this.#goInside(code, known.facilitator, known.wantsSeat);
+    if (this.#hasLeft) return;
+    if (known) return this.#signaling.enter({ type: 'resume', code, founder: known.facilitator });
     this.#signaling.enter({
       type: 'join',
       code,
@@ -207,12 +208,12 @@ export class RoomEntry {
 
   /** Tells everybody how smoothly this tab runs. */
   report(): void {
-    this.#visit?.session.report();
+    this.#visit?.session.reporter.report();
   }
 
   /** Replaces links, and the line to the signaling server, if they do not answer at once. */
   probe(): void {
-    if (!this.#signaling.connected) this.#signaling.reopen();
+    this.#signaling.probe();
     this.#mesh?.restart('unless it lives');
   }
 
@@ -237,6 +238,7 @@ export class RoomEntry {
 
   /** Leaves the room, or gives up entering it. `bots`: what happens to the seats of this tab's bots. */
   leave(reason: Farewell, bots: 'kept' | 'forgotten' = 'kept'): void {
+    this.#hasLeft = true;
     this.#bots.leave(reason, bots);
     this.#visit?.session.leave(reason);
     this.#mesh?.leave(reason);
@@ -342,7 +344,7 @@ export class RoomEntry {
     if (seat.room === '') await seat.setRoom(code);
     const peers = rendezvous.via === 'peers' ? { peers: rendezvous.place } : {};
     await keepRoomRecord(seat, code, { facilitator: founder, wantsSeat, ...peers });
-    if (this.#visit) return;
+    if (this.#visit || this.#hasLeft) return;
     const member = openMember({
       platform,
       source: this.#bots.source(this.#connector.source(this.#signaling)),
@@ -387,6 +389,7 @@ export class RoomEntry {
     await hall.begin();
     await door.begin();
     await session.begin();
+    if (this.#hasLeft) return;
     this.#tell({ type: 'inside', visit });
     await this.#bots.begin(member, visit);
   }

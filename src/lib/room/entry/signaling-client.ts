@@ -47,8 +47,12 @@ const firstPauseMs = 500;
 const longestPauseMs = 15_000;
 /** The server answers, and its answer changes as soon as the facilitator has reloaded. */
 const otherVersionPauseMs = 3_000;
-/** Time for an answer after the line was opened, or after the proof was sent. */
+/** Time for an answer after the line was opened, or after a proof or a ping was sent. */
 const answerMs = 10_000;
+/** A line on which nothing has come for this long gets a ping. */
+const quietMs = 10_000;
+/** Time for the answer to a ping when there is a reason to doubt the line. */
+const doubtMs = 3_000;
 /** Enough for an offer and its candidates from each of a few peers. A flood must not fill the memory. */
 const earlySignalsMax = 512;
 /** Errors after which it helps to try again. After all others the answer would be the same. */
@@ -76,7 +80,10 @@ export class SignalingClient implements Signaling, Relay {
   /** Whether the last entry led into the hall. */
   #isInHall = false;
   #failures = 0;
+  /** For the next step: a new line, a ping, or giving up this line. */
   #timer: TimerHandle | null = null;
+  /** When the last message came; `-Infinity` while a ping has no answer. */
+  #heardAt = 0;
   #iceServers: readonly RTCIceServer[] = [];
   /** Given only inside a room. The server renews their credentials. */
   #turnServers: readonly RTCIceServer[] = [];
@@ -119,6 +126,12 @@ export class SignalingClient implements Signaling, Relay {
   /** Reconnects at once if this tab has been in the room: after a change of network the old connection may be dead. */
   reopen(): void {
     if (this.#entry?.type === 'resume' && this.#state.state !== 'refused') this.enter(this.#entry);
+  }
+
+  /** After a sleep: replaces the line unless it answers soon. */
+  probe(): void {
+    if (this.#inside) this.#ping(doubtMs);
+    else this.reopen();
   }
 
   /** Shows the server an order. It is dropped while there is no connection. */
@@ -199,6 +212,7 @@ export class SignalingClient implements Signaling, Relay {
   }
 
   #receive(line: SignalingLine, data: unknown): void {
+    this.#heardAt = this.options.clock.now();
     if (data instanceof ArrayBuffer) return this.#onRelayed(new Uint8Array(data));
     const message = parseToTab(data);
     if (message === null) return void this.badMessages++;
@@ -209,6 +223,7 @@ export class SignalingClient implements Signaling, Relay {
     else if (message.type === 'joined' || message.type === 'inHall') this.#onEntered(message);
     else if (message.type === 'error') this.#onError(message);
     else if (message.type === 'wait') this.#onWait();
+    else if (message.type === 'pong') return;
     // The signaling server sends news of a room only to its members.
     else if (!this.#inside) this.badMessages++;
     else this.#onNews(message);
@@ -234,7 +249,7 @@ export class SignalingClient implements Signaling, Relay {
 
   #onEntered(message: Entered): void {
     if (!this.#isAskedFor(message)) return this.#onRefusal('wrong-founder');
-    this.#cancelTimer();
+    this.#watchLine();
     this.#failures = 0;
     this.#inside = true;
     this.#isInHall = message.type === 'inHall';
@@ -254,14 +269,14 @@ export class SignalingClient implements Signaling, Relay {
 
   #onWait(): void {
     if (this.#inside) return void this.badMessages++;
-    this.#cancelTimer();
+    this.#watchLine();
     // If others push it off the list of those who wait, it asks again at once.
     this.#failures = 0;
     this.#become({ state: 'waiting' });
   }
 
   #onNews(
-    message: Exclude<ToTab, Entered | { type: 'welcome' | 'turn' | 'wait' | 'error' }>,
+    message: Exclude<ToTab, Entered | { type: 'welcome' | 'turn' | 'wait' | 'pong' | 'error' }>,
   ): void {
     if (message.type === 'signal') return this.#onSignal(message.from as MemberId, message.data);
     if (message.type === 'hall') this.#noteHall(message);
@@ -338,12 +353,32 @@ export class SignalingClient implements Signaling, Relay {
 
   #connectAfter(pause: number): void {
     const spread = 0.5 + (this.options.random ?? Math.random)();
-    this.#timer = this.options.clock.setTimeout(() => this.#connect(), pause * spread);
+    this.#setTimer(pause * spread, () => this.#connect());
   }
 
   #expectAnswer(): void {
+    this.#setTimer(answerMs, () => this.#retry(''));
+  }
+
+  /** A line can die without an event: on another access point, or behind a NAT that has forgotten it. */
+  #watchLine(): void {
+    const leftMs = this.#heardAt + quietMs - this.options.clock.now();
+    if (leftMs < 1) this.#ping(answerMs);
+    else this.#setTimer(leftMs, () => this.#watchLine());
+  }
+
+  /** Any message counts as an answer. */
+  #ping(limitMs: number): void {
+    this.#heardAt = -Infinity;
+    this.#line?.send(JSON.stringify({ type: 'ping' } satisfies ToServer));
+    this.#setTimer(limitMs, () =>
+      this.#heardAt > -Infinity ? this.#watchLine() : this.#retry(''),
+    );
+  }
+
+  #setTimer(ms: number, fn: () => void): void {
     this.#cancelTimer();
-    this.#timer = this.options.clock.setTimeout(() => this.#retry(''), answerMs);
+    this.#timer = this.options.clock.setTimeout(fn, ms);
   }
 
   #hangUp(): void {

@@ -189,6 +189,7 @@ export class SignalingHost {
       this.#admit(id, guest, message);
     } else if (message.type === 'signal') this.#passOn(id, message);
     else if (message.type === 'order') this.#carry(id, guest, message.order);
+    else if (message.type === 'ping') this.#tell(id, { type: 'pong' });
     else this.#step(id, message);
   }
 

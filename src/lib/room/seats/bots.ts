@@ -18,6 +18,7 @@ import { createSeat, forgetSeat, openSeat, type Seat } from './seats.ts';
 import type { RoomSession, SessionNews } from '../session.ts';
 import type { Farewell } from '#lib/mesh/farewells.ts';
 import type { MemberPlatform } from '#lib/platform/platform.ts';
+import { SerialQueue } from '#lib/tab/serial.ts';
 
 export interface BotsOptions {
   readonly platform: MemberPlatform;
@@ -47,7 +48,7 @@ export class Bots {
   #bots: readonly Bot[] = [];
   #changed: () => void = () => undefined;
   /** Bots are added and removed one after the other. */
-  #working: Promise<void> = Promise.resolve();
+  readonly #working = new SerialQueue();
   #left = false;
   /** The newest instance of this epoch for which somebody has given an input. */
   #begun = 0;
@@ -92,13 +93,12 @@ export class Bots {
     person.mesh.onLink(({ peer, state }) => {
       if (state === 'up') this.#meet(this.#livingWith(peer));
     });
-    await this.#inTurn(async () => {
+    await this.#working.run(async () => {
       for (const id of await keptBots(this.#options.seat, visit.code)) {
         const opened = await openSeat(this.#options.platform, id);
         if (opened.ok) await this.#settle(opened.seat);
       }
       if (this.#bots.length > 0) await this.#tellOf();
-      return '';
     });
     person.session.listen((news) => this.#onNews(news));
     this.meetAll();
@@ -106,7 +106,7 @@ export class Bots {
 
   /** Adds `n` bots to this tab. Resolves to what went wrong, empty if nothing did. */
   add(n: number): Promise<string> {
-    return this.#inTurn(async () => {
+    return this.#working.run(async () => {
       const { seat } = this.#options;
       const code = this.#person?.visit.code ?? '';
       const elsewhere = this.#charted().filter(({ tab }) => tab !== seat.id).length;
@@ -129,7 +129,7 @@ export class Bots {
   async remove(id: MemberId): Promise<boolean> {
     const bot = this.#bots.find(({ seat }) => seat.id === id);
     if (!bot) return false;
-    await this.#inTurn(async () => {
+    await this.#working.run(async () => {
       this.#bots = this.#bots.filter((other) => other !== bot);
       this.#changed();
       bot.session.leave('it was taken away');
@@ -137,7 +137,6 @@ export class Bots {
       await keepBots(this.#options.seat, bot.visit.code, this.#ids());
       await forgetSeat(this.#options.platform, id);
       await this.#tellOf();
-      return '';
     });
     return true;
   }
@@ -156,15 +155,6 @@ export class Bots {
   vanish(reason: Farewell): void {
     this.#left = true;
     for (const { session } of this.#bots) session.leave(reason);
-  }
-
-  #inTurn(work: () => Promise<string>): Promise<string> {
-    const done = this.#working.then(work);
-    this.#working = done.then(
-      () => undefined,
-      () => undefined,
-    );
-    return done;
   }
 
   async #settle(seat: Seat): Promise<void> {
@@ -192,6 +182,10 @@ export class Bots {
     const visit: Visit = { ...person.visit, session, leave };
     const bot: Bot = { ...member, seat, visit, seated: false, wants: null, given: '' };
     await session.begin();
+    if (this.#left) {
+      session.leave('it left the room');
+      return seat.close();
+    }
     session.listen((news) => this.#watch(bot, news));
     this.#bots = [...this.#bots, bot];
     mesh.announce(this.#options.seat.id);
@@ -304,6 +298,7 @@ export class Bots {
 
   /** Orders a charter that names the bots of this tab. */
   async #tellOf(): Promise<void> {
+    if (this.#left) return;
     const tab = this.#options.seat.id;
     const own = this.#bots.map(({ seat: { id, name } }) => ({ id, tab, name }));
     // Bots keep their places in the list, so that a reload needs no order.

@@ -17,6 +17,7 @@ import { foldIfLong, readJournal, writeJournal } from './journal-store.ts';
 import { bodiesOf, sealRecord } from './journal.ts';
 import { openSeatDb, storageSentence } from './seat-db.ts';
 import type { Platform } from '#lib/platform/platform.ts';
+import { isClosedError, SeatConnection } from './seat-connection.ts';
 
 interface Waiting {
   readonly writes: readonly Write[];
@@ -25,7 +26,7 @@ interface Waiting {
 
 interface Loaded {
   readonly name: 'loaded';
-  readonly db: IDBDatabase;
+  readonly connection: SeatConnection;
   readonly base: number;
   /** Number of the next record. */
   next: number;
@@ -56,27 +57,28 @@ export class SeatDisk implements Storage {
     if (this.#state.name === 'failed')
       return { ok: false, error: this.#state.error, damaged: false };
     if (this.#state.name !== 'new') return loadRefused(this.#state.name);
-    const opened = await openSeatDb(this.#platform, this.#member, 'existing', (why) =>
+    const opened = await SeatConnection.open(this.#platform, this.#member, 'existing', (why) =>
       this.#fail(why),
     );
     if (!opened.ok) return this.#refuse(opened.error, opened.lost ? 'damaged' : 'unreadable');
-    const { db } = opened;
+    const { connection } = opened;
+    const { db } = connection;
     try {
       const read = await readJournal(db, this.#cluster);
       if (!read.ok) {
-        db.close();
+        connection.close();
         return this.#refuse(read.error, 'damaged');
       }
       const { durable, base, next } = await foldIfLong(db, this.#cluster, read);
       // Closed or deleted while it was being read.
       if (this.#state.name !== 'new') {
-        db.close();
+        connection.close();
         return this.load();
       }
-      this.#state = { name: 'loaded', db: unwrap(db) as IDBDatabase, base, next };
+      this.#state = { name: 'loaded', connection, base, next };
       return { ok: true, durable };
     } catch (error) {
-      db.close();
+      connection.close();
       return this.#refuse(storageSentence(error), 'unreadable');
     }
   }
@@ -93,12 +95,12 @@ export class SeatDisk implements Storage {
   }
 
   close(): void {
-    if (this.#state.name === 'loaded') this.#state.db.close();
+    if (this.#state.name === 'loaded') this.#state.connection.close();
     if (this.#state.name === 'failed') return;
     this.#state = { name: 'closed' };
   }
 
-  #write(state: Loaded, batch: readonly Waiting[]): void {
+  #write(state: Loaded, batch: readonly Waiting[], attempt: 'first' | 'second' = 'first'): void {
     this.#writing = true;
     let number = state.next;
     const append = (journal: IDBObjectStore): void => {
@@ -109,12 +111,21 @@ export class SeatDisk implements Storage {
         number += 1;
       }
     };
-    writeJournal(state.db, append, (problem) => {
-      state.next = number;
-      if (!problem) return this.#settle(batch, { ok: true });
-      const error = storageSentence(problem.error);
+    const fail = (problem: unknown): void => {
+      const error = storageSentence(problem);
       this.#fail(error);
       this.#settle(batch, { ok: false, error });
+    };
+    writeJournal(unwrap(state.connection.db) as IDBDatabase, append, (problem) => {
+      if (!problem) {
+        state.next = number;
+        return this.#settle(batch, { ok: true });
+      }
+      if (attempt === 'second' || !isClosedError(problem.error)) return fail(problem.error);
+      // Nothing was written, so the same records go through a new connection.
+      void state.connection
+        .reopen()
+        .then((isOpen) => (isOpen ? this.#write(state, batch, 'second') : fail(problem.error)));
     });
   }
 
@@ -136,7 +147,7 @@ export class SeatDisk implements Storage {
 
   #fail(error: string): void {
     if (this.#state.name === 'failed' || this.#state.name === 'closed') return;
-    if (this.#state.name === 'loaded') this.#state.db.close();
+    if (this.#state.name === 'loaded') this.#state.connection.close();
     this.#state = { name: 'failed', error };
   }
 

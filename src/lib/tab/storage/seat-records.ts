@@ -7,8 +7,9 @@ import * as v from 'valibot';
 import { isMemberId, type MemberId } from '#protocols/contract/ids.ts';
 import type { Json } from '#protocols/contract/replica.ts';
 import type { PersistOutcome } from '#lib/host/storage.ts';
-import { openSeatDb, storageSentence, type SeatDb } from './seat-db.ts';
+import { storageSentence, type SeatDb } from './seat-db.ts';
 import type { Platform } from '#lib/platform/platform.ts';
+import { SeatConnection } from './seat-connection.ts';
 
 const counter = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const hexKey = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
@@ -51,10 +52,10 @@ const recordKey = (key: string): string => `record/${key}`;
 const strict = { durability: 'strict' } as const;
 
 export class SeatRecords {
-  readonly #db: SeatDb;
+  readonly #connection: SeatConnection;
 
-  private constructor(db: SeatDb) {
-    this.#db = db;
+  private constructor(connection: SeatConnection) {
+    this.#connection = connection;
   }
 
   /** Creates the database of a new seat. A seat with that id must not exist. */
@@ -63,11 +64,11 @@ export class SeatRecords {
     facts: SeatFacts,
     gone?: (why: string) => void,
   ): Promise<RecordsOutcome> {
-    const opened = await openSeatDb(platform, facts.id, 'create', gone);
+    const opened = await SeatConnection.open(platform, facts.id, 'create', gone);
     if (!opened.ok) return opened;
-    const records = new SeatRecords(opened.db);
+    const records = new SeatRecords(opened.connection);
     try {
-      const transaction = opened.db.transaction('identity', 'readwrite', strict);
+      const transaction = opened.connection.db.transaction('identity', 'readwrite', strict);
       await Promise.all([transaction.store.add(facts, factsKey), transaction.done]);
       return { ok: true, records, facts };
     } catch (error) {
@@ -82,11 +83,11 @@ export class SeatRecords {
     member: MemberId,
     gone?: (why: string) => void,
   ): Promise<RecordsOutcome> {
-    const opened = await openSeatDb(platform, member, 'existing', gone);
+    const opened = await SeatConnection.open(platform, member, 'existing', gone);
     if (!opened.ok) return opened;
-    const records = new SeatRecords(opened.db);
+    const records = new SeatRecords(opened.connection);
     try {
-      const facts = factsOf(member, await opened.db.get('identity', factsKey));
+      const facts = factsOf(member, await opened.connection.db.get('identity', factsKey));
       if (facts) return { ok: true, records, facts };
       records.close();
       return { ok: false, lost: true, error: 'The key of this seat cannot be read any more.' };
@@ -97,41 +98,41 @@ export class SeatRecords {
   }
 
   /** Reads, changes and writes the facts in one transaction. */
-  async update(change: (facts: SeatFacts) => SeatFacts): Promise<UpdateOutcome> {
-    try {
-      const transaction = this.#db.transaction('identity', 'readwrite', strict);
+  update(change: (facts: SeatFacts) => SeatFacts): Promise<UpdateOutcome> {
+    return this.#use(async (db): Promise<UpdateOutcome> => {
+      const transaction = db.transaction('identity', 'readwrite', strict);
       const parsed = v.safeParse(factsSchema, await transaction.store.get(factsKey));
       if (!parsed.success) return { ok: false, error: 'The key of this seat cannot be read.' };
       const facts = change(parsed.output);
       await Promise.all([transaction.store.put(facts, factsKey), transaction.done]);
       return { ok: true, facts };
-    } catch (error) {
-      return { ok: false, error: storageSentence(error) };
-    }
+    });
   }
 
-  async get(key: string): Promise<GetOutcome> {
-    try {
-      return { ok: true, value: await this.#db.get('identity', recordKey(key)) };
-    } catch (error) {
-      return { ok: false, error: storageSentence(error) };
-    }
+  get(key: string): Promise<GetOutcome> {
+    return this.#use(
+      async (db) => ({ ok: true, value: await db.get('identity', recordKey(key)) }) as const,
+    );
   }
 
-  async put(key: string, value: Json): Promise<PersistOutcome> {
-    try {
-      const transaction = this.#db.transaction('identity', 'readwrite', strict);
+  put(key: string, value: Json): Promise<PersistOutcome> {
+    return this.#use(async (db) => {
+      const transaction = db.transaction('identity', 'readwrite', strict);
       const written = transaction.store.put(value, recordKey(key));
       transaction.commit();
       await Promise.all([written, transaction.done]);
-      return { ok: true };
-    } catch (error) {
-      return { ok: false, error: storageSentence(error) };
-    }
+      return { ok: true } as const;
+    });
+  }
+
+  #use<T>(work: (db: SeatDb) => Promise<T>): Promise<T | { ok: false; error: string }> {
+    return this.#connection
+      .use(work)
+      .catch((error: unknown) => ({ ok: false, error: storageSentence(error) }));
   }
 
   close(): void {
-    this.#db.close();
+    this.#connection.close();
   }
 }
 

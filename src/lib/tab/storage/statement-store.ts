@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { limits } from '#protocols/contract/limits.ts';
 import type { Signed } from '#protocols/kit/signatures/signed.ts';
-import { openSeatDb, type SeatDb } from './seat-db.ts';
+import { SeatConnection } from './seat-connection.ts';
 import type { Platform } from '#lib/platform/platform.ts';
 
 /** Stored records; a new one replaces the oldest. */
@@ -24,7 +24,7 @@ export class StatementStore {
   readonly #member: MemberId;
   readonly #cluster: string;
   readonly #statement: v.GenericSchema<unknown, Signed>;
-  #db: SeatDb | null = null;
+  #connection: SeatConnection | null = null;
   /** Number of the next record. */
   #next = 0;
   /** Statements since the last record, by signature. */
@@ -49,16 +49,11 @@ export class StatementStore {
    * Statements of earlier incarnations in this epoch, oldest first; empty if unreadable. Deletes those of other epochs.
    */
   async load(): Promise<Signed[]> {
-    const opened = await openSeatDb(
-      this.#platform,
-      this.#member,
-      'existing',
-      () => (this.#db = null),
-    );
+    const opened = await SeatConnection.open(this.#platform, this.#member, 'existing');
     if (!opened.ok) return [];
-    this.#db = opened.db;
+    this.#connection = opened.connection;
     try {
-      const transaction = opened.db.transaction('statements', 'readwrite');
+      const transaction = opened.connection.db.transaction('statements', 'readwrite');
       const { store } = transaction;
       for (const key of await store.getAllKeys()) {
         if (key[0] !== this.#cluster) void store.delete(key);
@@ -90,19 +85,21 @@ export class StatementStore {
 
   /** Writes the new statements. Resolves when this is done or has failed. */
   async flush(): Promise<void> {
-    const db = this.#db;
-    if (!db || this.#heard.size === 0) return;
+    const connection = this.#connection;
+    if (!connection || this.#heard.size === 0) return;
     const heard = [...this.#heard.values()];
     this.#written = new Set(this.#heard.keys());
     this.#heard = new Map();
     const number = this.#next++;
     const record = { number, body: bodyOf(heard) };
     try {
-      const options = { durability: 'relaxed' } as const;
-      const transaction = db.transaction('statements', 'readwrite', options);
-      const put = transaction.store.put(record, [this.#cluster, number % recordsMax]);
-      transaction.commit();
-      await Promise.all([put, transaction.done]);
+      await connection.use(async (db) => {
+        const options = { durability: 'relaxed' } as const;
+        const transaction = db.transaction('statements', 'readwrite', options);
+        const put = transaction.store.put(record, [this.#cluster, number % recordsMax]);
+        transaction.commit();
+        await Promise.all([put, transaction.done]);
+      });
     } catch {
       // Ignored: a full disk stops the replica elsewhere. Here, it only means missing statements after a crash.
     }

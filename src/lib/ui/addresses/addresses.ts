@@ -21,7 +21,7 @@ export interface RoomLink {
   readonly founder: MemberId | null;
 }
 
-export const linkTo = ({ code, session }: Visit): RoomLink => ({
+export const linkTo = ({ code, session }: Pick<Visit, 'code' | 'session'>): RoomLink => ({
   code,
   founder: session.options.founder,
 });

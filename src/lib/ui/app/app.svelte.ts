@@ -1,7 +1,7 @@
 /** What this tab shows: a page outside any room, an entry under way, a room, or a sentence that says what to do. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { parseCode, type SignalingError } from '#signaling/rules/messages.ts';
-import { keepVersion, peersOf, roomRecordOf } from '#lib/room/entry/room-record.ts';
+import { keepVersion, peersOf } from '#lib/room/entry/room-record.ts';
 import type { EnterNews, Visit } from '#lib/room/entry/room-entry.ts';
 import type { PeerPlace } from '#lib/room/entry/rendezvous.ts';
 import type { Invitation } from '#lib/room/invitations.ts';
@@ -29,7 +29,7 @@ import {
   type RoomLink,
 } from '#lib/ui/addresses/addresses.ts';
 import { leadsToHall } from '#lib/ui/addresses/room-name.ts';
-import { seatNamed, seatOffers, seatOfRemote, seatToWatch } from './browser-seats.ts';
+import { seatFitting, seatNamed, seatOffers, seatOfRemote, seatToWatch } from './browser-seats.ts';
 import { setLastName } from '#lib/ui/entry/last-name.ts';
 import { needsNetwork, RendezvousChoice } from './rendezvous-choice.svelte.ts';
 import {
@@ -47,6 +47,7 @@ import type { SeatOfferView } from '#lib/ui/kit/words/notices.ts';
 import type { Farewell } from '#lib/mesh/farewells.ts';
 import type { MemberPlatform, PagePlatform } from '#lib/platform/platform.ts';
 import type { Standing } from '#lib/ui/upgrade/words.ts';
+import { SerialQueue } from '#lib/tab/serial.ts';
 
 /** A tab that has opened a new room stays in the old one for this long, in ms, so that its invitation gets out. */
 const invitingMs = 2_000;
@@ -75,6 +76,8 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   onStanding: (standing: Standing | null) => void = () => undefined;
 
   readonly #importMembers: () => Promise<Code>;
+  /** People press twice, or go back while a seat opens. So one way in or out ends before the next begins. */
+  readonly #moves = new SerialQueue();
   #session: Stay | null = null;
   #seat: Seat | null = null;
   /** The seat of the tab that this one was duplicated from. */
@@ -114,10 +117,12 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
 
   /** Leaves the room this tab is in, if any, and looks for the seats of this browser. */
   async goHome(): Promise<void> {
-    this.#leave('it left the room');
-    this.place = { at: 'home' };
-    this.#link = null;
-    this.rendezvous.reset();
+    await this.#moves.run(async () => {
+      this.#leave('it left the room');
+      this.place = { at: 'home' };
+      this.#link = null;
+      this.rendezvous.reset();
+    });
     this.seatOffers = await seatOffers(this.platform);
     this.problem = (await whyNoSeats(this.platform)) || this.problem;
     if (!(await this.rendezvous.isReachable())) this.problem ||= needsNetwork;
@@ -128,10 +133,12 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
    *
    * @param onOpen called once this tab is in the room
    */
-  async startRoom(name: string, onOpen: OnOpen | null = null): Promise<void> {
-    if (!(await this.#canMeet())) return;
-    this.#onOpen = onOpen;
-    await this.#sit(await createSeat(this.platform, { room: '', name, role: 'facilitator' }));
+  startRoom(name: string, onOpen: OnOpen | null = null): Promise<void> {
+    return this.#enterFromOutside(async () => {
+      if (!(await this.#canMeet())) return;
+      this.#onOpen = onOpen;
+      await this.#sit(await createSeat(this.platform, { room: '', name, role: 'facilitator' }));
+    });
   }
 
   /** Enters the room of a code. Returns to this browser's seat of that name, if it is free. */
@@ -141,15 +148,20 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
       this.problem = 'A room code has six letters and digits, like K7PQ2X. Check it and try again.';
       return;
     }
-    if (!(await this.#canMeet())) return;
-    await this.#sit(await seatNamed(this.platform, code, name));
+    await this.#enterFromOutside(async () => {
+      if (await this.#canMeet()) await this.#sit(await seatNamed(this.platform, code, name));
+    });
   }
 
   /**
    * Enters a room by its link: with this tab's seat, else one of this browser's, else after asking for a name.
    * `meets`: the PeerServer in the link; `null`: the one the seat used before, or the page's own server.
    */
-  async arrive(link: RoomLink, meets: PeerPlace | null): Promise<void> {
+  arrive(link: RoomLink, meets: PeerPlace | null): Promise<void> {
+    return this.#moves.run(() => this.#arrive(link, meets));
+  }
+
+  async #arrive(link: RoomLink, meets: PeerPlace | null): Promise<void> {
     const { code } = link;
     if (this.#isIn(link)) return;
     if (this.#visit?.code !== code && (await this.#session?.choose(code))) return;
@@ -178,20 +190,23 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   }
 
   /** Returns to a seat that this browser holds. */
-  async resume(id: MemberId): Promise<void> {
-    this.busy = true;
-    this.rendezvous.place = null;
-    await this.#sit(await openSeat(this.platform, id));
+  resume(id: MemberId): Promise<void> {
+    return this.#enterFromOutside(async () => {
+      this.rendezvous.place = null;
+      await this.#sit(await openSeat(this.platform, id));
+    });
   }
 
   /** Moves the seat here from the tab that this one was duplicated from. */
-  async takeOver(link: RoomLink): Promise<void> {
-    this.place = { at: 'entering' };
-    if (this.#copied) {
-      await askHolder(this.platform, this.#copied, 'let go');
-      setSeatOfTab(this.platform, link.code, this.#copied);
-    }
-    await this.arrive(link, this.rendezvous.place);
+  takeOver(link: RoomLink): Promise<void> {
+    return this.#enterFromOutside(async () => {
+      this.place = { at: 'entering' };
+      if (this.#copied) {
+        await askHolder(this.platform, this.#copied, 'let go');
+        setSeatOfTab(this.platform, link.code, this.#copied);
+      }
+      await this.#arrive(link, this.rendezvous.place);
+    });
   }
 
   /** Two replicas with one key. Both run in the tab that holds the seat, since a link has one member at each end. */
@@ -206,16 +221,16 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   }
 
   /** Enters a room without asking anything and without a seat in the cluster: as a screen for everybody, or as a remote. */
-  async watch(link: RoomLink, meets: PeerPlace | null, isRemote = false): Promise<void> {
-    if (this.#isIn(link)) return;
-    this.#link = link;
-    this.rendezvous.place = meets;
-    this.#leave('it went to another room');
-    this.place = { at: 'entering' };
-    await this.#sit(
-      await (isRemote ? seatOfRemote : seatToWatch)(this.platform, link.code),
-      'to watch',
-    );
+  watch(link: RoomLink, meets: PeerPlace | null, isRemote = false): Promise<void> {
+    return this.#moves.run(async () => {
+      if (this.#isIn(link)) return;
+      this.#link = link;
+      this.rendezvous.place = meets;
+      this.#leave('it went to another room');
+      this.place = { at: 'entering' };
+      const seatOf = isRemote ? seatOfRemote : seatToWatch;
+      await this.#sit(await seatOf(this.platform, link.code), 'to watch');
+    });
   }
 
   /** Leaves a room whose facilitators are gone for a new one, and invites its people. */
@@ -232,30 +247,48 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   }
 
   /** Leaves a room whose facilitators are gone for the room of `invitation`, with the same name. */
-  async acceptInvitation(invitation: Invitation): Promise<void> {
-    const session = this.#visit?.session;
-    if (!session) return;
-    this.#leave('it went to another room');
-    this.place = { at: 'entering' };
-    this.#link = invitation;
-    const seat = await seatNamed(this.platform, invitation.code, session.options.seat.name);
-    await this.#sit(seat, session.gossip.wantsSeat ? 'as usual' : 'to watch');
+  acceptInvitation(invitation: Invitation): Promise<void> {
+    return this.#moveFromRoom(async ({ session }) => {
+      this.#leave('it went to another room');
+      this.place = { at: 'entering' };
+      this.#link = invitation;
+      const seat = await seatNamed(this.platform, invitation.code, session.options.seat.name);
+      await this.#sit(seat, session.gossip.wantsSeat ? 'as usual' : 'to watch');
+    });
   }
 
   /** Wipes the disk of the crashed replica. Its owner comes back as a new member. */
-  async wipe(): Promise<void> {
-    const seat = this.#seat;
+  wipe(): Promise<void> {
+    return this.#moveFromRoom(async ({ code, session, home }) => {
+      // The founder's key runs the room. Otherwise a deputy could destroy it with a lesson.
+      if (session.founder === session.id) return;
+      this.#link = linkTo(home ?? { code, session });
+      const lost = await session.forensics.loseDisk();
+      this.#leave('its disk was wiped');
+      this.place = { at: 'entering' };
+      const wiped = await wipe(this.platform, session.options.seat);
+      if (wiped.ok) await this.memberCode?.keepLostDisks(wiped.seat, lost);
+      if (wiped.ok && wiped.seat.room !== code)
+        await this.memberCode?.chooseGroup(wiped.seat, code);
+      await this.#sit(wiped, 'came back wiped');
+    });
+  }
+
+  /** Runs `enter`, unless an earlier press has led into a room. */
+  #enterFromOutside(enter: () => Promise<void>): Promise<void> {
+    this.busy = true;
+    return this.#moves.run(async () => {
+      if (!this.#session) await enter();
+      else if (this.#here) this.busy = false;
+    });
+  }
+
+  /** Runs `move`, unless an earlier press has led out of the room that this tab is in now. */
+  #moveFromRoom(move: (visit: Visit) => Promise<void>): Promise<void> {
     const visit = this.#visit;
-    // The founder's key runs the room. Otherwise a deputy could destroy it with a lesson.
-    if (!seat || !visit || visit.session.founder === seat.id) return;
-    const { code } = visit;
-    this.#link = linkTo(visit.home ?? visit);
-    await visit.session.forensics.loseDisk();
-    this.#leave('its disk was wiped');
-    this.place = { at: 'entering' };
-    const wiped = await wipe(this.platform, seat);
-    if (wiped.ok && wiped.seat.room !== code) await this.memberCode?.chooseGroup(wiped.seat, code);
-    await this.#sit(wiped, 'came back wiped');
+    return this.#moves.run(async () => {
+      if (visit && visit === this.#visit) await move(visit);
+    });
   }
 
   /** The room that this tab is in, as a member or in the hall. */
@@ -269,16 +302,8 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     return here?.code === code && (founder ?? here.founder) === here.founder;
   }
 
-  /** Whether `seat` was in another founder's room with the code of the link. Such a seat does not fit this room. */
-  async #isOfOtherFounder(seat: Seat): Promise<boolean> {
-    const link = this.#link;
-    const record = link?.founder ? await roomRecordOf(seat, link.code) : null;
-    return record !== null && record.facilitator !== link?.founder;
-  }
-
-  /** If so, the tab is busy from now on. Otherwise it says why not. */
+  /** If not, the tab says why, and is no longer busy. */
   async #canMeet(): Promise<boolean> {
-    this.busy = true;
     const isReachable = await this.rendezvous.isReachable();
     this.problem = this.rendezvous.problem ?? (isReachable ? '' : needsNetwork);
     this.busy = this.problem === '';
@@ -286,19 +311,12 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   }
 
   async #sit(
-    outcome: SeatOutcome,
+    found: SeatOutcome,
     how: 'as usual' | 'came back wiped' | 'to watch' = 'as usual',
   ): Promise<void> {
     this.problem = '';
+    const outcome = await seatFitting(this.platform, this.#link, found);
     if (!outcome.ok) return this.#trouble(...(await troubleOfSeat(this.platform, outcome)));
-    if (this.#link && (await this.#isOfOtherFounder(outcome.seat))) {
-      const { name } = outcome.seat;
-      outcome.seat.close();
-      return this.#sit(
-        await createSeat(this.platform, { room: this.#link.code, name, role: 'member' }),
-        how,
-      );
-    }
     this.#seat = outcome.seat;
     if (how !== 'to watch') setLastName(this.platform.browserNotes, outcome.seat.name);
     outcome.seat.onGone(() => void this.#enterAgain());

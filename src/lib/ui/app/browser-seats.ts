@@ -10,6 +10,8 @@ import {
 import type { SeatOfferView } from '#lib/ui/kit/words/notices.ts';
 import { lastName } from '#lib/ui/entry/last-name.ts';
 import type { PagePlatform } from '#lib/platform/platform.ts';
+import { roomRecordOf } from '#lib/room/entry/room-record.ts';
+import type { RoomLink } from '#lib/ui/addresses/addresses.ts';
 
 /** Seats of all rooms, or of room `code`, that no tab holds now. */
 export async function seatOffers(platform: PagePlatform, code?: string): Promise<SeatOfferView[]> {
@@ -64,4 +66,17 @@ export async function seatNamed(
   return own
     ? openSeat(platform, own.id)
     : createSeat(platform, { room: code, name, role: 'member' });
+}
+
+/** `outcome`, unless its seat was in another founder's room with the code of `link`. Then a new seat with that name. */
+export async function seatFitting(
+  platform: PagePlatform,
+  link: RoomLink | null,
+  outcome: SeatOutcome,
+): Promise<SeatOutcome> {
+  if (!outcome.ok || !link?.founder) return outcome;
+  const record = await roomRecordOf(outcome.seat, link.code);
+  if (record === null || record.facilitator === link.founder) return outcome;
+  outcome.seat.close();
+  return createSeat(platform, { room: link.code, name: outcome.seat.name, role: 'member' });
 }

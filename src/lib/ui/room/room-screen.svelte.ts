@@ -126,6 +126,7 @@ export class RoomScreen {
     this.banks = new BanksSlot(visit, this.orders);
     this.lessons = new RoomLessons(visit, this, (id) => isolated(moderation.nameOf(id)));
     if (this.session.run) this.#begin(this.session.run);
+    this.session.reporter.forget();
     this.#stop.push(
       showInHall(visit, () => ({
         ...this.#filter()(this.#picture()),

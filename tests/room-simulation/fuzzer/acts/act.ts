@@ -44,7 +44,9 @@ export const order = (weight: number, press: (context: ScreenContext) => unknown
   isOrder: true,
   run(context) {
     const { screen, view } = context.person;
-    return screen && view?.header.facilitator ? press({ ...context, screen, view }) !== false : false;
+    return screen && view?.header.facilitator
+      ? press({ ...context, screen, view }) !== false
+      : false;
   },
 });
 

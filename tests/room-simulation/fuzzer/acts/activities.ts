@@ -9,7 +9,9 @@ function inHall(weight: number, press: (guest: Guest, context: ActContext) => un
   return {
     weight,
     run(context) {
-      const guests = context.room.people.flatMap(({ guest, isLooking }) => (isLooking && guest) || []);
+      const guests = context.room.people.flatMap(
+        ({ guest, isLooking }) => (isLooking && guest) || [],
+      );
       return withOne(context.random, guests, (guest) => press(guest, context));
     },
   };
@@ -22,10 +24,18 @@ export const activityActs = {
     const choice = { lesson: random.pick(lessons).id };
     ledger.noteLesson();
     const isScored = random.chance(500);
-    return screen.lessons.lead.give({ type: 'start', choice, isScored, isByName: false, holder: null });
+    return screen.lessons.lead.give({
+      type: 'start',
+      choice,
+      isScored,
+      isByName: false,
+      holder: null,
+    });
   }),
-  'lead the lesson': order(8, ({ screen: { lessons }, random }) =>
-    lessons.isOn && lessons.lead.give({ type: random.pick(lessonCommands) }),
+  'lead the lesson': order(
+    8,
+    ({ screen: { lessons }, random }) =>
+      lessons.isOn && lessons.lead.give({ type: random.pick(lessonCommands) }),
   ),
   'take part in the lesson': onScreen(4, ({ screen: { lessons }, random }) => {
     if (!lessons.view) return false;
@@ -35,7 +45,9 @@ export const activityActs = {
     const desk = printer.printing?.desk;
     return desk ? desk.perform({ type: 'print' }) : false;
   }),
-  'write in the hall': inHall(4, (guest, { ledger }) => guest.write({ key: ledger.newKey(), value: 'x' })),
+  'write in the hall': inHall(4, (guest, { ledger }) =>
+    guest.write({ key: ledger.newKey(), value: 'x' }),
+  ),
   'raise a hand': inHall(2, (guest) => guest.raiseHand(!guest.state.isHandRaised)),
   'vote in the hall': inHall(3, (guest, { random }) => {
     const question = guest.state.view.lesson?.question;

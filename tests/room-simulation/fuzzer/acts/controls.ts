@@ -51,7 +51,8 @@ function lie(context: ScreenContext): ReplicaAction | null {
 function write(context: ScreenContext): boolean {
   const { view, random, ledger, screen } = context;
   if (view.header.phase !== 'running') return false;
-  if (protocolNamed(view.header.protocol).instances) return propose(screen.session, view, random.pick([0, 1]));
+  if (protocolNamed(view.header.protocol).instances)
+    return propose(screen.session, view, random.pick([0, 1]));
   perform(context, { type: 'send', command: { op: 'put', key: ledger.newKey(), value: 'x' } });
   return true;
 }
@@ -65,7 +66,10 @@ export function propose(
   const open = seats.find(({ mine }) => mine)?.summary?.instances?.open;
   if (open?.wantsToss) controls.perform({ type: 'operate', operation: { type: 'toss' } });
   if (!open?.wantsInput) return open?.wantsToss ?? false;
-  controls.perform({ type: 'operate', operation: { type: 'propose', instance: open.instance, value } });
+  controls.perform({
+    type: 'operate',
+    operation: { type: 'propose', instance: open.instance, value },
+  });
   return true;
 }
 

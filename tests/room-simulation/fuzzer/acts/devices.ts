@@ -78,10 +78,15 @@ export const deviceActs = {
   'silent database': onPage(2, ({ person, random }) => {
     const which = random.pick(['page', 'workers', 'all']);
     const page = person.tab.page?.thread;
-    person.browser.dropConnections((thread) => which === 'all' || (thread === page) === (which === 'page'));
+    person.browser.dropConnections(
+      (thread) => which === 'all' || (thread === page) === (which === 'page'),
+    );
   }),
   /** Not the founder: that browser has the only key of the room. */
-  'clear the site data': onPage(1, ({ person, room }) => person !== room.founder && person.browser.clearData()),
+  'clear the site data': onPage(
+    1,
+    ({ person, room }) => person !== room.founder && person.browser.clearData(),
+  ),
   latecomer: { weight: 4, run: (context) => invite(context, 'r') },
   'late screen': { weight: 1, run: (context) => invite(context, 'watch') },
   'restart the server': {

@@ -76,7 +76,10 @@ export const orderActs = {
       () => orders.blankWall(!view.people.isBlank),
     ])(),
   ),
-  'add a bot': order(1, ({ screen, view }) => view.bots.bots.length < botsMax && screen.orders.addBots(1)),
+  'add a bot': order(
+    1,
+    ({ screen, view }) => view.bots.bots.length < botsMax && screen.orders.addBots(1),
+  ),
   'show another screen': order(2, ({ person, random }) => {
     const screens = person.tab.app?.screens;
     if (!screens || screens.all.length < 2) return false;
@@ -99,7 +102,11 @@ export const orderActs = {
     const { screen, guest } = random.pick(room.people.filter(({ isLooking }) => isLooking));
     return (screen?.orders ?? guest)?.askPairing(pairing.code);
   }),
-  hall: order(3, ({ screen, view: { hall } }) => hall.fixedBecause === null && screen.orders.setHall(!hall.isOpen)),
+  hall: order(
+    3,
+    ({ screen, view: { hall } }) =>
+      hall.fixedBecause === null && screen.orders.setHall(!hall.isOpen),
+  ),
   'send to the hall': order(3, ({ screen, view, random }) =>
     withOne(random, view.hall.isOpen ? guestsOn(view) : [], (id) => screen.orders.sendToHall(id)),
   ),
@@ -115,7 +122,9 @@ export const orderActs = {
     const { orders, banks } = context.screen;
     if (banks.game) return banks.game.turn('next');
     const people = drawn(context);
-    return people !== null && orders.openBanks(people, { protocols: ['raft', 'raft'], game: firstGame });
+    return (
+      people !== null && orders.openBanks(people, { protocols: ['raft', 'raft'], game: firstGame })
+    );
   }),
   printer: order(1, ({ screen: { orders, printer }, view, random }) => {
     if (printer.order) return orders.closePrinter();

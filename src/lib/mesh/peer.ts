@@ -252,18 +252,36 @@ export class Peer {
 
   #dial(): void {
     this.#cancelRedial();
-    if (!this.#dials()) return this.context.source.requestDial(this.id);
+    if (!this.#dials()) return this.#requestDial();
     this.#dialledAt = this.#now();
     if (this.context.source.dial(this.id) === 'unreachable') {
       this.dialFailed('nobody can introduce us now');
     }
   }
 
+  /** The request can get lost, and the peer may believe that this member has left. So it has a time limit too. */
+  #requestDial(): void {
+    const { source, clock } = this.context;
+    source.requestDial(this.id);
+    if (this.#link !== null) return;
+    const wait = (steppedAt: number | undefined): void => {
+      this.#redial = clock.setTimeout(() => {
+        this.#redial = null;
+        const stepped = source.steppedAt?.(this.id);
+        if (stepped === steppedAt) this.#failed('it has not dialled');
+        else wait(stepped);
+      }, meshLimits.connectTimeoutMs);
+    };
+    wait(source.steppedAt?.(this.id));
+  }
+
+  /** The side that dials tries again soon. The other side asks only if that does not come. */
   #scheduleRedial(): void {
     this.#cancelRedial();
-    if (!this.#present || this.#link !== null || !this.#dials()) return;
+    if (!this.#present || this.#link !== null) return;
     const doubled = meshLimits.redialFirstMs * 2 ** Math.min(this.#failures - 1, 10);
-    const pause = Math.min(meshLimits.redialMaxMs, doubled) * (0.75 + 0.5 * this.context.random());
+    const longest = meshLimits.redialMaxMs;
+    const pause = (this.#dials() ? Math.min(longest, doubled) : longest) * (0.75 + 0.5 * this.context.random());
     this.#redial = this.context.clock.setTimeout(() => {
       this.#redial = null;
       if (this.#handshake === null && this.#dialledAt === null) this.#dial();

@@ -134,7 +134,7 @@ test('a new epoch without a quorum waits on all screens, outlasts a reload, and 
   for (const { page } of tabs) await expect(note(page)).toBeVisible();
   await ana.page.reload();
   await expect(note(ana.page)).toContainText('starts empty begins at once');
-  await press(lever(at(tabs, 1).page, 'Restart'));
+  await press(lever(at(tabs, 1).page, 'Restart from its disk'));
   for (const { page } of tabs) {
     await expectEpoch(page, epoch + 1);
     await expect(note(page)).toHaveCount(0);

@@ -49,6 +49,7 @@ export class Recovery {
     ]);
     void room.orders.healAll();
     await room.pass(300);
+    this.#undoneAt = -Infinity;
     await this.#expect(
       'outside',
       promises.returnMs,
@@ -61,6 +62,7 @@ export class Recovery {
       promises.agreeMs,
       () => this.#differs() ?? this.#faultLeft(),
     );
+    await this.#expect('lost write', promises.agreeMs, () => this.#lostWrites());
     this.#checkSafety();
     return { tookMs, hadNoQuorum };
   }
@@ -167,7 +169,7 @@ export class Recovery {
   /** Without clients, every seat gives its input, and must decide one more instance. */
   #hasDecided({ view, screen }: Person, before: Map<string, number>): boolean {
     if (!view || !screen || !view.header.seated) return true;
-    const open = view.seats.find(({ mine }) => mine)?.summary?.instances?.open;
+    const open = seats.find(({ mine }) => mine)?.summary?.instances?.open;
     if (!open) return false;
     const name = `${view.header.epoch} ${screen.session.id}`;
     before.set(name, before.get(name) ?? open.instance);
@@ -203,10 +205,10 @@ export class Recovery {
   #faultLeft(): string | null {
     const { view } = this.#room.founder;
     const here = new Set(this.#members.flatMap(({ sessions }) => sessions.map(({ id }) => id)));
-    const faulty = view?.seats.find(({ id, condition, stale, faults, clock, disk }) => {
+    const faulty = view?.seats.find(({ id, condition, stale, liar, faults, clock, disk }) => {
       const hasFault =
         condition !== 'running' || stale || faults.length > 0 || clock.rate !== 1 || disk;
-      return here.has(id) && hasFault;
+      return here.has(id) && (hasFault || liar === 'declared');
     });
     return faulty
       ? `the seat of ${faulty.name} still has a fault: ${pictureOf(view as NonNullable<typeof view>).faults}`
@@ -214,18 +216,20 @@ export class Recovery {
   }
 
   #checkSafety(): void {
-    const genesis = this.#session?.run?.genesis;
-    const { view } = this.#room.founder;
-    if (!genesis || !view) throw new RoomFailure('outside', 'the founder has no epoch');
-    const accused = view.seats.find(
+    const seats = this.#members.flatMap(({ view }) => view?.seats ?? []);
+    const accused = seats.find(
       ({ id, liar }) => liar === 'convicted' && id !== this.#ledger.liar,
     );
     if (accused) throw new RoomFailure('false conviction', accused.name);
-    if (view.seats.some(({ fork }) => fork)) throw new RoomFailure('fork', 'with at most one liar');
-    if (protocolNamed(genesis.protocol).instances) return;
-    const stored = new Set(view.store.entries.map(({ key }) => key));
+    if (seats.some(({ fork }) => fork)) throw new RoomFailure('fork', 'with at most one liar');
+  }
+
+  #lostWrites(): string | null {
+    const genesis = this.#session?.run?.genesis;
+    if (!genesis || protocolNamed(genesis.protocol).instances) return null;
+    const stored = new Set(this.#room.founder.view?.store.entries.map(({ key }) => key));
     const lost = this.#ledger.owedBy(genesis).filter((key) => !stored.has(key));
-    if (lost.length > 0) throw new RoomFailure('lost write', lost.join(', '));
+    return lost.length > 0 ? lost.join(', ') : null;
   }
 
   /** Waits until `problemOf` finds nothing. Meanwhile `people` come back, and undo what their screens show. */

@@ -31,6 +31,7 @@ import { SignalingClient, type SignalingState } from './signaling-client.ts';
 import { runnerOf, type GroupPlace } from '../epoch/split.ts';
 import { connectorFor, type Connector } from './connector.ts';
 import type { Farewell } from '#lib/mesh/farewells.ts';
+import { SerialQueue } from '#lib/tab/serial.ts';
 
 /** On an unstable network all links are replaced at most this often, in ms: each is an RTCPeerConnection. */
 const restartEveryMs = 5_000;
@@ -99,6 +100,8 @@ export class RoomEntry {
   readonly #connector: Connector;
   readonly #meter: PaceMeter;
   readonly #bots: Bots;
+  /** The first `joined` waits for the disk. Whoever arrives meanwhile must not be overwritten by its list. */
+  readonly #arrivals = new SerialQueue();
   #mesh: Mesh | null = null;
   #visit: Visit | null = null;
   /** Members connected to the signaling server, this one included. */
@@ -157,7 +160,7 @@ export class RoomEntry {
         case 'hall':
           return;
         default:
-          void this.#onSignaling(event);
+          void this.#arrivals.run(() => this.#onSignaling(event));
       }
     });
   }

@@ -174,10 +174,12 @@ hold('site data is asked for where its refusal is expected', siteDataFindings, {
     ['src/lib/ui/room/x.ts', `localStorage.getItem('a')`],
     ['src/lib/ui/room/X.svelte', svelte(`sessionStorage.clear();`)],
     ['src/lib/room/x.ts', `const channel = new BroadcastChannel('a');`],
+    ['src/lib/room/x.ts', `platform.indexedDB().open('a');`],
   ],
   good: [
     ['src/lib/tab/storage/site-data.ts', 'localStorage'],
     ['src/lib/ui/room/x.ts', '// localStorage'],
+    ['src/lib/room/x.ts', 'let channel: BroadcastChannel;'],
   ],
 });
 

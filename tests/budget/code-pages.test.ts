@@ -12,7 +12,7 @@ test('only the pages under #/code import the editor or the judge at once, and no
   const others = filesAt('src/routes').filter(
     (file) => file.endsWith('.svelte') && !file.startsWith('src/routes/code/'),
   );
-  expect([...others, 'src/lib/ui/app/member-code.ts'].flatMap(heavyPartsOf)).toEqual([]);
+  expect([...others, 'src/lib/ui/app/member-page.ts'].flatMap(heavyPartsOf)).toEqual([]);
 
   const ofCode = heavyPartsOf('src/routes/code/[...link]/+page.svelte');
   expect(ofCode).toEqual(expect.arrayContaining(['@codemirror/view', 'src/lib/judge/workers.ts']));

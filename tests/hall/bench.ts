@@ -10,6 +10,7 @@ import type { HallLine, HallLineEvent, HallStore } from '#lib/hall/line.ts';
 import type { HallPut } from '#lib/hall/messages.ts';
 import { textSignerOf } from '#lib/room/charter/charter.ts';
 import { createIdentity, createSigner, type Identity } from '#lib/room/seats/identity.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 
 export const code = 'K7PQ2X';
@@ -36,7 +37,7 @@ export interface BenchHost {
 
 export class HallBench {
   readonly clock = new ManualClock();
-  readonly founder = createIdentity();
+  readonly founder = createIdentity(browserThread);
   /** Every frame that was sent, also the dropped ones. */
   readonly log: SentFrame[] = [];
   readonly names = new Map<MemberId, string>([[this.founder.id, 'Leo']]);
@@ -48,7 +49,7 @@ export class HallBench {
 
   /** The founder signs the next order. The server hears nothing of it. */
   async give(deputies: readonly MemberId[] = [], door: Partial<Door> = {}): Promise<SignedOrder> {
-    const signer = textSignerOf(await createSigner(this.founder));
+    const signer = textSignerOf(await createSigner(browserThread, this.founder));
     const edition = (this.order?.delegation.edition ?? -1) + 1;
     const delegation = await signDelegation(
       { room: code, edition, deputies: [...deputies] },
@@ -66,10 +67,11 @@ export class HallBench {
   /** A facilitator's page. Another one with the same identity is its reload. */
   async host(identity = this.founder, order = () => this.order): Promise<BenchHost> {
     const { id } = identity;
-    const signer = await createSigner(identity);
+    const signer = await createSigner(browserThread, identity);
     const hall = new HallHost({
       line: this.#line(id),
       identity,
+      crypto: browserThread.crypto,
       sign: (message) => signer.sign(message),
       clock: this.clock,
       store: this.#store(id),
@@ -93,11 +95,15 @@ export class HallBench {
   }
 
   /** A guest's page. Another one with the same identity is its reload. */
-  guest(name: string, identity = createIdentity()): HallGuest & { readonly identity: Identity } {
+  guest(
+    name: string,
+    identity = createIdentity(browserThread),
+  ): HallGuest & { readonly identity: Identity } {
     const line = this.#line(identity.id);
     const guest = new HallGuest({
       line,
       identity,
+      crypto: browserThread.crypto,
       clock: this.clock,
       store: this.#store(identity.id),
     });
@@ -107,7 +113,7 @@ export class HallBench {
 
   /** A guest's key and line, without any protocol. */
   socket(name: string): { readonly identity: Identity; readonly line: HallLine } {
-    const identity = createIdentity();
+    const identity = createIdentity(browserThread);
     const line = this.#line(identity.id);
     this.#enter(name, identity);
     return { identity, line };

@@ -8,6 +8,7 @@ import { guestRows } from '#lib/hall/table.ts';
 import { HallWrites, writeLimits } from '#lib/hall/writes.ts';
 import { hallViewSchema, type HallView } from '#lib/lessons/public-view.ts';
 import { createIdentity } from '#lib/room/seats/identity.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { Drawer } from '../long/hostile/draw.ts';
 import { Random } from '../long/random.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
@@ -202,7 +203,7 @@ describe('a hostile server', () => {
 
   test('cannot keep a guest with a deputy whom the founder has withdrawn', async () => {
     const { bench, host, ana } = await hallWithAna();
-    const identity = createIdentity();
+    const identity = createIdentity(browserThread);
     const before = await bench.give([identity.id]);
     const deputy = await bench.host(identity, () => before);
     deputy.rank = 0;

@@ -1,12 +1,12 @@
 /** A script's key and its line to a real server, from which a `HallGuest` can be made. */
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { WebSocket as NodeSocket } from 'ws';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { signalPath } from '#signaling/rules/messages.ts';
 import { SignalingClient } from '#lib/room/entry/signaling-client.ts';
-import { overWebSocket } from '#lib/room/entry/signaling-line.ts';
 import { createIdentity, createSigner, type Identity } from '#lib/room/seats/identity.ts';
 import { PlainClock } from '#lib/tab/clock.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
+import { overNodeSocket } from '../signaling/node-line.ts';
 
 export interface ScriptedLine {
   readonly identity: Identity;
@@ -25,9 +25,9 @@ export interface ScriptedPlace {
 
 export async function scriptedLine(name: string, place: ScriptedPlace): Promise<ScriptedLine> {
   const { url, code, founder, version } = place;
-  const identity = createIdentity();
+  const identity = createIdentity(browserThread);
   const address = url.replace(/^http/, 'ws') + signalPath;
-  const open = overWebSocket((query) => new NodeSocket(address + query) as unknown as WebSocket);
+  const open = overNodeSocket(address);
   const withVersion = (text: string): string =>
     text.replace(/"version":"[^"]*"/, `"version":"${version}"`);
   const line = new SignalingClient({
@@ -40,7 +40,7 @@ export async function scriptedLine(name: string, place: ScriptedPlace): Promise<
       };
     },
     member: { id: identity.id, publicKey: bytesToHex(identity.publicKey), name },
-    signer: await createSigner(identity),
+    signer: await createSigner(browserThread, identity),
     clock: new PlainClock(),
     order: () => null,
   });

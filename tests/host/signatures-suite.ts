@@ -18,6 +18,7 @@ import {
 import { createSign, createVerify, type Verify } from '#lib/host/crypto/ed25519.ts';
 import { createEpochSigner, EpochVerifier } from '#lib/host/crypto/signatures.ts';
 import type { Signer } from '#lib/host/crypto/signer.ts';
+import { inTurn } from '#lib/host/turns.ts';
 import { mixedKey, signWithSmallOrderNonce, smallOrderKeys } from '../room/signature-vectors.ts';
 import { nonEmpty } from '../setup/present.ts';
 
@@ -61,7 +62,7 @@ class Counting {
       return verify(key, message, signature);
     };
     const keys = new Map([ana, ben].map(({ id, key }) => [id, key]));
-    this.verifier = new EpochVerifier(domain, keys, counted);
+    this.verifier = new EpochVerifier(domain, keys, { verify: counted, inTurn });
   }
 }
 

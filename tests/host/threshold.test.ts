@@ -19,6 +19,7 @@ import { settingOf, type Genesis } from '#lib/room/epoch/genesis.ts';
 import { identityOf } from '#lib/room/seats/identity.ts';
 import { SymbolicKeys } from '#lib/simulator/signatures/symbolic.ts';
 import { domainOf, signerFor, verifierFor } from '#lib/tab/epoch-keys.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 
 const people = [1, 2, 3, 4].map((seed) => identityOf(new Uint8Array(32).fill(seed)));
 const voters = people.map(({ id }) => id);
@@ -44,7 +45,9 @@ const genesis: Genesis = {
 };
 const epoch = settingOf(genesis);
 const signersOf = (of = epoch): Promise<Signer[]> =>
-  Promise.all(people.map(({ id, secretKey }) => signerFor({ self: id, secretKey, epoch: of })));
+  Promise.all(
+    people.map(({ id, secretKey }) => signerFor({ self: id, secretKey, epoch: of }, browserThread)),
+  );
 const real = await signersOf();
 const symbolic = new SymbolicKeys(7, domainOf(epoch), voters);
 
@@ -52,7 +55,7 @@ const coin = (round: number): CoinName => ({ kind: 'COIN', instance: 1, round })
 const label = (proposer: number): CiphertextLabel => ({ kind: 'DECRYPT', instance: 1, proposer });
 
 describe.each<[string, Verifier, Signer[]]>([
-  ['BLS', verifierFor(epoch), real],
+  ['BLS', verifierFor(epoch, browserThread), real],
   ['symbolic', symbolic, voters.map((id) => symbolic.signerOf(id))],
 ])('%s', (_, verifier, signers) => {
   const refused: Signed[] = [];

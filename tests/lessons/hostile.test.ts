@@ -27,6 +27,7 @@ import { createIdentity } from '#lib/room/seats/identity.ts';
 import { replicaNumbered } from '#lib/simulator/machine.ts';
 import { LessonSeals } from '#lib/ui/lessons/room/envelopes.ts';
 import { SimulatedLesson } from '#lib/ui/lessons/alone/simulated.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { pass, playTo } from './play.ts';
 import { nonEmpty, present } from '../setup/present.ts';
 import { isFullSize } from '../setup/size.ts';
@@ -224,7 +225,11 @@ describe.each([findTheLiar, deadOrSlow])('the secret roles of “$title”', (le
 });
 
 describe('envelopes', () => {
-  const all = [createIdentity(), createIdentity(), createIdentity()] as const;
+  const all = [
+    createIdentity(browserThread),
+    createIdentity(browserThread),
+    createIdentity(browserThread),
+  ] as const;
   const [ana, ben] = all;
   const [anas, bens, eves] = all.map(
     (own) => new LessonSeals(own, (id) => all.find((one) => one.id === id)?.publicKey ?? null),

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { SimplePeerSource } from '#lib/mesh/webrtc/simple-peer.ts';
 import { PlainClock } from '#lib/tab/clock.ts';
+import { simplePeerWebRtc } from '#lib/mesh/webrtc/simple-peer-channel.ts';
 import type { GuestWindow } from './guest-page.ts';
 import { newKeys, TestMember } from './members.ts';
 import { shortestOf, until, untilLinked } from './until.ts';
@@ -41,7 +42,7 @@ test.each([
     const keys = newKeys();
     const host = new TestMember(
       keys,
-      new SimplePeerSource(keys.id, signaling.guest(keys.id), new PlainClock()),
+      new SimplePeerSource(keys.id, signaling.guest(keys.id), new PlainClock(), simplePeerWebRtc),
     );
     const [frame, guest] = await openGuest(signaling, host);
     const { id } = guest;

@@ -6,6 +6,7 @@ import { meshContract } from './contract.ts';
 import { newKeysInOrder, pattern, section, TestMember, type Keys } from './members.ts';
 import { until, untilLinked, untilLinkedAfter } from './until.ts';
 import { meshLimits } from '#lib/mesh/limits.ts';
+import { simplePeerWebRtc } from '#lib/mesh/webrtc/simple-peer-channel.ts';
 import { PageSignaling } from './page-signaling.ts';
 
 /** Every connection the page makes, so that a test can break them as a network would. */
@@ -43,7 +44,8 @@ meshContract('the links within one page, in a browser', () => {
 meshContract('the links over data channels', () => {
   const signaling = new PageSignaling();
   return {
-    source: ({ id }) => new SimplePeerSource(id, signaling.guest(id), new PlainClock()),
+    source: ({ id }) =>
+      new SimplePeerSource(id, signaling.guest(id), new PlainClock(), simplePeerWebRtc),
     sever: () => wires.forEach((wire) => wire.close()),
   };
 });
@@ -54,7 +56,7 @@ function pairOverDataChannels(): [TestMember, TestMember] {
     (keys) =>
       new TestMember(
         keys,
-        new SimplePeerSource(keys.id, signaling.guest(keys.id), new PlainClock()),
+        new SimplePeerSource(keys.id, signaling.guest(keys.id), new PlainClock(), simplePeerWebRtc),
       ),
   ) as [TestMember, TestMember];
   a.mesh.announce(b.id);
@@ -87,7 +89,7 @@ test('the two ends of a data channel have one binding, and no two channels have 
   const bindings = async (): Promise<string[]> => {
     const signaling = new PageSignaling();
     const sources = newKeysInOrder(2).map(
-      ({ id }) => new SimplePeerSource(id, signaling.guest(id), new PlainClock()),
+      ({ id }) => new SimplePeerSource(id, signaling.guest(id), new PlainClock(), simplePeerWebRtc),
     ) as [SimplePeerSource, SimplePeerSource];
     const found: string[] = [];
     for (const source of sources) source.onChannel(({ binding }) => found.push(binding));
@@ -112,7 +114,7 @@ test('a flood of offers and dial requests makes only a few connections', () => {
   ] as const) {
     const signaling = new PageSignaling();
     const guest = signaling.guest(self);
-    const source = new SimplePeerSource(self, guest, new PlainClock());
+    const source = new SimplePeerSource(self, guest, new PlainClock(), simplePeerWebRtc);
     let requests = 0;
     source.onDialRequest(() => requests++);
     const before = connections.length;

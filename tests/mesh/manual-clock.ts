@@ -10,6 +10,10 @@ export class ManualClock implements Clock {
     return this.#now;
   }
 
+  wallClock(): number {
+    return Date.UTC(2026, 0, 1) + this.#now;
+  }
+
   setTimeout(fn: () => void, ms: number): TimerHandle {
     this.#timers.set(++this.#last, { fn, dueAt: this.#now + ms });
     return this.#last;

@@ -1,18 +1,18 @@
 /** Links through a real signaling server, as between devices without a direct path. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { WebSocket as Socket } from 'ws';
+import type { WebSocket as Socket } from 'ws';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { RelayChannel } from '#lib/mesh/relay/relay-channel.ts';
 import { RelaySource } from '#lib/mesh/relay/relay.ts';
 import type { Relay } from '#lib/mesh/signaling.ts';
 import { newSealKeys, Seal } from '#lib/mesh/relay/relay-seal.ts';
-import { overWebSocket } from '#lib/room/entry/signaling-line.ts';
 import { SignalingClient } from '#lib/room/entry/signaling-client.ts';
 import { PlainClock } from '#lib/tab/clock.ts';
 import { openServer, type LiveServer } from '../signaling/live.ts';
 import { present } from '../setup/present.ts';
 import { meshLimits } from '#lib/mesh/limits.ts';
+import { overNodeSocket } from '../signaling/node-line.ts';
 import { meshContract } from './contract.ts';
 import { ManualClock } from './manual-clock.ts';
 import { newKeysInOrder, pattern, section, TestMember, type Keys } from './members.ts';
@@ -52,11 +52,7 @@ function newRoom(): (keys: Keys) => SignalingClient {
       clock: new PlainClock(),
       order: () => null,
       random: () => 0,
-      open: overWebSocket(() => {
-        const socket = new Socket(signaling.url);
-        sockets.set(keys.id, socket);
-        return socket as unknown as WebSocket;
-      }),
+      open: overNodeSocket(signaling.url, (socket) => sockets.set(keys.id, socket)),
     });
     client.enter({ type: 'resume', code, founder });
     clients.push(client);

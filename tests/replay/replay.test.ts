@@ -15,6 +15,7 @@ import { Recorder } from '#lib/tab/replica/recorder.ts';
 import { loadSandbox } from '#lib/sandbox/sandbox.ts';
 import { makeLiar } from '#lib/tab/replica/lying.ts';
 import { SwitchableReplica, type AnyReplica } from '#lib/tab/replica/switchable-replica.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { harnessOf, withLies } from '../protocols/fixtures/harnesses.ts';
 import { stepsOf, type Life } from '../protocols/fixtures/lives.ts';
 import { code, fileOf, incarnationOf, recorded } from './saved.ts';
@@ -80,7 +81,7 @@ describe.each(size<readonly ProtocolName[]>({ quick: ['pbft'], full: protocolNam
 
     test('of a busy replica has checksums, which show a changed input at the same step', async () => {
       const life = lives.find(({ text }) => changedRequest(text) !== null) as Life;
-      const recorder = new Recorder(0);
+      const recorder = new Recorder(browserThread.clock, 0);
       const core = harnessOf(name).protocol.create({ ...life.born[0], service: new Service() });
       for (const { event } of stepsOf(life)) recorder.over(core).step(event);
       const text = recorder.flushLine();
@@ -174,7 +175,7 @@ async function lyingLife(
   const [context] = life.born;
   const create = (): AnyReplica =>
     harnessOf(protocol).protocol.create({ ...context, service: new Service() });
-  const recorder = new Recorder();
+  const recorder = new Recorder(browserThread.clock);
   const core = new SwitchableReplica(create(), (behaviours) => recorder.lies(behaviours));
   const replica = recorder.over(core);
   const { self, voters, timing } = context;

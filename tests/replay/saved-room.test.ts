@@ -8,6 +8,7 @@ import { inCausalOrder, type StepPosition } from '#lib/replay/order.ts';
 import { playSavedRun } from '#lib/ui/saved-run/saved-run.ts';
 import type { PlayedRun } from '#lib/ui/saved-run/stage.ts';
 import { replay, type Replayed } from '#lib/replay/replay.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import type { Life } from '../protocols/fixtures/lives.ts';
 import { fileOf, recorded } from './saved.ts';
 import { nonEmpty, present } from '../setup/present.ts';
@@ -73,7 +74,7 @@ describe.each(size<readonly ProtocolName[]>({ quick: ['raft'], full: protocolNam
 
 test('[CK3] a saved run replays under a slow clock, and shows it on the seat and in the events', async () => {
   const clock = { rate: 0.01, offsetMs: 0 } as const;
-  const recorder = new Recorder();
+  const recorder = new Recorder(browserThread.clock);
   for (const device of [soundDevice, { ...soundDevice, clock }]) recorder.device(device);
   const line = recorder.flushLine();
   const all = recorded('raft', { eventsMax: 200 });

@@ -20,6 +20,7 @@ import {
   openDoor,
   signDelegation,
 } from '#signaling/rules/authority.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { type Keys, newKeys } from '../mesh/members.ts';
 import { firstOrder } from './first-order.ts';
@@ -44,6 +45,7 @@ interface Hooks {
 function keeperOf(keys: Keys, { get, put, adopted }: Hooks = {}): CharterKeeper {
   const seat = { id: keys.id, signer: keys, get, put: put ?? (() => undefined) };
   return new CharterKeeper({
+    platform: browserThread,
     seat: seat as unknown as CharterKeeperOptions['seat'],
     code,
     founder: ana.id,

@@ -14,11 +14,12 @@ import {
 import { createIdentity, createSigner } from '#lib/room/seats/identity.ts';
 import { firstOrder } from './first-order.ts';
 import { protocolNamed } from '#protocols/registry.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 
-const ana = createIdentity();
-const ben = createIdentity();
+const ana = createIdentity(browserThread);
+const ben = createIdentity(browserThread);
 const room = 'K7PQ2X';
-const named = { code: room, founder: ana.id };
+const named = { platform: browserThread, code: room, founder: ana.id };
 const seat = ({ id, publicKey }: typeof ana, name: string): Genesis['roster'][number] => ({
   id,
   publicKey: bytesToHex(publicKey),
@@ -39,7 +40,7 @@ const genesis: Genesis = {
 };
 
 async function signed(change: Partial<Genesis> = {}, by = ana) {
-  const signer = await createSigner(by);
+  const signer = await createSigner(browserThread, by);
   const founding = await signGenesis({ ...genesis, ...change }, signer);
   return firstOrder(room, { genesis: founding }, signer);
 }
@@ -70,9 +71,13 @@ describe('a charter', () => {
   });
 
   test('whose genesis has a false signature is not', async () => {
-    const founding = await signGenesis(genesis, await createSigner(ben));
+    const founding = await signGenesis(genesis, await createSigner(browserThread, ben));
     const claimed = { ...founding, publicKey: bytesToHex(ana.publicKey) };
-    const mixed = await firstOrder(room, { genesis: claimed }, await createSigner(ana));
+    const mixed = await firstOrder(
+      room,
+      { genesis: claimed },
+      await createSigner(browserThread, ana),
+    );
     expect(await charterProblem(mixed, named)).toContain('genesis with a false signature');
   });
 

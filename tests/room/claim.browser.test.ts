@@ -1,13 +1,15 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type * as ClaimModule from '#lib/room/entry/claim.ts';
-import * as ownModule from '#lib/room/entry/claim.ts';
 import { claimNewSeat, claimSeat, isHeld, type TabClaim } from '#lib/room/entry/claim.ts';
 import { createIdentity } from '#lib/room/seats/identity.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
+import { browserPage } from '#lib/platform/browser.ts';
 import { openPage, openPages, type OtherPage } from './pages.ts';
+import * as ownModule from './seat-page.ts';
 
-type Page = OtherPage<typeof ClaimModule>;
-const url = new URL('../../src/lib/room/entry/claim.ts', import.meta.url).href;
-const newId = (): TabClaim['id'] => createIdentity().id;
+type Page = OtherPage<typeof ownModule>;
+const url = new URL('./seat-page.ts', import.meta.url).href;
+const newId = (): TabClaim['id'] => createIdentity(browserPage).id;
+const withoutLocks = (page: PagePlatform): PagePlatform => ({ ...page, locks: () => null });
 
 /** A claim that must succeed. */
 async function take(outcome: ReturnType<typeof claimSeat>): Promise<TabClaim> {
@@ -25,13 +27,13 @@ afterAll(() => {
 });
 
 describe.each([
-  ['with Web Locks', (page: typeof ClaimModule) => page.browserLocks()],
-  ['without a secure context, by asking the tabs', () => null],
-])('a claim %s', (_, locksOf) => {
+  ['with Web Locks', (page: PagePlatform) => page],
+  ['without a secure context, by asking the tabs', withoutLocks],
+])('a claim %s', (_, platformOf) => {
   const claimIn = ({ module }: Page, id: TabClaim['id']): ReturnType<typeof claimSeat> =>
-    module.claimSeat(id, locksOf(module));
+    module.claimSeat(platformOf(module.browserPage), id);
   const isHeldIn = ({ module }: Page, id: TabClaim['id']): Promise<boolean> =>
-    module.isHeld(id, locksOf(module));
+    module.isHeld(platformOf(module.browserPage), id);
   const here: Page = { module: ownModule, close: () => undefined };
 
   test('is refused while another page has the seat, and granted after its release', async () => {
@@ -102,19 +104,22 @@ const slowLocks = (ms: number): LockManager =>
   }) as unknown as LockManager;
 
 test('a free lock is waited for, however busy the browser is', async () => {
-  const claims = [claimSeat, claimNewSeat].map((claim) => take(claim(newId(), slowLocks(800))));
+  const busy = { ...browserPage, locks: () => slowLocks(800) };
+  const claims = [claimSeat, claimNewSeat].map((claim) => take(claim(busy, newId())));
   for (const claim of await Promise.all(claims)) claim.release();
 });
 
 describe('without a secure context', () => {
+  const insecure = withoutLocks(browserPage);
+
   test('a new key is claimed without waiting', async () => {
     const id = newId();
-    const claiming = take(claimNewSeat(id, null));
+    const claiming = take(claimNewSeat(insecure, id));
     // Timers keep their order, also if the machine stalls.
     const late = new Promise((resolve) => setTimeout(resolve, 200, 'late'));
     expect(await Promise.race([claiming, late])).not.toBe('late');
     const claim = await claiming;
-    expect(await claimSeat(id, null)).toMatchObject({ ok: false, held: true });
+    expect(await claimSeat(insecure, id)).toMatchObject({ ok: false, held: true });
     claim.release();
   });
 
@@ -124,18 +129,18 @@ describe('without a secure context', () => {
     const asked = new Promise<string>((resolve) => {
       asleep.onmessage = ({ data }: MessageEvent<{ nonce: string }>) => resolve(data.nonce);
     });
-    const claim = await take(claimSeat(id, null));
+    const claim = await take(claimSeat(insecure, id));
     const lost = new Promise<void>((resolve) => claim.onLost(resolve));
     asleep.postMessage({ type: 'held', nonce: await asked });
     await lost;
     asleep.close();
-    expect(await isHeld(id, null)).toBe(false);
+    expect(await isHeld(insecure, id)).toBe(false);
   });
 
   test('other messages on the channel change nothing', async () => {
     const id = newId();
     const noise = new BroadcastChannel(`synod-seat-${id}`);
-    const claiming = claimSeat(id, null);
+    const claiming = claimSeat(insecure, id);
     for (const word of [null, 7, 'held', {}, { type: 'held', nonce: 'another' }, { type: 'held' }])
       noise.postMessage(word);
     const claim = await take(claiming);

@@ -8,6 +8,7 @@ import { FaultyMesh } from '#lib/mesh/faults.ts';
 import { TabControls } from '#lib/room/controls.ts';
 import type { RoomSession } from '#lib/room/session.ts';
 import { tabNotes } from '#lib/tab/storage/site-data.ts';
+import { browserPage } from '#lib/platform/browser.ts';
 import { BareWire } from '../mesh/bare-wire.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { r } from '../protocols/fixtures/ids.ts';
@@ -20,7 +21,14 @@ function tab() {
   const clock = new ManualClock();
   const mesh = new FaultyMesh(new BareWire(clock, self, [ana, ben]), { clock });
   const run = { membership: { members: [self, ana, ben] }, setDevice: vi.fn() };
-  const session = { id: self, mesh, run, charter: { lies: true }, forensics: { behave: vi.fn() } };
+  const session = {
+    id: self,
+    options: { platform: browserPage },
+    mesh,
+    run,
+    charter: { lies: true },
+    forensics: { behave: vi.fn() },
+  };
   /** The number of faulty links at each declaration. */
   const declared: number[] = [];
   const controls: TabControls = new TabControls(session as unknown as RoomSession, {

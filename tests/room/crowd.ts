@@ -3,6 +3,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import type { LoopbackHub, LoopbackSource } from '#lib/mesh/loopback.ts';
 import type { Guard } from '#lib/room/guard/guard.ts';
 import { Relays } from '#lib/room/relays/relays.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import type { ManualClock } from '../mesh/manual-clock.ts';
 import { TestMember, type Keys } from '../mesh/members.ts';
 import { guardOf, worded, wordsOf } from './words.ts';
@@ -42,6 +43,7 @@ export class Guest extends TestMember {
     const { mesh } = this;
     this.guard = guardOf(keys.id, room.clock);
     this.relays = new Relays({
+      platform: browserThread,
       seat: { id: keys.id, signer: keys, pageIncarnation: incarnation },
       code: 'ABCDEF',
       mesh,

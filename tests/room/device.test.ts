@@ -1,12 +1,8 @@
 /** What a device reports about its links before an epoch begins. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { LinkStatus } from '#lib/mesh/transport.ts';
-import {
-  DeviceReporter,
-  deviceMs,
-  type DeviceFacts,
-  type DeviceReport,
-} from '#lib/room/entry/device.ts';
+import { DeviceReporter, deviceMs, type DeviceReport } from '#lib/room/entry/device.ts';
+import type { DeviceFacts } from '#lib/platform/platform.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { newKeys } from '../mesh/members.ts';
 

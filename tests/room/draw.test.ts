@@ -1,7 +1,10 @@
 /** The draw of a big room into groups. */
-import { describe, expect, test, vi } from 'vitest';
-import { drawGroups, drawRoomCode, groupSizes, randomBelow } from '#lib/room/epoch/draw.ts';
+import { describe, expect, test } from 'vitest';
+import { drawGroups, drawRoomCode, groupSizes, randomBelowOf } from '#lib/room/epoch/draw.ts';
 import { parseCode } from '#signaling/rules/messages.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
+
+const randomBelow = randomBelowOf(browserThread);
 
 /** All sequences of random choices for a draw of `n`: one of `n`, one of `n - 1`, … one of 2. */
 function choicesOf(n: number): number[][] {
@@ -60,11 +63,11 @@ describe('the draw', () => {
 describe('a number below another', () => {
   test('is drawn again if the word would favour small numbers', () => {
     const words = [2 ** 32 - 1, 2 ** 32 - 2, 7];
-    const source = vi.spyOn(globalThis.crypto, 'getRandomValues');
-    source.mockImplementation((array) => (array as Uint32Array).fill(words.shift() ?? 0) as never);
+    const below = randomBelowOf({
+      randomBytes: () => new Uint8Array(Uint32Array.of(words.shift() ?? 0).buffer),
+    });
     // 2³² is 1 modulo 5, so the highest word is one too many.
-    expect(randomBelow(5)).toBe((2 ** 32 - 2) % 5);
-    expect(randomBelow(5)).toBe(7 % 5);
-    source.mockRestore();
+    expect(below(5)).toBe((2 ** 32 - 2) % 5);
+    expect(below(5)).toBe(7 % 5);
   });
 });

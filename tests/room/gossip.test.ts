@@ -5,6 +5,7 @@ import type { Section } from '#lib/mesh/transport.ts';
 import { Gossip } from '#lib/room/relays/gossip.ts';
 import type { Messenger } from '#lib/room/relays/messenger.ts';
 import type { Seat } from '#lib/room/seats/seats.ts';
+import { browserPage } from '#lib/platform/browser.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { newKeys } from '../mesh/members.ts';
 
@@ -19,6 +20,7 @@ describe('a member', () => {
     clock = new ManualClock();
     const keys = newKeys();
     gossip = new Gossip({
+      platform: browserPage,
       seat: { id: keys.id, signer: keys, name: 'Ana' } as unknown as Seat,
       messenger: {
         linked: () => [ben],

@@ -5,12 +5,9 @@ import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { describe, expect, test } from 'vitest';
 import { isMemberId } from '#protocols/contract/ids.ts';
 import { createVerify } from '#lib/host/crypto/ed25519.ts';
-import {
-  createIdentity,
-  createSigner,
-  identityOf,
-  verifySignature,
-} from '#lib/room/seats/identity.ts';
+import { createIdentity, createSigner, identityOf } from '#lib/room/seats/identity.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
+import { cryptographyOf } from '#lib/host/crypto/cryptography.ts';
 import {
   mixedKey,
   rfc8032,
@@ -24,7 +21,7 @@ export function identitySuite(subtle: SubtleCrypto): void {
   const verifiers = [
     ['with WebCrypto', createVerify(subtle)],
     ['without a secure context', createVerify(null)],
-    ['as the room uses it', verifySignature],
+    ['as the room uses it', browserThread.crypto.verify],
   ] as const;
   const message = utf8ToBytes('a vote');
 
@@ -91,20 +88,20 @@ export function identitySuite(subtle: SubtleCrypto): void {
     for (const { secretKey, publicKey, message: text, signature } of nonEmpty(rfc8032)) {
       const identity = identityOf(secretKey);
       expect(identity.publicKey).toEqual(publicKey);
-      const signer = await createSigner(identity, maybe);
+      const signer = await createSigner({ crypto: cryptographyOf(maybe) }, identity);
       expect(await signer.sign(text)).toEqual(signature);
       expect(signer.publicKey).toEqual(publicKey);
     }
   });
 
   test('new identities differ, are let in, and their signatures verify', async () => {
-    const ana = createIdentity();
-    const ben = createIdentity();
+    const ana = createIdentity(browserThread);
+    const ben = createIdentity(browserThread);
     expect(ana.id).not.toBe(ben.id);
     expect(isMemberId(ana.id) && isAcceptableKey(ana.publicKey)).toBe(true);
-    const signature = await (await createSigner(ana)).sign(message);
-    expect(await verifySignature(ana.publicKey, message, signature)).toBe(true);
-    expect(await verifySignature(ben.publicKey, message, signature)).toBe(false);
+    const signature = await (await createSigner(browserThread, ana)).sign(message);
+    expect(await browserThread.crypto.verify(ana.publicKey, message, signature)).toBe(true);
+    expect(await browserThread.crypto.verify(ben.publicKey, message, signature)).toBe(false);
   });
 
   test('a member is named by the first 128 bits of the SHA-256 of its key', () => {

@@ -9,6 +9,7 @@ import { muteMs, mutedWords } from '#lib/room/guard/budgets.ts';
 import { lastWordMs, type Member, openMember } from '#lib/room/member.ts';
 import type { RoomMessage } from '#lib/room/messages.ts';
 import type { Seat } from '#lib/room/seats/seats.ts';
+import { browserMember } from '#lib/platform/browser-member.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { type Keys, newKeys } from '../mesh/members.ts';
 import { until } from '../mesh/until.ts';
@@ -36,6 +37,7 @@ async function enter(keys: Keys, name: string): Promise<Member> {
     put: async (key: string, value: unknown) => void disks.set(keys.id + key, value),
   };
   const member = openMember({
+    platform: browserMember,
     source: hub.source(keys.id),
     seat: seat as unknown as Seat,
     clock,

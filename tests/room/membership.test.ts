@@ -3,6 +3,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { MembershipExchange, type SeatsClaim } from '#lib/room/membership-exchange.ts';
 import { Membership } from '#lib/room/membership.ts';
+import { browserPage } from '#lib/platform/browser.ts';
 
 const idOf = (letter: string) => letter.repeat(32) as MemberId;
 const idsOf = (letters: string) => [...letters].map(idOf);
@@ -15,6 +16,7 @@ function tabOf(self: string, protocol: ProtocolName = 'raft', number = ++cluster
   const membership = new Membership(idsOf('abc'));
   const told: SeatsClaim[] = [];
   const talk = new MembershipExchange({
+    notes: browserPage.browserNotes,
     self: idOf(self),
     isFacilitator: (member) => member === facilitator,
     tellAll: (claim) => told.push(claim),

@@ -2,6 +2,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { Pairing, pairingMsMax, pairingNumber } from '#lib/room/charter/pairing.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 
 const [ana, phone, eve] = ['a', 'b', 'e'].map((digit) => digit.repeat(32)) as [
@@ -41,6 +42,7 @@ beforeEach(() => {
   };
   const pairingOf = (self: MemberId): Pairing =>
     new Pairing({
+      platform: browserThread,
       self,
       founder: ana,
       clock,

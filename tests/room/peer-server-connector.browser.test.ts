@@ -22,6 +22,7 @@ import {
   slotMax,
   type SignalingError,
 } from '#signaling/rules/messages.ts';
+import { browserPage } from '#lib/platform/browser.ts';
 import { until } from '../mesh/until.ts';
 
 const server = new URL(inject('peerServer'));
@@ -80,7 +81,7 @@ afterEach(async () => {
   for (const tab of tabs) {
     tab.vanish();
     tab.seat.close();
-    await forgetSeat(tab.seat.id);
+    await forgetSeat(browserPage, tab.seat.id);
   }
   for (const line of lines) line.close();
   tabs = [];
@@ -88,7 +89,7 @@ afterEach(async () => {
 });
 
 async function newTab(name: string, at: URL = server): Promise<Tab> {
-  const created = await createSeat({ room: '', name, role: 'member' });
+  const created = await createSeat(browserPage, { room: '', name, role: 'member' });
   if (!created.ok) throw new Error(created.error);
   const { seat } = created;
   const tab = new Tab(

@@ -104,6 +104,7 @@ describe('the recordings of a replica', () => {
   test('are not waited for if their tab does not answer', async () => {
     const impatient: Clock = {
       now: () => 0,
+      wallClock: () => 0,
       setTimeout: (late) => {
         queueMicrotask(late);
         return 0;

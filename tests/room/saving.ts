@@ -62,7 +62,7 @@ export class SavingRoom {
     const session = {
       id: ids[0],
       isFacilitator,
-      options: { code: genesis.room },
+      options: { code: genesis.room, clock },
       moderation: { names },
       gossip: { recordings, members },
       run: { genesis, setting: { voters: ids }, membership: { members: ids } },

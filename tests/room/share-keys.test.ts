@@ -24,14 +24,17 @@ import { genesisProblem } from '#lib/replay/verify/genesis-line.ts';
 import { checkTranscript } from '#lib/replay/verify/transcript.ts';
 import { vote } from '../protocols/hotstuff/testimony.ts';
 import { founderOf } from '#signaling/rules/authority.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { firstOrder } from './first-order.ts';
 
 const room = 'K7PQ2X';
 const names = ['Ana', 'Ben', 'Cleo', 'Dan'];
 const members = names.map((_, i) => identityOf(new Uint8Array(32).fill(i + 1)));
-const signers = await Promise.all(members.map((member) => createSigner(member)));
+const signers = await Promise.all(members.map((member) => createSigner(browserThread, member)));
 const shareKeys = await Promise.all(
-  members.map(({ secretKey }, i) => createShareKey(secretKey, signers[i] ?? createNobody())),
+  members.map(({ secretKey }, i) =>
+    createShareKey(secretKey, signers[i] ?? createNobody(), browserThread.crypto),
+  ),
 );
 
 function createNobody(): never {
@@ -74,7 +77,7 @@ async function problemsOf(genesis: Genesis): Promise<(string | null)[]> {
   const signed = await firstOrder(room, { genesis: founding }, at(signers, 0));
   const founder = founderOf(signed.order.delegation);
   return [
-    await charterProblem(signed, { code: room, founder }),
+    await charterProblem(signed, { platform: browserThread, code: room, founder }),
     genesisProblem(await opening(genesis)),
   ];
 }
@@ -96,7 +99,9 @@ describe('a roster with keys for shares', () => {
     const said = utf8ToBytes(`synod/share-key/1 ${key} ${possession}`);
     const signature = bytesToHex(await at(signers, 3).sign(said));
     const problem = 'its BLS key has no valid proof of possession';
-    expect(await shareKeyProblem(keyOf(3), { key, possession, signature })).toBe(problem);
+    expect(
+      await shareKeyProblem(keyOf(3), { key, possession, signature }, browserThread.crypto),
+    ).toBe(problem);
     expect(await problemsOf(genesisWith({ key, possession, signature }))).toEqual([
       `a roster with Dan: ${problem}`,
       `Dan: ${problem}`,

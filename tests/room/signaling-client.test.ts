@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { WebSocketServer, WebSocket as Socket } from 'ws';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import {
@@ -11,13 +11,14 @@ import {
   type PresentMember,
   type ToTab,
 } from '#signaling/rules/messages.ts';
-import { overWebSocket } from '#lib/room/entry/signaling-line.ts';
+import { overWebSocket, type OpenSignalingLine } from '#lib/room/entry/signaling-line.ts';
 import {
   SignalingClient,
   type SignalingEvent,
   type SignalingClientOptions,
 } from '#lib/room/entry/signaling-client.ts';
 import { PlainClock } from '#lib/tab/clock.ts';
+import { browserPage } from '#lib/platform/browser.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { newKeys } from '../mesh/members.ts';
 import { until } from '../mesh/until.ts';
@@ -77,7 +78,8 @@ let signaling: FakeServer;
 let client: SignalingClient;
 let events: SignalingEvent[];
 
-const open = overWebSocket(() => new Socket(signaling.url) as unknown as WebSocket);
+vi.stubGlobal('WebSocket', Socket);
+const open: OpenSignalingLine = (...line) => overWebSocket(browserPage, signaling.url)(...line);
 
 function newClient(overrides: Partial<SignalingClientOptions> = {}): void {
   const clock = new PlainClock();

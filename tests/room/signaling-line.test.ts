@@ -5,11 +5,12 @@ import type { EntryKind } from '#lib/room/entry/signaling-events.ts';
 
 test('a tab tells a proxy only the first letter of the room code', () => {
   const queries: string[] = [];
-  const open = overWebSocket((query) => {
-    queries.push(query);
+  const openSocket = (url: string) => {
+    queries.push(url);
     // Nobody answers within this test.
-    return {} as WebSocket;
-  });
+    return { send() {}, close() {} };
+  };
+  const open = overWebSocket({ openSocket }, '');
   const entries: EntryKind[] = [
     { type: 'create' },
     { type: 'join', code: 'KBCDEF' },

@@ -34,6 +34,12 @@ const areas = {
   'src/lib/simulator/': 'simulator',
   'src/lib/platform/platform.ts': 'platform interface',
   'src/lib/platform/': 'platform',
+  // These choose the browser's platform. All other code of a tab or a room is given one.
+  'src/lib/tab/client/client.worker.ts': 'worker',
+  'src/lib/tab/replica/replica.worker.ts': 'worker',
+  'src/lib/room/entry/preflight.ts': 'preflight',
+  // It fetches the workers ahead.
+  'src/lib/tab/programs.ts': 'worker',
   'src/lib/tab/clock': 'clock',
   'src/lib/tab/': 'tab',
   'src/lib/mesh/farewells.ts': 'transport',
@@ -73,6 +79,8 @@ const belowScreens = [
   'simulator',
   'hall',
   'room',
+  'worker',
+  'preflight',
   'replay',
   'judge',
   'lesson engine',
@@ -161,7 +169,9 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   banking: [...pure, 'host'],
   simulator: [...pure, 'budget', 'host', 'printing', 'banking', 'registry', 'byzantine'],
   'platform interface': ['host', 'clock', 'tab', 'mesh'],
-  platform: ['platform interface', 'version', 'host', 'clock', 'tab', 'mesh'],
+  platform: ['platform interface', 'version', 'host', 'clock', 'tab', 'worker', 'mesh'],
+  worker: ['platform', 'tab'],
+  preflight: ['platform', 'clock', 'tab', 'mesh', 'room'],
   clock: [...pure, 'platform interface'],
   transport: pure,
   // A replica's worker gives its messages to the page in the mesh's format.
@@ -173,7 +183,6 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     'controls',
     'host',
     'platform interface',
-    'platform',
     'clock',
     'transport',
     'registry',
@@ -182,7 +191,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   ],
   mesh: [...pure, 'controls', 'clock', 'transport'],
   // Without our own server, one of the tabs hosts signaling by the same rules.
-  room: [...live, ...files, 'platform', 'signaling rules', 'lesson engine', 'hall'],
+  room: [...live, ...files, 'signaling rules', 'lesson engine', 'hall'],
   // A guest's page loads no protocol and no room.
   hall: [...pure, 'host', 'clock', 'signaling schema', 'signaling rules', 'lesson engine'],
   'lesson engine': [...pure, 'controls', 'printing', 'registry'],

@@ -81,6 +81,8 @@ export function webRtcFindings(source: Source): string[] {
 const siteData = /^(localStorage|sessionStorage|BroadcastChannel|indexedDB|caches)$/;
 
 const expectRefusal = [
+  'src/lib/platform/browser-thread.ts',
+  'src/lib/tab/storage/disk-trial.ts',
   'src/lib/tab/storage/site-data.ts',
   'src/lib/tab/storage/seat-db.ts',
   'src/lib/version/offline-copy.ts',
@@ -91,8 +93,12 @@ const expectRefusal = [
 export function siteDataFindings(source: Source): string[] {
   const { path, tree } = source;
   if (!path.startsWith('src/') || expectRefusal.includes(path)) return [];
+  // `platform.indexedDB()` throws as the global does. A type does nothing.
+  const isUse = (node: ts.Identifier): boolean =>
+    ts.isPropertyAccessExpression(node.parent) ||
+    (isReference(node) && !ts.isTypeReferenceNode(node.parent));
   return nodesOf(tree)
-    .filter((node) => ts.isIdentifier(node) && siteData.test(node.text) && isReference(node))
+    .filter((node) => ts.isIdentifier(node) && siteData.test(node.text) && isUse(node))
     .map((node) => at(source, node, node.getText(tree)));
 }
 

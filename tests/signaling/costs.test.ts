@@ -7,6 +7,7 @@ import { authorityLimits } from '#signaling/rules/authority.ts';
 import { parseToServer } from '#signaling/rules/inbound.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { parsePeerMessage } from '#signaling/network/peer-messages.ts';
+import { nodePlatform } from '#signaling/server/platform.ts';
 import { repeated } from './flood.ts';
 import { identity, orderOf, stranger } from './identity.ts';
 import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
@@ -20,7 +21,10 @@ let wire: Duplex;
 
 beforeEach(async () => {
   // A fast clock, so that nobody waits for a budget.
-  server = await openServer({ now: () => 100 * performance.now(), silenceMs: Infinity });
+  server = await openServer({
+    platform: { ...nodePlatform, now: () => 100 * performance.now() },
+    silenceMs: Infinity,
+  });
   tab = await Tab.connect(server.url);
   wire = (tab.socket as unknown as { _socket: Duplex })._socket;
   codeIn(await tab.create(ana));

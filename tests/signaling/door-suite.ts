@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { RoomBus } from '#signaling/cluster/bus.ts';
 import { closeReasons, signalingLimits, type ToTab } from '#signaling/rules/messages.ts';
 import { rates } from '#signaling/rules/rate.ts';
+import { nodePlatform } from '#signaling/server/platform.ts';
 import { identity, orderOf, type Identity } from './identity.ts';
 import { codeIn, type LiveServer, type Tab } from './live.ts';
 import {
@@ -148,7 +149,7 @@ function restart(newBus: () => RoomBus): void {
 function codes(newBus: () => RoomBus): void {
   const { burst } = rates.guessesPerAddress;
   /** No budget grows back. */
-  const timeless = { now: () => 0 };
+  const timeless = { platform: { ...nodePlatform, now: () => 0 } };
 
   test('[T8] wrong codes slow typed codes, and neither the link nor a member that returns', async () => {
     const { one, code } = await meet(newBus, timeless);

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { signalingLimits, signalPath } from '#signaling/rules/messages.ts';
 import { outboxLimits } from '#signaling/network/outbox.ts';
 import { rates } from '#signaling/rules/rate.ts';
+import { nodePlatform } from '#signaling/server/platform.ts';
 import { openFlooder, repeated, type Flooder } from './flood.ts';
 import { identity, type Identity } from './identity.ts';
 import { behindProxy, codeIn, fromAddress, openServer, Tab, type LiveServer } from './live.ts';
@@ -87,7 +88,7 @@ function floodsOfStrangers(openPair: OpenPair): void {
 
 function floodsOfGuests(openPair: OpenPair): void {
   test('[T8] a guest that has spent its messages gets none by reconnecting, and has spent nobody else’s', async () => {
-    const [one, two] = await openPair({ now: () => 0 });
+    const [one, two] = await openPair({ platform: { ...nodePlatform, now: () => 0 } });
     const anas = await connect(one);
     const code = codeIn(await anas.create(ana));
     const eves = await enter(two, code, eve);
@@ -107,7 +108,7 @@ function floodsOfGuests(openPair: OpenPair): void {
   test('[T8] a flooder cannot get a slow reader cut off, nor keep the messages of others from it', async () => {
     // A fast clock, so that the flooder need not wait for its budget.
     const [one, two] = await openPair({
-      now: () => 100 * performance.now(),
+      platform: { ...nodePlatform, now: () => 100 * performance.now() },
       silenceMs: Infinity,
     });
     const anas = await connect(one);
@@ -132,7 +133,7 @@ function floodsOfGuests(openPair: OpenPair): void {
 function honestHall(openPair: OpenPair): void {
   test('[T8] 64 people behind one address introduce themselves and relay everything, and hit no limit', async () => {
     // No budget recovers meanwhile.
-    const [one, two] = await openPair({ now: () => 0 });
+    const [one, two] = await openPair({ platform: { ...nodePlatform, now: () => 0 } });
     const others = Array.from({ length: signalingLimits.membersPerRoomMax - 1 }, (_, i) =>
       identity(`p${i}`),
     );

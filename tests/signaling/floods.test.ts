@@ -2,6 +2,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { placeLimits } from '#signaling/network/places.ts';
 import { rates } from '#signaling/rules/rate.ts';
+import { nodePlatform } from '#signaling/server/platform.ts';
 import { openFlooder, repeated } from './flood.ts';
 import {
   ana,
@@ -34,7 +35,7 @@ describe('in one process', () => {
 
 describe('sockets of one address', () => {
   test('[T8] pings and pongs count against the budget too', async () => {
-    const server = await open({ ...behindProxy, now: () => 0 });
+    const server = await open({ ...behindProxy, platform: { ...nodePlatform, now: () => 0 } });
     const flooder = await openFlooder(urlOf(server), stranger);
     flooders.push(flooder);
     flooder.wire.write(repeated(Buffer.of(0x8a, 0x80, 0, 0, 0, 0), 30_000));
@@ -49,7 +50,7 @@ describe('sockets of one address', () => {
 
   if (isFullSize) {
     test('[T8] idle sockets of a neighbour keep nobody out, and push no member out', async () => {
-      const server = await open({ now: () => 0 });
+      const server = await open({ platform: { ...nodePlatform, now: () => 0 } });
       const anas = await connect(server);
       const code = codeIn(await anas.create(ana));
       const flood = placeLimits.outsidePerAddressMax + rates.evictionsPerAddress.burst;

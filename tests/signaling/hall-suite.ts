@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { RoomBus } from '#signaling/cluster/bus.ts';
 import { signalingLimits, wholeHall } from '#signaling/rules/messages.ts';
 import { rates } from '#signaling/rules/rate.ts';
+import { nodePlatform } from '#signaling/server/platform.ts';
 import { size } from '../setup/size.ts';
 import { identity, orderOf } from './identity.ts';
 import type { Tab } from './live.ts';
@@ -21,7 +22,7 @@ async function nextGuests(facilitator: Tab, count: number): Promise<string[]> {
 export function hallSuite(newBus: () => RoomBus): void {
   /** Ana leads and Ben is a member. Cy is in the hall at Ana's process, and Dee at the other. No budget refills. */
   async function lecture() {
-    const met = await meet(newBus, { now: () => 0 });
+    const met = await meet(newBus, { platform: { ...nodePlatform, now: () => 0 } });
     const { one, two, anasTab, code } = met;
     anasTab.carry(orderOf(code, ana, { hall: [ben] }));
     await anasTab.settle();

@@ -13,6 +13,7 @@ import {
 import { noProxy } from '#signaling/network/address.ts';
 import { outboxLimits } from '#signaling/network/outbox.ts';
 import { originRuleOf, type OriginRule } from '#signaling/network/origin.ts';
+import { nodePlatform } from '#signaling/server/platform.ts';
 import { identity } from './identity.ts';
 import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
 import { nonEmpty } from '../setup/present.ts';
@@ -139,7 +140,7 @@ describe('slow clients', () => {
 
   test('a socket that never enters a room is closed, others are not', async () => {
     let now = 0;
-    await reopen({ pingEveryMs: 20, now: () => now });
+    await reopen({ pingEveryMs: 20, platform: { ...nodePlatform, now: () => now } });
     const idle = await Tab.connect(server.url);
     const member = await Tab.connect(server.url);
     await member.create(ana);

@@ -3,6 +3,7 @@ import { afterEach, expect, test } from 'vitest';
 import { MemoryHub } from '#signaling/cluster/bus.ts';
 import { signalPath } from '#signaling/rules/messages.ts';
 import { roomsPerAddressMax } from '#signaling/server/room-shares.ts';
+import { nodePlatform } from '#signaling/server/platform.ts';
 import { identity } from './identity.ts';
 import { behindProxy, codeIn, fromAddress, openServer, Tab, type LiveServer } from './live.ts';
 
@@ -21,7 +22,7 @@ async function open(options: Parameters<typeof openServer>[0]): Promise<LiveServ
   const server = await openServer({
     ...options,
     ...behindProxy,
-    now: () => (now += 200),
+    platform: { ...nodePlatform, now: () => (now += 200) },
     pingEveryMs: 600_000,
   });
   servers.push(server);

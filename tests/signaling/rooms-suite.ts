@@ -22,7 +22,7 @@ export const error = (name: string, about?: Identity) => ({
 let servers: LiveServer[] = [];
 let tabs: Tab[] = [];
 
-type Options = Pick<SignalingServerOptions, 'roomsMax' | 'now'>;
+type Options = Pick<SignalingServerOptions, 'roomsMax' | 'platform'>;
 
 export async function open(bus: RoomBus, options: Options = {}): Promise<LiveServer> {
   const server = await openServer({ bus, ...options });

@@ -16,6 +16,7 @@ import {
 } from '#signaling/rules/messages.ts';
 
 import { rates } from '#signaling/rules/rate.ts';
+import { nodePlatform } from '#signaling/server/platform.ts';
 import { identity } from './identity.ts';
 import { codeIn, openServer, Tab, type LiveServer } from './live.ts';
 import { isFullSize } from '../setup/size.ts';
@@ -175,7 +176,11 @@ describe('sockets', () => {
   test('a sleeping phone keeps its connection; only a longer silence ends it', async () => {
     await server.close();
     let now = 0;
-    server = await openServer({ pingEveryMs: 20, silenceMs: 150_000, now: () => now });
+    server = await openServer({
+      pingEveryMs: 20,
+      silenceMs: 150_000,
+      platform: { ...nodePlatform, now: () => now },
+    });
     const { tab, code } = await openRoom();
     const phone = await connect(false);
     await phone.join(code, ben);
@@ -241,7 +246,7 @@ describe('rates', () => {
   test('a tab that guesses codes is slowed down, and can go on later', async () => {
     let now = 0;
     await server.close();
-    server = await openServer({ now: () => now });
+    server = await openServer({ platform: { ...nodePlatform, now: () => now } });
     const tab = await connect();
     const { burst, perSecond } = rates.entriesPerSocket;
     const first = await tab.join('222222', ana);
@@ -253,7 +258,7 @@ describe('rates', () => {
 
   test('a flood is dropped with a warning now and then, and finally disconnected', async () => {
     await server.close();
-    server = await openServer({ now: () => 0 });
+    server = await openServer({ platform: { ...nodePlatform, now: () => 0 } });
     const { tab } = await openRoom();
     const flood = rates.messagesPerMember.burst + guestLimits.droppedMax;
     for (let i = 0; i < flood + 1_000; i += 1) tab.send({ type: 'linked', members: [] });

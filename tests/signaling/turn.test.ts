@@ -1,6 +1,7 @@
 /** Who gets TURN credentials, and when. hosting.system.test.ts tries them at a real coturn. */
 import { afterEach, expect, test } from 'vitest';
 import { iceOf, turnFor, turnLimits } from '#signaling/network/ice.ts';
+import { nodePlatform } from '#signaling/server/platform.ts';
 import { ServerProcess } from '../setup/server-process.ts';
 import { identity } from './identity.ts';
 import { codeIn, openServer, Tab } from './live.ts';
@@ -32,7 +33,7 @@ test('[T8] each member has its own credential, and gets a new one long before it
     turnFor: (member) => turnFor(ice, member, now),
     pingEveryMs: 10,
     silenceMs: Infinity,
-    now: () => now,
+    platform: { ...nodePlatform, now: () => now },
   });
   close = () => server.close();
   const anas = await Tab.connect(server.url);

@@ -6,6 +6,7 @@ import { profiles } from '#protocols/contract/timing.ts';
 import { soundDevice } from '#lib/controls/actions.ts';
 import { ClientProcess } from '#lib/tab/client/client-process.ts';
 import type { EpochSetting } from '#lib/tab/worker-messages.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { r } from '../protocols/fixtures/ids.ts';
 
 beforeEach(() => {
@@ -18,7 +19,7 @@ afterEach(() => {
 });
 
 function waitingClient(rate: ClockRate) {
-  const client = new ClientProcess(() => undefined);
+  const client = new ClientProcess(browserThread, () => undefined);
   const setRate = (next: ClockRate) =>
     client.onMessage({
       type: 'device',

@@ -3,6 +3,7 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { SeatDisk } from '#lib/tab/storage/disk.ts';
 import type { JournalRecord } from '#lib/tab/storage/journal.ts';
 import { deleteSeatDb } from '#lib/tab/storage/seat-db.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { faultyStorageContract } from '../host/faulty-storage-contract.ts';
 import { persist, start, storageContract } from '../host/storage-contract.ts';
 import { deleteRange, entry, put } from '../host/storage-entries.ts';
@@ -10,7 +11,8 @@ import { cluster, inJournal, newSeat, openRaw } from './seats-for-tests.ts';
 
 const made: MemberId[] = [];
 afterEach(async () => {
-  for (const id of made.splice(0)) expect(await deleteSeatDb(id)).toEqual({ ok: true });
+  for (const id of made.splice(0))
+    expect(await deleteSeatDb(browserThread, id)).toEqual({ ok: true });
 });
 
 /** A seat whose page has closed its records; `open` starts its replica. */
@@ -18,7 +20,7 @@ async function seat(): Promise<{ id: MemberId; open: () => SeatDisk }> {
   const { id, records } = await newSeat();
   records.close();
   made.push(id);
-  return { id, open: () => new SeatDisk(id, cluster) };
+  return { id, open: () => new SeatDisk(browserThread, id, cluster) };
 }
 
 storageContract(
@@ -138,13 +140,13 @@ describe('a long journal', () => {
 
   test('of one epoch is not changed by the compaction of another', async () => {
     const { id, open } = await seat();
-    const earlier = new SeatDisk(id, 'b'.repeat(64));
+    const earlier = new SeatDisk(browserThread, id, 'b'.repeat(64));
     await earlier.load();
     await persist(earlier, [put('term', 'earlier')]);
     earlier.close();
     await write(open, 1_001);
     await load(open());
-    const read = await load(new SeatDisk(id, 'b'.repeat(64)));
+    const read = await load(new SeatDisk(browserThread, id, 'b'.repeat(64)));
     expect(read.ok && [...read.durable]).toEqual([['term', 'earlier']]);
   });
 });
@@ -173,7 +175,7 @@ describe('damage', () => {
   test('a seat without its database is lost; it never gets an empty disk with the old key', async () => {
     const { id, open } = await seat();
     await write(open, 3);
-    await deleteSeatDb(id);
+    await deleteSeatDb(browserThread, id);
     expect(await load(open())).toMatchObject({ ok: false, damaged: true });
     const names = (await indexedDB.databases()).map(({ name }) => name);
     expect(names).not.toContain(`synod-seat-${id}`);
@@ -211,7 +213,7 @@ describe('a disk that fails', () => {
       const again = await start({ open });
       expect(again.found).toEqual([['term', 1]]);
       again.storage.close();
-      await deleteSeatDb(id);
+      await deleteSeatDb(browserThread, id);
     } finally {
       vi.unstubAllGlobals();
       await buckets.delete('small');
@@ -221,7 +223,7 @@ describe('a disk that fails', () => {
   test('a seat that is deleted while its replica runs refuses the next write with a reason', async () => {
     const { id, open } = await seat();
     const { storage } = await start({ open });
-    expect(await deleteSeatDb(id)).toEqual({ ok: true });
+    expect(await deleteSeatDb(browserThread, id)).toEqual({ ok: true });
     expect(await persist(storage, [put('term', 1)])).toEqual({
       ok: false,
       error: expect.stringContaining('deleted in another tab'),

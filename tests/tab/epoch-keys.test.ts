@@ -5,6 +5,7 @@ import { clientId } from '#protocols/contract/ids.ts';
 import { domainOf, signerFor, verifierFor } from '#lib/tab/epoch-keys.ts';
 import { genesisDigest, settingOf, type Genesis } from '#lib/room/epoch/genesis.ts';
 import { identityOf, type Identity } from '#lib/room/seats/identity.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 
 const [ana, ben, zoe] = [1, 2, 3].map((seed) => identityOf(new Uint8Array(32).fill(seed))) as [
   Identity,
@@ -42,24 +43,29 @@ test('[K8] the domain has the full genesis digest, the epoch, the protocol and i
 
 test('members of one epoch accept each other’s statements, but none of other epochs', async () => {
   const epoch = settingOf(genesis);
-  const verifier = verifierFor(epoch);
-  const signer = await signerFor({ self: ana.id, secretKey: ana.secretKey, epoch });
+  const verifier = verifierFor(epoch, browserThread);
+  const signer = await signerFor({ self: ana.id, secretKey: ana.secretKey, epoch }, browserThread);
   expect(await verifier.verify(await signer.sign(vote))).toBe(true);
   const next = settingOf({ ...genesis, epoch: 4 });
-  const elsewhere = await signerFor({ self: ana.id, secretKey: ana.secretKey, epoch: next });
+  const elsewhere = await signerFor(
+    { self: ana.id, secretKey: ana.secretKey, epoch: next },
+    browserThread,
+  );
   expect(await verifier.verify(await elsewhere.sign(vote))).toBe(false);
-  expect(await verifierFor(next).verify(await signer.sign(vote))).toBe(false);
+  expect(await verifierFor(next, browserThread).verify(await signer.sign(vote))).toBe(false);
 });
 
 test('somebody outside the roster can send requests, but no statements', async () => {
   const epoch = settingOf(genesis);
-  const guest = await signerFor({ self: zoe.id, secretKey: zoe.secretKey, epoch });
+  const guest = await signerFor({ self: zoe.id, secretKey: zoe.secretKey, epoch }, browserThread);
   const request = {
     client: clientId(zoe.id, '00000001'),
     seq: 1,
     ackedBelow: 1,
     command: { op: 'get', key: 'k' },
   } as const;
-  expect(await verifierFor(epoch).verifyRequest(await guest.signRequest(request))).toBe(true);
-  expect(await verifierFor(epoch).verify(await guest.sign(vote))).toBe(false);
+  expect(
+    await verifierFor(epoch, browserThread).verifyRequest(await guest.signRequest(request)),
+  ).toBe(true);
+  expect(await verifierFor(epoch, browserThread).verify(await guest.sign(vote))).toBe(false);
 });

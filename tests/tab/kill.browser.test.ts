@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { SeatDisk } from '#lib/tab/storage/disk.ts';
 import { deleteSeatDb } from '#lib/tab/storage/seat-db.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { cluster, newSeat } from './seats-for-tests.ts';
 import type { Progress } from './writer.worker.ts';
 
@@ -25,7 +26,7 @@ test(`a replica killed during its writes, ${lives} times, keeps every acknowledg
     worker.terminate();
     const { acknowledged } = last;
 
-    const disk = new SeatDisk(id, cluster);
+    const disk = new SeatDisk(browserThread, id, cluster);
     const loaded = await disk.load();
     if (!loaded.ok) throw new Error(loaded.error);
     const kept = loaded.durable.get('count') as number;
@@ -38,5 +39,5 @@ test(`a replica killed during its writes, ${lives} times, keeps every acknowledg
     disk.close();
   }
   expect(writes).toBeGreaterThanOrEqual(lives);
-  expect(await deleteSeatDb(id)).toEqual({ ok: true });
+  expect(await deleteSeatDb(browserThread, id)).toEqual({ ok: true });
 });

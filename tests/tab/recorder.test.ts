@@ -2,12 +2,13 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { checksumOfValue } from '#lib/tab/storage/checksum.ts';
 import { Recorder } from '#lib/tab/replica/recorder.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 
 afterEach(() => void vi.useRealTimers());
 
 test('effects are whole until the replica is busy, and again after a calm second', () => {
   vi.useFakeTimers();
-  const recorder = new Recorder(1_000);
+  const recorder = new Recorder(browserThread.clock, 1_000);
   const replica = recorder.over({ state: {}, step: () => [{ type: 'note', note: 'whole' }] });
   const isWhole = (at: number, characters: number): boolean => {
     vi.setSystemTime(at);

@@ -3,13 +3,14 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { createIdentity } from '#lib/room/seats/identity.ts';
 import { SeatRecords } from '#lib/tab/storage/seat-records.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 
 export const cluster = 'c'.repeat(64);
 
 /** A new seat's id and its open records. */
 export async function newSeat(): Promise<{ id: MemberId; records: SeatRecords }> {
-  const { id, publicKey, secretKey } = createIdentity();
-  const created = await SeatRecords.create({
+  const { id, publicKey, secretKey } = createIdentity(browserThread);
+  const created = await SeatRecords.create(browserThread, {
     id,
     secretKey: bytesToHex(secretKey),
     publicKey: bytesToHex(publicKey),

@@ -9,19 +9,22 @@ import {
   StatementStore,
   statementsPerRecordMax,
 } from '#lib/tab/storage/statement-store.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { by, commit } from '../protocols/pbft/testimony.ts';
 import { cluster, newSeat, openRaw } from './seats-for-tests.ts';
 
 const made: MemberId[] = [];
 afterEach(async () => {
-  for (const id of made.splice(0)) expect(await deleteSeatDb(id)).toEqual({ ok: true });
+  for (const id of made.splice(0))
+    expect(await deleteSeatDb(browserThread, id)).toEqual({ ok: true });
 });
 
 async function seat() {
   const { id, records } = await newSeat();
   records.close();
   made.push(id);
-  const open = (epoch = cluster) => new StatementStore(id, epoch, pbftAccountability.statement);
+  const open = (epoch = cluster) =>
+    new StatementStore(browserThread, id, epoch, pbftAccountability.statement);
   return { id, open };
 }
 
@@ -85,7 +88,7 @@ test('statements of other epochs are deleted, and malformed ones are not read', 
 
 test('without a seat nothing is stored, and nothing throws', async () => {
   const { id, open } = await seat();
-  await deleteSeatDb(id);
+  await deleteSeatDb(browserThread, id);
   const store = open();
   expect(await store.load()).toEqual([]);
   store.keep(vote(1));

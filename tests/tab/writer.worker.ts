@@ -1,6 +1,7 @@
 /** Writes as fast as its disk allows, with two calls in flight, until it is terminated. */
 import type { MemberId } from '#protocols/contract/ids.ts';
 import { SeatDisk } from '#lib/tab/storage/disk.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { entry, put } from '../host/storage-entries.ts';
 
 export interface Progress {
@@ -10,7 +11,7 @@ export interface Progress {
 }
 
 self.onmessage = async ({ data }: MessageEvent<{ id: MemberId; cluster: string }>) => {
-  const disk = new SeatDisk(data.id, data.cluster);
+  const disk = new SeatDisk(browserThread, data.id, data.cluster);
   const loaded = await disk.load();
   if (!loaded.ok) return self.postMessage(loaded.error);
   const found = (loaded.durable.get('count') as number | undefined) ?? 0;

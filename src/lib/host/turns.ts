@@ -9,9 +9,9 @@ const sliceMs = 4;
 let last: Promise<unknown> = Promise.resolve();
 let sliceBegan = -Infinity;
 
-/** The result of `compute`, which runs after all earlier calls. It must not throw. */
 export type InTurn = <T>(compute: () => T) => Promise<T>;
 
+/** The result of `compute`, which runs after all earlier calls. It must not throw. */
 export function inTurn<T>(compute: () => T): Promise<T> {
   const turn = last.then(async () => {
     if (performance.now() - sliceBegan > sliceMs) {

@@ -4,13 +4,22 @@ import type { WorkerProgram } from './platform.ts';
 
 /** The bundler needs each `new Worker(new URL(…))` spelt out. */
 const programs: Readonly<Record<WorkerProgram, () => Worker>> = {
-  clock: () => new Worker(new URL('../tab/clock.worker.ts', import.meta.url), { type: 'module' }),
+  clock: () =>
+    watchLoading(
+      new Worker(new URL('../tab/clock.worker.ts', import.meta.url), { type: 'module' }),
+    ),
   replica: () =>
-    new Worker(new URL('../tab/replica/replica.worker.ts', import.meta.url), { type: 'module' }),
+    watchLoading(
+      new Worker(new URL('../tab/replica/replica.worker.ts', import.meta.url), { type: 'module' }),
+    ),
   client: () =>
-    new Worker(new URL('../tab/client/client.worker.ts', import.meta.url), { type: 'module' }),
+    watchLoading(
+      new Worker(new URL('../tab/client/client.worker.ts', import.meta.url), { type: 'module' }),
+    ),
   history: () =>
-    new Worker(new URL('../tab/client/history.worker.ts', import.meta.url), { type: 'module' }),
+    watchLoading(
+      new Worker(new URL('../tab/client/history.worker.ts', import.meta.url), { type: 'module' }),
+    ),
 };
 
-export const startWorker = (program: WorkerProgram): Worker => watchLoading(programs[program]());
+export const startWorker = (program: WorkerProgram): Worker => programs[program]();

@@ -135,15 +135,7 @@ export class RoomSession {
         this.#changed();
       },
     });
-    this.guard = new Guard({
-      self: this.id,
-      clock,
-      rolesOf: (member) => this.#rolesOf(member),
-      isReady: (from, type) =>
-        !isOf(workerRows, type) || (this.run?.isReadyFor(from, type) ?? true),
-      muted: (member, ms) => this.#mute(member, ms),
-      changed: this.#changed,
-    });
+    this.guard = this.#createGuard();
     this.relays = new Relays({
       ...options,
       now: () => roomNow(this),
@@ -193,6 +185,18 @@ export class RoomSession {
       for (const section of sections) this.relays.messenger.onSection(from, section);
     });
     mesh.onLink((status) => this.#onLink(status));
+  }
+
+  #createGuard(): Guard {
+    return new Guard({
+      self: this.id,
+      clock: this.options.clock,
+      rolesOf: (member) => this.#rolesOf(member),
+      isReady: (from, type) =>
+        !isOf(workerRows, type) || (this.run?.isReadyFor(from, type) ?? true),
+      muted: (member, ms) => this.#mute(member, ms),
+      changed: this.#changed,
+    });
   }
 
   /** Loads what the seat has stored about the room. The founder of a new room writes its first charter. */

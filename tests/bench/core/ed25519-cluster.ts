@@ -15,6 +15,7 @@ import type { Environment, Outgoing } from '#lib/host/environment.ts';
 import { Host } from '#lib/host/host.ts';
 import { Intake } from '#lib/host/intake.ts';
 import { createEpochSigner, EpochVerifier } from '#lib/host/crypto/signatures.ts';
+import { inTurn } from '#lib/host/turns.ts';
 import type { Measured } from './protocols.ts';
 import { requestOf } from './subject.ts';
 
@@ -127,7 +128,7 @@ export class Ed25519Cluster<M, S, N> {
     const context = { self, voters, timing: profiles.fast, service: new Service() };
     const { create, relevanceOf } = this.#measured.protocol;
     const replica = create(context);
-    const verifier = new EpochVerifier(this.#domain, this.#keys, countedVerify);
+    const verifier = new EpochVerifier(this.#domain, this.#keys, { verify: countedVerify, inTurn });
     const host = new Host(replica, this.#environment(self), {
       self,
       voters,

@@ -1,6 +1,7 @@
 /** Measures what it costs a busy replica to record a step (`src/lib/tab/replica/recorder.ts`), with the events of simulated replicas. */
 import { Service } from '#protocols/contract/service.ts';
 import { Recorder } from '#lib/tab/replica/recorder.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { livesOf, stepsOf } from '../../protocols/fixtures/lives.ts';
 import { costOf, interleaved, median, type BenchOptions, type Row } from './measure.ts';
@@ -19,7 +20,7 @@ export async function measureRecording({ repeat }: BenchOptions): Promise<Row[]>
       const run = (): void => {
         for (const { born, steps } of all) {
           const [context, snapshots] = born;
-          const recorder = new Recorder(0);
+          const recorder = new Recorder(browserThread.clock, 0);
           const core = harness.create({ ...context, service: new Service() }, snapshots);
           const replica = recorded ? recorder.over(core) : core;
           for (const { event } of steps) {

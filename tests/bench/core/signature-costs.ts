@@ -8,6 +8,7 @@ import { createEpochSigner, EpochVerifier } from '#lib/host/crypto/signatures.ts
 import type { Signer } from '#lib/host/crypto/signer.ts';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { SymbolicKeys } from '#lib/simulator/signatures/symbolic.ts';
+import { inTurn } from '#lib/host/turns.ts';
 
 export type SignatureCosts = Readonly<Record<string, number>>;
 
@@ -90,5 +91,5 @@ async function symbolic(
 }
 
 function verifierBy(verify: Verify): EpochVerifier {
-  return new EpochVerifier(domain, new Map([[self, bytesToHex(publicKey)]]), verify);
+  return new EpochVerifier(domain, new Map([[self, bytesToHex(publicKey)]]), { verify, inTurn });
 }

@@ -10,6 +10,7 @@ import { writeRelayed, type RelayedKind } from '#lib/room/relays/relayed-message
 import { createSigner, identityOf } from '#lib/room/seats/identity.ts';
 import type { RoomSession } from '#lib/room/session.ts';
 import { domainOf } from '#lib/tab/epoch-keys.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { Random } from '../random.ts';
 import { HostileMessages, type Drawn } from './messages.ts';
 import { fingerprintOf, onTaken } from './witness.ts';
@@ -71,7 +72,7 @@ export class Attacker {
     this.#session = session;
     this.#plan = plan;
     this.#random = new Random(seed);
-    this.#signer = createSigner(identity);
+    this.#signer = createSigner(browserThread, identity);
     const domain = domainOf(run.setting);
     this.#messages = new HostileMessages({ identity, mark, protocol, domain }, this.#random);
     // Raft promises nothing if a seat lies in the protocol.

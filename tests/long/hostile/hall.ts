@@ -8,6 +8,7 @@ import { HallGuest } from '#lib/hall/guest.ts';
 import { guestRows, refusalRate } from '#lib/hall/table.ts';
 import { writeLimits } from '#lib/hall/writes.ts';
 import { PlainClock } from '#lib/tab/clock.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { HallAttacker, hallMark, hallRowNames, type HallRow } from '../../hall/attacker.ts';
 import { scriptedLine, type ScriptedLine } from '../../hall/scripted-line.ts';
 import type { Random } from '../random.ts';
@@ -78,7 +79,11 @@ export class HallAttack {
       return { ...scripted, attacker };
     };
     const scripted = await scriptedLine('honest in hall', place);
-    const guest = new HallGuest({ ...scripted, clock: new PlainClock() });
+    const guest = new HallGuest({
+      ...scripted,
+      crypto: browserThread.crypto,
+      clock: new PlainClock(),
+    });
     scripted.enter();
     const hostile = await hostileNamed('hostile in hall');
     const removed = await hostileNamed('removed in hall');

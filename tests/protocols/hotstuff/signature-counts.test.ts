@@ -15,6 +15,7 @@ import type { Environment } from '#lib/host/environment.ts';
 import { Host } from '#lib/host/host.ts';
 import { Intake } from '#lib/host/intake.ts';
 import { createEpochSigner, EpochVerifier } from '#lib/host/crypto/signatures.ts';
+import { inTurn } from '#lib/host/turns.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { size } from '../../setup/size.ts';
 
@@ -91,13 +92,14 @@ class Cluster {
     this.verified.set(self, seen);
     this.states.set(self, replica.state);
     const keys = new Map(this.seats.map((seat) => [seat.self, bytesToHex(seat.publicKey)]));
-    const verifier = new EpochVerifier(domain, keys, (key, text) => {
+    const verify = (key: Uint8Array, text: Uint8Array) => {
       const read = new TextDecoder().decode(text);
       const isStatement = read.startsWith('synod/statement');
       if (isStatement) seen.push(read);
       if (isStatement && bytesToHex(key) === bytesToHex(publicKey)) this.ownVerified++;
       return Promise.resolve(true);
-    });
+    };
+    const verifier = new EpochVerifier(domain, keys, { verify, inTurn });
     const sign = (text: Uint8Array) => {
       const short = utf8ToBytes(`${self} ${new TextDecoder().decode(text).slice(-60)}`);
       return Promise.resolve(Uint8Array.from({ length: 64 }, (_, i) => short[i] ?? 0));

@@ -10,6 +10,7 @@ import { RoomReplica } from '#protocols/own/room-replica.ts';
 import { Random } from '#lib/simulator/random.ts';
 import { Recorder } from '#lib/tab/replica/recorder.ts';
 import type { AnyReplica } from '#lib/tab/replica/switchable-replica.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { sandbox as real } from '../../sandbox/files.ts';
 import { member } from '../guard/desk.ts';
 
@@ -103,7 +104,7 @@ export class FileCluster {
     const source = sources[place] ?? '';
     const context = { self: member(place), voters, timing: profiles.fast, service: new Service() };
     const core = new RoomReplica(context, { sandbox, source }, {});
-    const recorder = new Recorder(Infinity);
+    const recorder = new Recorder(browserThread.clock, Infinity);
     const recorded = recorder.over(core as AnyReplica);
     const life = { place, source, core, recorder, recorded, timers: new Map() };
     this.#running[place]?.core.close();

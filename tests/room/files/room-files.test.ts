@@ -9,6 +9,7 @@ import type { FileMessage } from '#lib/room/files/messages.ts';
 import { RoomFiles } from '#lib/room/files/room-files.ts';
 import { sampleFile, type StudentDraft } from '#lib/room/files/seat-file.ts';
 import { roomRows } from '#lib/room/guard/table.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import { member } from '../guard/desk.ts';
 
 const ana = member(0);
@@ -29,6 +30,7 @@ const run = {
 /** Ben's, after a load of his page. */
 async function loaded(): Promise<RoomFiles> {
   const made = new RoomFiles({
+    platform: browserThread,
     self: ben,
     code: 'K7PQ2X',
     seat: {

@@ -7,6 +7,7 @@ import { Proposals, recentMax } from '#lib/ui/model/story/proposals.ts';
 import { convictionOf } from '#lib/ui/model/story/verdicts.ts';
 import { simulatedPicture } from '#lib/ui/alone/picture.ts';
 import type { Timeline } from '#lib/ui/alone/timeline.ts';
+import { browserPage } from '#lib/platform/browser.ts';
 
 const behaviour = { to: null, with: [], when: null };
 
@@ -75,11 +76,11 @@ test('after a reload, a screen still knows the values that evidence names', asyn
   const { convictions, reports } = timeline.last;
   const before = new Proposals('pbft');
   const after = new Proposals('pbft');
-  before.keepIn('reports');
+  before.keepIn(browserPage.tabNotes, 'reports');
   for (const { id, summary } of timeline.frames.flatMap(({ replicas }) => replicas))
     if (summary) before.addSummary(id, summary);
   before.about(convictions, null);
-  after.keepIn('reports');
+  after.keepIn(browserPage.tabNotes, 'reports');
   expect(Object.keys(reports)).toHaveLength(2);
   expect(after.about(convictions, null)).toEqual(reports);
 });

@@ -12,6 +12,7 @@ import { createSeat, forgetAll, offers, type Seat } from '#lib/room/seats/seats.
 import { WorkerClock } from '#lib/tab/clock.ts';
 import { seatOfTab } from '#lib/tab/storage/seat-index.ts';
 import { type Orders, ordersOf } from '#lib/ui/facilitator/orders.ts';
+import { browserMember } from '#lib/platform/browser-member.ts';
 import { present } from '../../setup/present.ts';
 
 const code = 'K7PQ2X';
@@ -31,20 +32,27 @@ afterEach(async () => {
     seat.close();
   }
   tabs = [];
-  expect(await forgetAll()).toMatchObject({ left: [] });
+  expect(await forgetAll(browserMember)).toMatchObject({ left: [] });
 });
 
 async function take(name: string, role: 'facilitator' | 'member'): Promise<Seat> {
-  const created = await createSeat({ room: code, name, role });
+  const created = await createSeat(browserMember, { room: code, name, role });
   if (!created.ok) throw new Error(created.error);
   return created.seat;
 }
 
 /** A tab whose person holds `seat`, connected to the others by a network. */
 async function open(seat: Seat, hub: LoopbackHub, founder = seat.id): Promise<Tab> {
-  const clock = new WorkerClock();
-  const bots = new Bots({ seat, clock, pace: () => pace, isMeant: () => true });
+  const clock = new WorkerClock(browserMember);
+  const bots = new Bots({
+    platform: browserMember,
+    seat,
+    clock,
+    pace: () => pace,
+    isMeant: () => true,
+  });
   const member = openMember({
+    platform: browserMember,
     source: bots.source(hub.source(seat.id)),
     seat,
     clock,
@@ -160,10 +168,10 @@ test('bots leave and return with their tab, and their seats are offered to nobod
   const leo = await open(await take('Leo', 'facilitator'), hub);
   await leo.orders.addBots(2);
   const ids = leo.bots.sessions.map(({ id }) => id);
-  expect(seatOfTab(code)).toBe(leo.seat.id);
+  expect(seatOfTab(browserMember, code)).toBe(leo.seat.id);
   leo.bots.leave('its tab was closed or reloaded', 'kept');
   leo.session.leave('its tab was closed or reloaded');
-  expect(await offers(code)).toEqual([]);
+  expect(await offers(browserMember, code)).toEqual([]);
   tabs = [];
   const again = await open(leo.seat, hub);
   expect(again.bots.sessions.map(({ id }) => id)).toEqual(ids);

@@ -31,7 +31,7 @@ test('the way into the hall has no protocol, no lesson and no code of members', 
     'src/lib/mesh/mesh.ts',
     'src/lib/host/crypto/bls.ts',
   ];
-  const members = reachedFrom('src/lib/ui/app/member-code.ts', 'at once');
+  const members = reachedFrom('src/lib/ui/app/member-page.ts', 'at once');
   expect(members).toEqual(expect.arrayContaining(heavy));
   const hall = reachedFrom('src/lib/ui/app/Arrival.svelte', 'at once');
   expect(hall).toContain('src/lib/ui/hall/HallPage.svelte');

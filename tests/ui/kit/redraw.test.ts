@@ -1,6 +1,7 @@
 /** A screen on which nothing happens is seldom drawn, and misses nothing. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Redraw } from '#lib/ui/kit/redraw.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 
 let redraw: Redraw;
 let drawings = 0;
@@ -15,9 +16,9 @@ function drawn(): number {
 
 beforeEach(() => {
   vi.useFakeTimers();
-  vi.stubGlobal('document', new EventTarget());
   changesWithTime = false;
   redraw = new Redraw(
+    { clock: browserThread.clock, isHidden: () => false, onTabEvent: () => () => undefined },
     () => drawings++,
     () => changesWithTime,
     2_000,
@@ -28,7 +29,6 @@ beforeEach(() => {
 afterEach(() => {
   redraw.close();
   vi.useRealTimers();
-  vi.unstubAllGlobals();
 });
 
 test('without news it rests, and news ends the rest', () => {

@@ -11,6 +11,7 @@ import { firstRun } from '#lib/lessons/moves.ts';
 import type { Visit } from '#lib/room/entry/room-entry.ts';
 import { RoomLessons } from '#lib/ui/lessons/room/room-lessons.svelte.ts';
 import type { RoomScreen } from '#lib/ui/room/room-screen.svelte.ts';
+import { browserPage } from '#lib/platform/browser.ts';
 import { ManualClock } from '../../mesh/manual-clock.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 
@@ -30,7 +31,7 @@ async function isWiped(who: 'guest' | 'deputy' | 'bot', group: object | null): P
     id: self,
     conductor,
     isFacilitator: who === 'deputy',
-    options: { seat, clock: new ManualClock() },
+    options: { platform: browserPage, seat, clock: new ManualClock() },
     run: { genesis: { epoch: 1 }, machine: { incarnation: 1, crash: () => undefined } },
     machine: { condition: 'running' },
     mesh: { ownFaults: [], heal: () => undefined },

@@ -1,7 +1,7 @@
 /** What the lobby says of the network between the devices. */
 import { describe, expect, test } from 'vitest';
 import type { LinkPath } from '#lib/mesh/transport.ts';
-import type { DeviceFacts } from '#lib/room/entry/device.ts';
+import type { DeviceFacts } from '#lib/platform/platform.ts';
 import type { LobbyMember } from '#lib/ui/model/members.ts';
 import {
   tripText,

@@ -70,8 +70,8 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   busy = $state(false);
   readonly rendezvous: RendezvousChoice;
   /** Called after entering a room, with its code and its address within the page. */
-  onEntered: (code: string, hash: string) => void = () =>
-    undefined; /** Called with what the note about upgrades depends on; `null` outside a room. */
+  onEntered: (code: string, hash: string) => void = () => undefined;
+  /** Called with what the note about upgrades depends on; `null` outside a room. */
   onStanding: (standing: Standing | null) => void = () => undefined;
 
   readonly #importMembers: () => Promise<Code>;

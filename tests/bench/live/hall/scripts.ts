@@ -2,6 +2,7 @@
 import { HallGuest, type HallGuestState } from '#lib/hall/guest.ts';
 import type { HallStore } from '#lib/hall/line.ts';
 import { PlainClock } from '#lib/tab/clock.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
 import {
   scriptedLine,
   type ScriptedLine,
@@ -45,7 +46,14 @@ export class ScriptedGuest {
   enter(): void {
     const { line, identity } = this.scripted;
     const { code, founder } = this.room;
-    const guest = new HallGuest({ line, identity, clock: new PlainClock(), store: this.#store });
+    const { crypto } = browserThread;
+    const guest = new HallGuest({
+      line,
+      identity,
+      crypto,
+      clock: new PlainClock(),
+      store: this.#store,
+    });
     guest.onChange(() => this.#note(guest.state));
     this.#guest = guest;
     if (this.inAt === null) this.scripted.enter();

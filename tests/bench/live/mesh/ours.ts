@@ -4,8 +4,9 @@ import { Mesh } from '#lib/mesh/mesh.ts';
 import { PathSource } from '#lib/mesh/paths.ts';
 import { RelaySource } from '#lib/mesh/relay/relay.ts';
 import { SimplePeerSource } from '#lib/mesh/webrtc/simple-peer.ts';
-import { verifySignature } from '#lib/room/seats/identity.ts';
 import type { MemberId } from '#protocols/contract/ids.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
+import { simplePeerWebRtc } from '#lib/mesh/webrtc/simple-peer-channel.ts';
 import {
   connectPage,
   Count,
@@ -35,12 +36,12 @@ export class OwnMesh implements PageMesh {
   }
 
   #mesh({ signaling, identity, signer, clock }: ConnectedPage): Mesh {
-    const direct = new SimplePeerSource(identity.id, signaling, clock);
+    const direct = new SimplePeerSource(identity.id, signaling, clock, simplePeerWebRtc);
     const mesh = new Mesh({
       source: new PathSource(direct, new RelaySource(identity.id, signaling, clock), clock),
       room: 'BENCH2',
       signer,
-      verify: verifySignature,
+      verify: browserThread.crypto.verify,
       incarnation: 1,
       clock,
       patience: clock,

@@ -5,6 +5,7 @@ import { createIdentity, createSigner, type Identity } from '#lib/room/seats/ide
 import { SignalingClient } from '#lib/room/entry/signaling-client.ts';
 import { PlainClock, type Clock } from '#lib/tab/clock.ts';
 import type { HelloSigner } from '#lib/mesh/hello.ts';
+import { browserPage } from '#lib/platform/browser.ts';
 
 export interface EnterOptions {
   /** Address of the signaling server. */
@@ -31,10 +32,10 @@ export interface ConnectedPage {
 
 /** Sends a new member's request to enter to the signaling server; does not wait for the answer. */
 export async function connectPage({ url, name, code }: EnterOptions): Promise<ConnectedPage> {
-  const identity = createIdentity();
-  const signer = await createSigner(identity);
+  const identity = createIdentity(browserPage);
+  const signer = await createSigner(browserPage, identity);
   const clock = new PlainClock();
-  const open = overWebSocket(() => new WebSocket(url));
+  const open = overWebSocket(browserPage, url);
   const member = { id: identity.id, name, publicKey: bytesToHex(identity.publicKey) };
   const signaling = new SignalingClient({ open, member, signer, clock, order: () => null });
   signaling.enter(code === null ? { type: 'create' } : { type: 'join', code });

@@ -1,0 +1,24 @@
+/** A tab's line to a signaling server over a socket of `ws`, which a test can cut. */
+import { WebSocket } from 'ws';
+import { overWebSocket, type OpenSignalingLine } from '#lib/room/entry/signaling-line.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
+
+export function overNodeSocket(url: string, made?: (socket: WebSocket) => void): OpenSignalingLine {
+  const openSocket: PagePlatform['openSocket'] = (address, events) => {
+    const socket = new WebSocket(address);
+    socket.binaryType = 'arraybuffer';
+    socket.onmessage = ({ data }) => events.message(data);
+    socket.onclose = ({ code }) => events.close(code);
+    // A close follows.
+    socket.onerror = () => undefined;
+    made?.(socket);
+    return {
+      send: (message) => socket.send(message),
+      close() {
+        socket.onmessage = socket.onclose = null;
+        socket.close();
+      },
+    };
+  };
+  return overWebSocket({ openSocket }, url);
+}

@@ -29,11 +29,14 @@ test('the way into the hall has no protocol, no lesson and no code of members', 
     'src/lib/lessons/content/index.ts',
     'src/lib/room/session.ts',
     'src/lib/mesh/mesh.ts',
+    'src/lib/mesh/webrtc/simple-peer-channel.ts',
     'src/lib/host/crypto/bls.ts',
   ];
   const members = reachedFrom('src/lib/ui/app/member-page.ts', 'at once');
   expect(members).toEqual(expect.arrayContaining(heavy));
-  const hall = reachedFrom('src/lib/ui/app/Arrival.svelte', 'at once');
+  const hall = ['src/lib/ui/app/Arrival.svelte', 'src/lib/platform/browser.ts'].flatMap((entry) =>
+    reachedFrom(entry, 'at once'),
+  );
   expect(hall).toContain('src/lib/ui/hall/HallPage.svelte');
   expect(hall.filter((path) => heavy.includes(path))).toEqual([]);
 });

@@ -8,6 +8,7 @@ import { until, untilLinked, untilLinkedAfter } from './until.ts';
 import { meshLimits } from '#lib/mesh/limits.ts';
 import { simplePeerWebRtc } from '#lib/mesh/webrtc/simple-peer-channel.ts';
 import { PageSignaling } from './page-signaling.ts';
+import { createPorts } from './ports.ts';
 
 /** Every connection the page makes, so that a test can break them as a network would. */
 const connections: RTCPeerConnection[] = [];
@@ -29,7 +30,7 @@ afterAll(() => {
 });
 
 meshContract('the links within one page, in a browser', () => {
-  const hub = new LoopbackHub();
+  const hub = new LoopbackHub(createPorts());
   const sources: LoopbackSource[] = [];
   return {
     source: ({ id }) => {

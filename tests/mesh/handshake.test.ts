@@ -19,6 +19,7 @@ import { PlainClock, type Clock } from '#lib/tab/clock.ts';
 import { ManualClock } from './manual-clock.ts';
 import { newKeysInOrder, verify, type Keys } from './members.ts';
 import { settled, until } from './until.ts';
+import { createPorts } from './ports.ts';
 
 let a: Keys;
 let b: Keys;
@@ -30,7 +31,7 @@ beforeEach(() => {
 
 /** Both ends of one channel that `from` dials to `to`. */
 async function channelPair(from: MemberId, to: MemberId): Promise<[Channel, Channel]> {
-  const hub = new LoopbackHub();
+  const hub = new LoopbackHub(createPorts());
   const sources = [hub.source(from), hub.source(to)] as const;
   const ends: (Channel | undefined)[] = [];
   sources.forEach((source, i) => source.onChannel((channel) => (ends[i] = channel)));

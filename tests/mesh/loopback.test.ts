@@ -1,8 +1,9 @@
 import { LoopbackHub, type LoopbackSource } from '#lib/mesh/loopback.ts';
 import { meshContract } from './contract.ts';
+import { createPorts } from './ports.ts';
 
 meshContract('the links within one page', () => {
-  const hub = new LoopbackHub();
+  const hub = new LoopbackHub(createPorts());
   const sources: LoopbackSource[] = [];
   return {
     source: ({ id }) => {

@@ -15,6 +15,7 @@ import {
 import { settled, until, untilLinked } from './until.ts';
 import { WatchedSource } from './watched-source.ts';
 import type { Farewell } from '#lib/mesh/farewells.ts';
+import { createPorts } from './ports.ts';
 
 let hub: LoopbackHub;
 let clock: ManualClock;
@@ -25,7 +26,7 @@ let a: TestMember;
 let others: TestMember[];
 
 beforeEach(() => {
-  hub = new LoopbackHub();
+  hub = new LoopbackHub(createPorts());
   clock = new ManualClock();
   [lower, higher] = newKeysInOrder(2) as [Keys, Keys];
   source = new WatchedSource(hub.source(lower.id), clock);

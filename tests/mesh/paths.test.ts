@@ -11,6 +11,7 @@ import { ManualClock } from './manual-clock.ts';
 import { newKeysInOrder, pattern, section, TestMember, type Keys } from './members.ts';
 import { until } from './until.ts';
 import { isFullSize } from '../setup/size.ts';
+import { createPorts } from './ports.ts';
 
 type Peer = Parameters<ChannelSource['dial']>[0];
 
@@ -76,8 +77,8 @@ interface Ends {
 }
 
 meshContract('the links over the best of two paths', () => {
-  const near = new LoopbackHub();
-  const far = new LoopbackHub();
+  const near = new LoopbackHub(createPorts());
+  const far = new LoopbackHub(createPorts());
   const ways: Way[] = [];
   return {
     source({ id }) {
@@ -105,8 +106,8 @@ describe('of two paths', () => {
   beforeEach(() => {
     clock = new ManualClock();
     keys = newKeysInOrder(2) as [Keys, Keys];
-    const near = new LoopbackHub();
-    const far = new LoopbackHub();
+    const near = new LoopbackHub(createPorts());
+    const far = new LoopbackHub(createPorts());
     ends = new Map(
       keys.map((own) => [
         own,

@@ -7,10 +7,11 @@ import { PlainClock } from '#lib/tab/clock.ts';
 import { meshContract } from './contract.ts';
 import { type Keys, newKeys, newKeysInOrder, pattern, section, TestMember } from './members.ts';
 import { until, untilLinked } from './until.ts';
+import { createPorts } from './ports.ts';
 
 /** Tabs connected by a network. */
 class Network {
-  readonly #hub = new LoopbackHub();
+  readonly #hub = new LoopbackHub(createPorts());
   readonly #tabOf = new Map<MemberId, MemberId>();
   readonly sources: LoopbackSource[] = [];
   readonly persons: TestMember[] = [];
@@ -18,7 +19,12 @@ class Network {
   /** A tab with its person, who is linked with the persons of all other tabs. */
   open(keys: Keys = newKeys()): Tab {
     const tabOf = (member: MemberId): MemberId => this.#tabOf.get(member) ?? member;
-    const lines = new TabLines({ self: keys.id, tabOf, clock: new PlainClock() });
+    const lines = new TabLines({
+      self: keys.id,
+      tabOf,
+      clock: new PlainClock(),
+      ports: createPorts(),
+    });
     const source = this.#hub.source(keys.id);
     this.sources.push(source);
     const person = new TestMember(keys, lines.own(source));

@@ -119,8 +119,8 @@ export class Classroom {
       await scheduler.run(Math.min(glanceMs, end - this.now));
       const [error] = scheduler.errors;
       if (error !== undefined) throw new RoomFailure('exception', error);
-      for (const person of this.people) person.followScreen();
       this.onGlance();
+      for (const person of this.people) person.followScreen();
     }
   }
 

@@ -15,6 +15,7 @@ import { type Keys, newKeys } from '../mesh/members.ts';
 import { until } from '../mesh/until.ts';
 import { firstOrder } from './first-order.ts';
 import { sectionWith } from './guard/desk.ts';
+import { createPorts } from '../mesh/ports.ts';
 
 const code = 'ABCDEF';
 const founder = newKeys();
@@ -82,7 +83,7 @@ async function expectRefused(stranger: Member, why: string): Promise<void> {
 }
 
 beforeEach(async () => {
-  hub = new LoopbackHub();
+  hub = new LoopbackHub(createPorts());
   clock = new ManualClock();
   members = [];
   disks = new Map();

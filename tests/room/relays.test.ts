@@ -7,6 +7,7 @@ import { Guest, type Room } from './crowd.ts';
 import { worded } from './words.ts';
 import { nonEmpty } from '../setup/present.ts';
 import { isFullSize } from '../setup/size.ts';
+import { createPorts } from '../mesh/ports.ts';
 
 describe('the links of a room with more people than seats', () => {
   let room: Room;
@@ -23,7 +24,7 @@ describe('the links of a room with more people than seats', () => {
 
   beforeEach(() => {
     room = {
-      hub: new LoopbackHub(),
+      hub: new LoopbackHub(createPorts()),
       clock: new ManualClock(),
       members: [],
       relayed: true,

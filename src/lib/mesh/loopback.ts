@@ -151,12 +151,12 @@ export type { LoopbackSource };
 export class LoopbackHub {
   #members = new Map<MemberId, LoopbackSource>();
   #tasks: (() => void)[] = [];
-  #wire = new MessageChannel();
+  /** A message to itself, because browsers delay timers but not messages. */
+  readonly #wire: MessagePort;
 
-  constructor() {
-    this.#wire.port1.onmessage = () => this.#run();
-    // Node would otherwise wait for this port for ever.
-    (this.#wire.port1 as { unref?: () => void }).unref?.();
+  constructor([near, far]: readonly [MessagePort, MessagePort]) {
+    this.#wire = near;
+    far.onmessage = () => this.#run();
   }
 
   /** The source of channels for `self`. It replaces an earlier source with the same id, as a reload does. */
@@ -177,7 +177,7 @@ export class LoopbackHub {
   /** Runs `task` in a later turn of the event loop, in order. Timers and painting can run in between. */
   later(task: () => void): void {
     this.#tasks.push(task);
-    if (this.#tasks.length === 1) this.#wire.port2.postMessage(null);
+    if (this.#tasks.length === 1) this.#wire.postMessage(null);
   }
 
   #run(): void {
@@ -193,7 +193,7 @@ export class LoopbackHub {
       // A receiver that throws must not lose what was sent to the others.
       if (done < tasks.length) {
         this.#tasks = [...tasks.slice(done), ...this.#tasks];
-        this.#wire.port2.postMessage(null);
+        this.#wire.postMessage(null);
       }
     }
   }

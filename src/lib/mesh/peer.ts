@@ -281,7 +281,8 @@ export class Peer {
     if (!this.#present || this.#link !== null) return;
     const doubled = meshLimits.redialFirstMs * 2 ** Math.min(this.#failures - 1, 10);
     const longest = meshLimits.redialMaxMs;
-    const pause = (this.#dials() ? Math.min(longest, doubled) : longest) * (0.75 + 0.5 * this.context.random());
+    const pause =
+      (this.#dials() ? Math.min(longest, doubled) : longest) * (0.75 + 0.5 * this.context.random());
     this.#redial = this.context.clock.setTimeout(() => {
       this.#redial = null;
       if (this.#handshake === null && this.#dialledAt === null) this.#dial();

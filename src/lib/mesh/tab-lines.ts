@@ -28,6 +28,8 @@ export interface TabLinesOptions {
   /** The member in whose tab a member runs: its own id for everybody with links of their own. */
   readonly tabOf: (member: MemberId) => MemberId;
   readonly clock: Clock;
+  /** Two connected ports, for the links within the tab. */
+  readonly ports: readonly [MessagePort, MessagePort];
 }
 
 /** Callbacks for one member of this tab whose frames are carried. */
@@ -46,11 +48,12 @@ interface Carried {
 
 export class TabLines {
   readonly #options: TabLinesOptions;
-  readonly #hub = new LoopbackHub();
+  readonly #hub: LoopbackHub;
   readonly #extensions = new Map<MemberId, Extension>();
   #lines: Mesh | null = null;
 
   constructor(options: TabLinesOptions) {
+    this.#hub = new LoopbackHub(options.ports);
     this.#options = options;
   }
 

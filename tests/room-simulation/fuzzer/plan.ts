@@ -23,6 +23,33 @@ const pauses = [
   6_000, 6_000, 12_000, 25_000,
 ];
 
+/** Some acts need others before them. So a seed has a theme, whose acts come more often. */
+interface Theme {
+  readonly acts: readonly ActName[];
+  /** The least number of people. */
+  readonly people?: number;
+}
+
+const themes: readonly Theme[] = [
+  { acts: [] },
+  { acts: ['crash', 'cut', 'partition', 'new epoch', 'reload'] },
+  { acts: ['silent socket', 'silent channel', 'new network', 'sleep', 'restart the server'] },
+  { acts: ['wipe', 'clear the site data', 'latecomer', 'lead the cluster', 'offline'] },
+  { acts: ['lie', 'write'] },
+  { acts: ['delegate', 'withdraw', 'offline', 'new epoch', 'freeze', 'heal all'] },
+  { acts: ['door', 'admit', 'remove', 'latecomer', 'wipe'] },
+  { acts: ['hall', 'latecomer', 'send to the hall', 'seat a guest', 'write in the hall'] },
+  { acts: ['start a lesson', 'lead the lesson', 'take part in the lesson'] },
+  { acts: ['hall', 'latecomer', 'start a lesson', 'lead the lesson', 'vote in the hall'] },
+  { acts: ['groups', 'banks', 'new epoch'], people: 5 },
+  { acts: ['printer', 'print', 'play by hand', 'step by hand'] },
+  { acts: ['add a bot', "give a bot's seat", 'show another screen', 'latecomer', 'reload'] },
+];
+/** Each act of the theme counts with this weight. */
+const themeWeight = 14;
+
+const themeOf = (seed: number): Theme => new Random(seed, 'theme').pick(themes);
+
 export interface Step {
   readonly act: ActName;
   /** The person, modulo the number of those who can do it. */
@@ -55,7 +82,9 @@ export function setupOf(seed: number, protocol = protocolOf(seed)): RoomSetup {
     protocolNamed(protocol).votersMax,
   );
   const bots = random.chance(300) ? random.between(1, seats - 2) : 0;
-  const people = Array.from({ length: seats - bots }, () => drawTraits(random));
+  const people = Array.from({ length: Math.max(seats - bots, themeOf(seed).people ?? 0) }, () =>
+    drawTraits(random),
+  );
   const pace = random.pick([
     'wifi',
     'wifi',
@@ -74,6 +103,7 @@ export function* stepsOf(seed: number): Generator<Step, never> {
   const random = new Random(seed, 'steps');
   const chosen = actNames.filter((name) => name === 'write' || random.chance(500));
   const bag = chosen.flatMap((name) => Array<ActName>(acts[name].weight).fill(name));
+  bag.push(...themeOf(seed).acts.flatMap((name) => Array<ActName>(themeWeight).fill(name)));
   for (;;) {
     yield {
       act: random.pick(bag),

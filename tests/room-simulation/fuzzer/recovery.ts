@@ -169,7 +169,7 @@ export class Recovery {
   /** Without clients, every seat gives its input, and must decide one more instance. */
   #hasDecided({ view, screen }: Person, before: Map<string, number>): boolean {
     if (!view || !screen || !view.header.seated) return true;
-    const open = seats.find(({ mine }) => mine)?.summary?.instances?.open;
+    const open = view.seats.find(({ mine }) => mine)?.summary?.instances?.open;
     if (!open) return false;
     const name = `${view.header.epoch} ${screen.session.id}`;
     before.set(name, before.get(name) ?? open.instance);
@@ -217,9 +217,7 @@ export class Recovery {
 
   #checkSafety(): void {
     const seats = this.#members.flatMap(({ view }) => view?.seats ?? []);
-    const accused = seats.find(
-      ({ id, liar }) => liar === 'convicted' && id !== this.#ledger.liar,
-    );
+    const accused = seats.find(({ id, liar }) => liar === 'convicted' && id !== this.#ledger.liar);
     if (accused) throw new RoomFailure('false conviction', accused.name);
     if (seats.some(({ fork }) => fork)) throw new RoomFailure('fork', 'with at most one liar');
   }
@@ -227,9 +225,11 @@ export class Recovery {
   #lostWrites(): string | null {
     const genesis = this.#session?.run?.genesis;
     if (!genesis || protocolNamed(genesis.protocol).instances) return null;
-    const stored = new Set(this.#room.founder.view?.store.entries.map(({ key }) => key));
-    const lost = this.#ledger.owedBy(genesis).filter((key) => !stored.has(key));
-    return lost.length > 0 ? lost.join(', ') : null;
+    const stored = this.#room.founder.view?.store.entries.map(({ key }) => key) ?? [];
+    // Screens hide what a removed person has written.
+    const hidden = stored.filter((key) => !/^k\d+$/.test(key));
+    const lost = this.#ledger.owedBy(genesis).filter((key) => !stored.includes(key));
+    return lost.length > hidden.length ? lost.join(', ') : null;
   }
 
   /** Waits until `problemOf` finds nothing. Meanwhile `people` come back, and undo what their screens show. */

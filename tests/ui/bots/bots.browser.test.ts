@@ -14,6 +14,7 @@ import { seatOfTab } from '#lib/tab/storage/seat-index.ts';
 import { type Orders, ordersOf } from '#lib/ui/facilitator/orders.ts';
 import { browserMember } from '#lib/platform/browser-member.ts';
 import { present } from '../../setup/present.ts';
+import { createPorts } from '../../mesh/ports.ts';
 
 const code = 'K7PQ2X';
 const pace = { lagMs: 0, pageLagMs: 0, presence: 'visible', sleeps: 0, sleptMs: 0 } as const;
@@ -125,7 +126,7 @@ function leaderOf({ session }: Tab): Promise<MemberId> {
 
 /** Leo, who runs Raft with two bots, and Ben, who came late. */
 async function gather(): Promise<[leo: Tab, ben: Tab]> {
-  const hub = new LoopbackHub();
+  const hub = new LoopbackHub(createPorts());
   const leo = await open(await take('Leo', 'facilitator'), hub);
   await leo.orders.addBots(2);
   await vi.waitUntil(() => leo.session.relays.messenger.linked().length === 2, soon);
@@ -154,7 +155,10 @@ test('Ben gets the seat of a bot of Raft while the cluster runs, and the bot is 
 });
 
 test('a start that follows the choices of the lobby at once has them all', async () => {
-  const { orders, session } = await open(await take('Leo', 'facilitator'), new LoopbackHub());
+  const { orders, session } = await open(
+    await take('Leo', 'facilitator'),
+    new LoopbackHub(createPorts()),
+  );
   await orders.addBots(2);
   await vi.waitUntil(() => session.relays.messenger.linked().length === 2, soon);
   void orders.chooseProfile('lecture');
@@ -164,7 +168,7 @@ test('a start that follows the choices of the lobby at once has them all', async
 });
 
 test('bots leave and return with their tab, and their seats are offered to nobody else', async () => {
-  const hub = new LoopbackHub();
+  const hub = new LoopbackHub(createPorts());
   const leo = await open(await take('Leo', 'facilitator'), hub);
   await leo.orders.addBots(2);
   const ids = leo.bots.sessions.map(({ id }) => id);

@@ -74,7 +74,7 @@ const nextEpochSchema = v.strictObject({
 export type NextEpoch = v.InferOutput<typeof nextEpochSchema>;
 
 /** A guest may run a group, and must not get a text on its screens this way. */
-const botNameSchema = v.pipe(v.string(), v.regex(/^Bot \d{1,3}$/));
+export const botNameSchema = v.pipe(v.string(), v.regex(/^Bot \d{1,3}$/));
 
 export const charterSchema = v.strictObject({
   version: v.literal(7),

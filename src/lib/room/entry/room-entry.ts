@@ -104,8 +104,8 @@ export class RoomEntry {
   readonly #arrivals = new SerialQueue();
   #mesh: Mesh | null = null;
   #visit: Visit | null = null;
-  /** Members connected to the signaling server, this one included. */
-  readonly #present = new Set<MemberId>();
+  /** The names of the members who are connected to the signaling server, this one included. */
+  readonly #present = new Map<MemberId, string>();
   /** The members who keep links with everybody; `null`: everybody does. */
   #only: readonly MemberId[] | null = null;
   /** The founder of the room, while the server has this tab in the hall. */
@@ -196,7 +196,7 @@ export class RoomEntry {
     for (const { peer } of this.#mesh?.links() ?? []) {
       if (!this.#isMeant(peer)) this.#mesh?.drop(peer, elsewhere);
     }
-    for (const id of this.#present) this.#meet(id);
+    for (const id of this.#present.keys()) this.#meet(id);
     this.#bots.meetAll();
   }
 
@@ -268,12 +268,14 @@ export class RoomEntry {
         if (!this.#visit) await this.#goInside(code, founder, this.#options.wantsSeat);
         if (event.delegation) void this.#visit?.session.gossip.keeper.hearOf(event.delegation);
         // Those who went while this tab had no server.
-        const gone = [...this.#present].filter((id) => !members.some((one) => one.id === id));
+        const gone = [...this.#present.keys()].filter(
+          (id) => !members.some((one) => one.id === id),
+        );
         for (const id of gone) this.#visit?.session.noteMember(id, { present: false });
         this.#present.clear();
         // Note all of them first: their number decides which links are made.
         for (const member of members) this.#note(member);
-        for (const id of this.#present) this.#meet(id);
+        for (const id of this.#present.keys()) this.#meet(id);
         if (this.#restart.state !== 'waits for signaling') return;
         this.#restart.state = 'done';
         this.#mesh?.restart('at once');
@@ -319,7 +321,7 @@ export class RoomEntry {
 
   #onOrder({ order, orderBefore }: Adopted): void {
     // The server may announce a newcomer before the order that admits it has come here.
-    for (const id of this.#present) {
+    for (const id of this.#present.keys()) {
       if (!isMemberBy(orderBefore, id)) this.#meet(id);
     }
     // A removal that the seat had stored may have been undone since. Only the server's answer tells.
@@ -333,7 +335,13 @@ export class RoomEntry {
     const fits = this.#present.size < signalingLimits.membersPerRoomMax;
     if (!isMemberId(id) || !(fits || this.#present.has(id))) return;
     this.#visit?.session.noteMember(id, { name, present: true });
-    this.#present.add(id);
+    this.#present.set(id, name);
+  }
+
+  /** The session forgets a member who has had no link for a while, and only the server knows its name. */
+  #noteLinked(id: MemberId): void {
+    const name = this.#present.get(id);
+    if (name !== undefined) this.#visit?.session.noteMember(id, { name, present: true });
   }
 
   #meet(id: MemberId): void {
@@ -385,6 +393,7 @@ export class RoomEntry {
     this.#visit = visit;
     session.listen((news) => {
       if (news.type === 'charter') this.#onOrder(news);
+      if (news.type === 'link' && news.status.state === 'up') this.#noteLinked(news.status.peer);
       // Later, because the session is in the middle of a step.
       if (this.#hallOf) this.#clock.setTimeout(() => this.#followIntoHall(), 0);
     });

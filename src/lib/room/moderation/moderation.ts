@@ -1,6 +1,7 @@
 /** What the screens of one member may show of other people: their names, and the keys and values that they wrote. */
+import * as v from 'valibot';
 import type { MemberId } from '#protocols/contract/ids.ts';
-import type { Charter } from '../charter/charter.ts';
+import { botNameSchema, type Charter } from '../charter/charter.ts';
 import type { Members } from '../members.ts';
 import { type NameRecord, nameTable, unknownName } from './name-table.ts';
 import { noModeration, type ModerationOrders } from './orders.ts';
@@ -105,12 +106,26 @@ export class Moderation {
     this.#returners = null;
     this.#hallGuests = this.hall.named;
     const charters = this.#rooms.flatMap(({ charter }) => charter ?? []);
-    for (const bot of charters.flatMap(({ bots }) => bots)) this.#bots.set(bot.id, bot);
+    // A bot that was removed keeps its seat, and its name in the roster, until the next epoch.
+    const seats = charters.flatMap(({ genesis }) => genesis?.genesis.roster ?? []);
+    const seatedBots = seats.filter(
+      ({ id, name }) => v.is(botNameSchema, name) && !this.#isPerson(id),
+    );
+    for (const bot of [...seatedBots, ...charters.flatMap(({ bots }) => bots)])
+      this.#bots.set(bot.id, bot);
     this.#applyOrders(charters);
     this.#names = nameTable({
       ...this.#rules,
       bots: [...this.#bots.values()],
       typed: this.#typed(charters),
+    });
+  }
+
+  /** Only people have names from the server. */
+  #isPerson(id: MemberId): boolean {
+    return this.#rooms.some(({ gossip }) => {
+      const name = gossip.members.get(id)?.name ?? '';
+      return name !== '' && !v.is(botNameSchema, name);
     });
   }
 

@@ -57,8 +57,9 @@ export class Bots {
 
   constructor(options: BotsOptions) {
     this.#options = options;
-    const { seat, clock } = options;
-    this.#lines = new TabLines({ self: seat.id, tabOf: (id) => this.#tabOf(id), clock });
+    const { platform, seat, clock } = options;
+    const ports = platform.createPorts();
+    this.#lines = new TabLines({ self: seat.id, tabOf: (id) => this.#tabOf(id), clock, ports });
   }
 
   /** Channels for the tab's person: those of `direct`, and those to all bots. */

@@ -1,20 +1,16 @@
 /** What people do to their own replicas and clients. They press what their screens show. */
 import { lyingDisk, slowDisk } from '#protocols/contract/disk-fault.ts';
-import { isBuiltIn, protocolNamed, protocolNames, protocols } from '#protocols/registry.ts';
+import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
 import type { ReplicaAction } from '#lib/controls/actions.ts';
 import type { ButtonView } from '#lib/ui/controls/buttons.ts';
 import { stepByHand } from '#lib/ui/controls/hand/hand.ts';
+import { menuOfLies } from '#lib/ui/lies/lab.ts';
+import { isLeading } from '#lib/ui/model/seat.ts';
 import { onScreen, withOne, type Act, type ScreenContext } from './act.ts';
 
-/** By protocol: the ids on its menu of lies. */
-const lies = new Map(
-  await Promise.all(
-    protocolNames.map(async (name) => {
-      const { signed, harness } = protocols[name];
-      const offered = (await harness()).behaviours.filter((lie) => signed || !lie.needsSignatures);
-      return [name, offered.map(({ id }) => id)] as const;
-    }),
-  ),
+/** By protocol: its menu of lies. */
+const menus = new Map(
+  await Promise.all(roomProtocolNames.map(async (name) => [name, await menuOfLies(name)] as const)),
 );
 
 const perform = ({ screen }: ScreenContext, action: ReplicaAction): void =>
@@ -41,10 +37,15 @@ function mayLie({ ledger, screen, random }: ScreenContext): boolean {
 }
 
 function lie(context: ScreenContext): ReplicaAction | null {
-  const { protocol } = context.view.header;
-  const menu = isBuiltIn(protocol) ? (lies.get(protocol) ?? []) : [];
+  const { header, seats } = context.view;
+  const isLeader = seats.some((seat) => seat.mine && isLeading(seat));
+  // The sizes only change the forecasts.
+  const room = { n: seats.length, f: 0, liars: 1, isLeader };
+  const menu = menus.get(header.protocol)?.(room) ?? [];
   if (menu.length === 0 || !mayLie(context)) return null;
-  const behaviour = { what: context.random.pick(menu), to: null, with: [], when: null };
+  // Many people take the first line.
+  const { id } = context.random.pick(context.random.chance(400) ? menu.slice(0, 1) : menu);
+  const behaviour = { what: id, to: null, with: [], when: null };
   return { type: 'behave', behaviours: [behaviour] };
 }
 

@@ -31,6 +31,26 @@ interface OpenChannel extends TabChannel {
   readonly page: Thread;
 }
 
+/** The private parts of fake-indexeddb that {@link abortUncommitted} needs. */
+interface RawDatabase {
+  readonly transactions: (IDBTransaction & { _state: string; _requests: unknown[] })[];
+  /** Starts the transactions that need not wait any longer. */
+  processTransactions(): void;
+}
+
+/** Aborts the writes of `db` that have not asked for their commit. Its thread has ended, and so gets no event. */
+function abortUncommitted(db: IDBDatabase): void {
+  const raw = (db as unknown as { _rawDatabase: RawDatabase })._rawDatabase;
+  for (const transaction of raw.transactions) {
+    if (transaction.db !== db || transaction.mode !== 'readwrite') continue;
+    if (transaction._state === 'committing' || transaction._state === 'finished') continue;
+    transaction._requests = [];
+    transaction.dispatchEvent = () => true;
+    transaction.abort();
+    raw.processTransactions();
+  }
+}
+
 export class Browser {
   readonly device: Device;
   readonly notes = new Map<string, string>();
@@ -76,6 +96,7 @@ export class Browser {
     this.#connections.set(db, thread);
     thread.onEnd(() => {
       this.#connections.delete(db);
+      abortUncommitted(db);
       db.close();
     });
   }
@@ -85,10 +106,15 @@ export class Browser {
     const request = (name: string, { signal }: LockOptions, use: () => Promise<unknown>) =>
       new Promise((resolve, reject) => {
         const release = (): void => this.#release(asked);
-        const grant = (): void => page.post(hopMs, () => void use().then(resolve).then(release));
+        let isInUse = false;
+        const onGranted = (): void => {
+          isInUse = !signal?.aborted;
+          if (isInUse) void use().then(resolve, reject).then(release);
+        };
+        const grant = (): void => page.post(hopMs, onGranted);
         const asked = { name, grant, isGranted: false };
         signal?.addEventListener('abort', () => {
-          if (asked.isGranted) return;
+          if (isInUse) return;
           release();
           reject(signal.reason as Error);
         });
@@ -125,6 +151,9 @@ export class Browser {
       page,
       onmessage: null,
       postMessage: (message: unknown) => {
+        if (!this.#channels.has(channel)) {
+          throw new DOMException('Channel is closed', 'InvalidStateError');
+        }
         for (const other of this.#channels) {
           if (page.isAlive && other !== channel && other.name === name) this.#post(other, message);
         }

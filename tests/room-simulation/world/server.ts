@@ -4,7 +4,7 @@ import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
 import type { Upgrade } from '#signaling/network/sockets.ts';
-import { signalPath } from '#signaling/rules/messages.ts';
+import { signalingLimits, signalPath } from '#signaling/rules/messages.ts';
 import type { ServerPlatform } from '#signaling/server/platform.ts';
 import { createSignaling } from '#signaling/server/server.ts';
 import type { Socket, SocketEvents } from '#lib/platform/platform.ts';
@@ -13,9 +13,10 @@ import type { Device } from './device.ts';
 import { Thread } from './thread.ts';
 import type { World } from './world.ts';
 
-/** The close codes for a connection that broke, and for a close without a code (RFC 6455 §7.4.1). */
+/** The close codes for a connection that broke, a close without a code, and a message above the limit (RFC 6455 §7.4.1). */
 const abnormalClosure = 1006;
 const noStatus = 1005;
+const messageTooBig = 1009;
 
 /** The server's end of a socket: what the server uses of the package `ws`. */
 class ServerSocket extends EventEmitter {
@@ -32,6 +33,11 @@ class ServerSocket extends EventEmitter {
     const message = typeof data === 'string' ? data : new Uint8Array(data).buffer;
     this.#link.toTab((events) => events.message(message), data.length);
     if (sent) this.#link.server.post(0, sent);
+  }
+
+  receive(data: Buffer, type: 'text' | 'binary'): void {
+    if (data.length > signalingLimits.messageBytesMax) this.close(messageTooBig);
+    else this.emit('message', data, type === 'binary');
   }
 
   /** A browser answers by itself, also while the page is frozen. */
@@ -61,6 +67,8 @@ export class SocketLink implements Socket {
   readonly #world: World;
   /** `null` once the tab's end has closed. */
   #events: SocketEvents | null;
+  /** The server speaks first, so its first message stands for the end of the handshake. */
+  #isConnecting = true;
 
   constructor(world: World, page: Thread, events: SocketEvents) {
     this.#world = world;
@@ -79,9 +87,11 @@ export class SocketLink implements Socket {
 
   send(message: string | Uint8Array<ArrayBuffer>): void {
     if (!this.isOpen) return;
+    if (this.#isConnecting)
+      throw new DOMException('Still in CONNECTING state.', 'InvalidStateError');
     const data = Buffer.from(message as Uint8Array);
     this.#world.noteMessage(data.length);
-    this.toServer(() => this.far.emit('message', data, typeof message !== 'string'));
+    this.toServer(() => this.far.receive(data, typeof message === 'string' ? 'text' : 'binary'));
   }
 
   close(): void {
@@ -95,7 +105,11 @@ export class SocketLink implements Socket {
 
   toTab(arrive: (events: SocketEvents) => void, bytes = 0): void {
     this.#world.noteMessage(bytes);
-    this.connection.back.send(() => this.page.enter(() => this.#events && arrive(this.#events)));
+    const onArrival = (): void => {
+      this.#isConnecting = false;
+      if (this.#events) arrive(this.#events);
+    };
+    this.connection.back.send(() => this.page.enter(onArrival));
   }
 
   closeAtTab(code: number): void {

@@ -165,6 +165,8 @@ export class Tab implements PageHost {
       if (ending === 'vanished') connection?.cut();
       if (typeof ending === 'object') connection?.stall(ending.lateMs);
     }
+    // The system closes the sockets of a killed browser, but knows nothing of its data channels.
+    if (ending === 'killed') for (const { connection } of page.channels) connection?.cut();
     const saysGoodbye = ending !== 'killed' && ending !== 'vanished' && this.state === 'open';
     if (saysGoodbye) page.emit({ type: 'pagehide' });
     page.thread.end();

@@ -69,8 +69,8 @@ export class Thread implements Clock {
 
   setTimeout(fn: () => void, ms: number): TimerHandle {
     const handle = ++this.#lastTimer;
-    // As in a browser, whole milliseconds count.
-    const earliest = this.now() + Math.max(1, Math.ceil(ms));
+    // A browser turns the delay into a 32-bit integer. At least 1 ms passes, so that no loop of timers stops the time.
+    const earliest = this.now() + Math.max(1, ms | 0);
     const step = this.timerStepMs;
     const dueAt = step > 0 ? Math.ceil(earliest / step) * step : earliest;
     const fire = (): void => {

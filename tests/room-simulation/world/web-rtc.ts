@@ -41,6 +41,8 @@ export class SimulatedAttempt implements Attempt {
     this.id = options.id;
     this.#role = options.role;
     this.#events = events;
+    // A browser closes the connections of a page that ends.
+    page.onEnd(() => this.#end());
     events.made();
     if (options.role === 'dialling') this.#describe('offer');
   }
@@ -58,7 +60,7 @@ export class SimulatedAttempt implements Attempt {
     if (signal.type === 'offer' && this.#role === 'answering') this.#describe('answer');
     if (signal.type !== 'answer' || this.#role !== 'dialling' || this.connection) return;
     const other = this.#world.attempts[Number(signal.sdp)];
-    if (other) this.#connect(other);
+    if (other) this.#connect(other, `simulated ${signal.sdp}`);
   }
 
   send(bytes: Uint8Array<ArrayBuffer>): void {
@@ -90,7 +92,7 @@ export class SimulatedAttempt implements Attempt {
   }
 
   pulse(): Promise<number | null> {
-    return Promise.resolve(this.#state === 'closed' ? null : this.#answers);
+    return Promise.resolve(this.isOpen ? this.#answers : null);
   }
 
   close(): void {
@@ -112,7 +114,7 @@ export class SimulatedAttempt implements Attempt {
     this.#page.post(describeMs, () => this.isOpening && this.#events.signal({ type, sdp }));
   }
 
-  #connect(other: SimulatedAttempt): void {
+  #connect(other: SimulatedAttempt, binding: string): void {
     const near = this.#page.device;
     const far = other.#page.device;
     const connection = new Connection(near, far);
@@ -121,7 +123,7 @@ export class SimulatedAttempt implements Attempt {
     other.#other = { attempt: this, pipe: connection.back };
     for (const end of [this, other]) {
       end.connection = connection;
-      end.binding = `simulated ${this.id}`;
+      end.binding = binding;
       end.#checkLater(0);
     }
     connection.out.send(() => {

@@ -16,7 +16,7 @@ export class Port {
   #thread: Thread;
   #other: Port | null = null;
   #receiver: Receiver | null = null;
-  #early: unknown[] = [];
+  readonly #inbox: unknown[] = [];
 
   private constructor(thread: Thread) {
     this.#thread = thread;
@@ -31,17 +31,18 @@ export class Port {
 
   set onmessage(receiver: Receiver) {
     this.#receiver = receiver;
-    const early = this.#early.splice(0);
-    for (const data of early) this.#thread.post(0, () => this.#receive(data));
+    for (let i = 0; i < this.#inbox.length; i++) this.#thread.post(0, () => this.#deliver());
   }
 
   /** A port that is transferred must be the field `port` of the message. */
-  postMessage(message: unknown, [transferred]: readonly unknown[] = []): void {
+  postMessage(message: unknown, transfer: readonly unknown[] = []): void {
     const other = this.#other;
     if (!other || !this.#thread.isAlive) return;
-    const port = transferred instanceof Port ? transferred : null;
+    const port = transfer.find((item) => item instanceof Port);
     if (port) port.#thread = other.#thread;
-    const data = port ? { ...(message as object), port } : copyOf(message);
+    const data = port
+      ? { ...(message as object), port }
+      : copyOf(message, transfer as Transferable[]);
     // The other end may move to another thread meanwhile.
     this.#thread.device.scheduler.after(hopMs, () =>
       other.#thread.enter(() => other.#receive(data)),
@@ -54,13 +55,19 @@ export class Port {
   }
 
   #receive(data: unknown): void {
-    if (this.#receiver) this.#receiver({ data: data as never });
-    else this.#early.push(data);
+    this.#inbox.push(data);
+    this.#deliver();
+  }
+
+  #deliver(): void {
+    if (this.#inbox.length > 0) this.#receiver?.({ data: this.#inbox.shift() as never });
   }
 }
 
-const copyOf = (message: unknown): unknown =>
-  typeof message === 'object' && message !== null ? structuredClone(message) : message;
+const copyOf = (message: unknown, transfer: Transferable[]): unknown =>
+  typeof message === 'object' && message !== null
+    ? structuredClone(message, { transfer })
+    : message;
 
 type Program = (platform: Platform, post: (message: unknown) => void) => (data: never) => void;
 
@@ -77,7 +84,7 @@ const programs: Readonly<Record<WorkerProgram, Program>> = {
   history: (_, post) => (data) => checkHistory(data, post),
 };
 
-/** Starts `program` in a new thread below `page`. What the worker has posted before its end still arrives. */
+/** Starts `program` in a new thread below `page`. After `terminate`, the page gets no message from it. */
 export function startWorker(
   page: Thread,
   program: WorkerProgram,
@@ -91,5 +98,9 @@ export function startWorker(
     inner.onmessage = ({ data }) => receive(data);
   });
   if (!page.isAlive) thread.end();
-  return Object.assign(outer, { terminate: () => thread.end(), onerror: null }) as WorkerHandle;
+  const terminate = (): void => {
+    thread.end();
+    outer.close();
+  };
+  return Object.assign(outer, { terminate, onerror: null }) as unknown as WorkerHandle;
 }

@@ -1,0 +1,63 @@
+/** Runs a test in a simulated world of its own. */
+import { expect, inject, test } from 'vitest';
+import type { MemberPlatform } from '#lib/platform/platform.ts';
+import type { DeviceTraits } from '../world/device.ts';
+import { Page, type PageHost } from '../world/page.ts';
+import { World } from '../world/world.ts';
+import type { OtherPage, Rig, RigTest } from './rig.ts';
+
+/** Virtual time for one test, in ms. */
+const testMsMax = 600_000;
+const stepMs = 250;
+
+export class SimulatedRig implements Rig {
+  readonly origin = 'https://synod.test';
+  readonly world = new World(inject('seed'));
+  readonly tab = this.#addTab('Ana', {});
+  readonly page = new Page(this.world, this.tab);
+  readonly platform: MemberPlatform = this.page.platform;
+
+  async openPage(): Promise<OtherPage> {
+    const { platform, thread } = new Page(this.world, this.tab);
+    return { platform, end: () => thread.end() };
+  }
+
+  /** Opens a page on a new device. */
+  openDevice(name: string, traits: Partial<DeviceTraits> = {}): Page {
+    return new Page(this.world, this.#addTab(name, traits));
+  }
+
+  originWithoutServer(): string {
+    this.world.server.stop('killed');
+    return this.origin;
+  }
+
+  wait(ms: number): Promise<void> {
+    return new Promise((resolve) => this.world.scheduler.after(ms, resolve));
+  }
+
+  #addTab(name: string, traits: Partial<DeviceTraits>): PageHost {
+    const browser = this.world.addBrowser(name, traits);
+    return {
+      browser,
+      notes: new Map(),
+      href: this.origin,
+      isHidden: false,
+      reload: () => undefined,
+    };
+  }
+}
+
+export const simulatedTest: RigTest<SimulatedRig> = (title, body) =>
+  test(title, async () => {
+    const rig = new SimulatedRig();
+    const { scheduler } = rig.world;
+    await scheduler.play(async () => {
+      const running = body(rig);
+      const progress = { isSettled: false };
+      void Promise.allSettled([running]).then(() => (progress.isSettled = true));
+      while (!progress.isSettled && scheduler.now < testMsMax) await scheduler.run(stepMs);
+      expect({ ...progress, errors: scheduler.errors }).toEqual({ isSettled: true, errors: [] });
+      await running;
+    });
+  });

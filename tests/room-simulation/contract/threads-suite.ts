@@ -1,0 +1,213 @@
+/** The contract of timers, ports and workers. */
+import { expect } from 'vitest';
+import type { HistoryOperation } from '#protocols/checking/linearizability/index.ts';
+import { clientId } from '#protocols/contract/ids.ts';
+import { profiles } from '#protocols/contract/timing.ts';
+import { judge, type FromJudge } from '#lib/tab/client/judge.ts';
+import { delay, WorkerClock } from '#lib/tab/clock.ts';
+import type { EpochSetting, ToClient } from '#lib/tab/worker-messages.ts';
+import { r } from '../../protocols/fixtures/ids.ts';
+import { inboxOf, quietMs, range, until, type RigTest } from './rig.ts';
+
+/** Browsers blur their clocks by less than this, in ms. */
+const blurMs = 1;
+const hourMs = 3_600_000;
+
+export function clockSuite(test: RigTest): void {
+  test('a timer fires once, and never early', async (rig) => {
+    const { clock } = rig.platform;
+    const start = clock.now();
+    const elapsed: number[] = [];
+    clock.setTimeout(() => elapsed.push(clock.now() - start), 50);
+    await delay(clock, quietMs);
+    expect(elapsed).toHaveLength(1);
+    expect(elapsed[0]).toBeGreaterThan(50 - blurMs);
+  });
+
+  test('timers fire after the microtasks, by their times, and then in the order of the calls', async (rig) => {
+    const { clock } = rig.platform;
+    const fired: string[] = [];
+    const distant = clock.setTimeout(() => fired.push('distant'), hourMs);
+    clock.setTimeout(() => fired.push('at once'), 0);
+    for (const name of ['first', 'second']) clock.setTimeout(() => fired.push(name), 20);
+    queueMicrotask(() => fired.push('microtask'));
+    await delay(clock, 40);
+    clock.clear(distant);
+    expect(fired).toEqual(['microtask', 'at once', 'first', 'second']);
+  });
+
+  test('a delay loses its fraction, and one beyond 32 bits is no delay', async (rig) => {
+    const { clock } = rig.platform;
+    const fired: number[] = [];
+    const delays = [Infinity, 2 ** 31, 20.9, 20];
+    for (const ms of delays) clock.setTimeout(() => fired.push(ms), ms);
+    await delay(clock, 40);
+    expect(fired).toEqual(delays);
+  });
+
+  test('a cleared timer does not fire, even if it is due', async (rig) => {
+    const { clock } = rig.platform;
+    const fired: string[] = [];
+    clock.setTimeout(() => clock.clear(cleared), 10);
+    const cleared = clock.setTimeout(() => fired.push('cleared'), 10);
+    clock.setTimeout(() => fired.push('kept'), 10);
+    await delay(clock, 20);
+    expect(fired).toEqual(['kept']);
+  });
+
+  test('the time of day is in whole milliseconds since 1970, and goes on', async (rig) => {
+    const { clock } = rig.platform;
+    const start = clock.wallClock();
+    await until(rig, () => clock.wallClock() > start);
+    expect(clock.wallClock()).toSatisfy(Number.isInteger);
+    expect(start).toBeGreaterThan(Date.UTC(2020, 0));
+  });
+
+  test('timers end with their page', async (rig) => {
+    const other = await rig.openPage();
+    const fired: string[] = [];
+    await delay(other.platform.clock, 1);
+    other.platform.clock.setTimeout(() => fired.push('late'), 1);
+    other.end();
+    await rig.wait(quietMs);
+    expect(fired).toEqual([]);
+  });
+}
+
+export function portSuite(test: RigTest): void {
+  test('messages arrive later, in order, and only at the other end', async (rig) => {
+    const [near, far] = rig.platform.createPorts();
+    const atNear = inboxOf(near);
+    const atFar = inboxOf(far);
+    for (const i of range(50)) near.postMessage(i);
+    await Promise.resolve();
+    expect(atFar).toEqual([]);
+    await until(rig, () => atFar.length === 50);
+    expect({ atNear, atFar }).toEqual({ atNear: [], atFar: range(50) });
+  });
+
+  test('a message is copied when it is posted, and cannot hold a function', async (rig) => {
+    const [near, far] = rig.platform.createPorts();
+    const inbox = inboxOf(far);
+    const message = { bytes: Uint8Array.of(1), map: new Map([['k', 'v']]) };
+    near.postMessage(message);
+    message.bytes.fill(0);
+    message.map.clear();
+    expect(() => near.postMessage({ call: () => 1 })).toThrow('could not be cloned');
+    await until(rig, () => inbox.length > 0);
+    expect(inbox).toEqual([{ bytes: Uint8Array.of(1), map: new Map([['k', 'v']]) }]);
+  });
+
+  test('a transferred buffer leaves its sender', async (rig) => {
+    const [near, far] = rig.platform.createPorts();
+    const inbox = inboxOf(far);
+    const bytes = Uint8Array.of(1, 2);
+    near.postMessage(bytes, [bytes.buffer]);
+    expect(bytes).toHaveLength(0);
+    await until(rig, () => inbox.length > 0);
+    expect(inbox).toEqual([Uint8Array.of(1, 2)]);
+  });
+
+  test('messages wait for a receiver, and later ones do not overtake them', async (rig) => {
+    const [near, far] = rig.platform.createPorts();
+    const [trigger, triggered] = rig.platform.createPorts();
+    near.postMessage('early');
+    await rig.wait(20);
+    const listening = new Promise<unknown[]>((resolve) => {
+      triggered.onmessage = () => resolve(inboxOf(far));
+    });
+    trigger.postMessage(null);
+    near.postMessage('late');
+    const inbox = await listening;
+    await until(rig, () => inbox.length === 2);
+    expect(inbox).toEqual(['early', 'late']);
+  });
+
+  test('a closed port sends and receives nothing, but its earlier messages arrive', async (rig) => {
+    const [near, far] = rig.platform.createPorts();
+    const atNear = inboxOf(near);
+    const atFar = inboxOf(far);
+    near.postMessage('before');
+    near.close();
+    near.postMessage('after');
+    far.postMessage('back');
+    await until(rig, () => atFar.length > 0);
+    await rig.wait(quietMs);
+    expect({ atNear, atFar }).toEqual({ atNear: [], atFar: ['before'] });
+  });
+}
+
+const read = (key: string, value: string | null): HistoryOperation => ({
+  client: 'Ana',
+  command: { op: 'get', key },
+  calledAt: 0,
+  answeredAt: 1,
+  result: { ok: true, value },
+});
+
+/** Starts a client whose own replica is the only one. */
+const clientBoot: ToClient = {
+  type: 'boot',
+  self: clientId(r(0), '00000001'),
+  secretKey: new Uint8Array(32),
+  epoch: { cluster: 'c', voters: [r(0)], timing: profiles.wifi } as unknown as EpochSetting,
+  domain: null,
+  backupsWatchRequests: false,
+  repliesNeeded: 1,
+  quorum: 1,
+};
+
+export function workerSuite(test: RigTest): void {
+  test('the program `clock` drives timers, in order and never early', async (rig) => {
+    const clock = new WorkerClock(rig.platform);
+    const start = clock.now();
+    const fired: { ms: number; isEarly: boolean }[] = [];
+    const delays = [0, 10.5, 300];
+    for (const ms of delays) {
+      clock.setTimeout(() => fired.push({ ms, isEarly: clock.now() < start + ms }), ms);
+    }
+    await until(rig, () => fired.length === delays.length);
+    clock.close();
+    expect(fired).toEqual(delays.map((ms) => ({ ms, isEarly: false })));
+  });
+
+  test('the program `history` gets a question that was posted before it loaded', async (rig) => {
+    const progress: number[] = [];
+    const operations = [read('a', 'old'), read('b', null), read('c', 'never written')];
+    const question = { operations, initial: new Map([['a', 'old']]) };
+    const answer = await judge(rig.platform, question, (checked) => progress.push(checked));
+    expect(answer).toMatchObject({ verdict: { verdict: 'violation' }, keys: 3 });
+    expect(progress).toEqual([1, 2]);
+  });
+
+  test('nothing arrives after `terminate`, not even what the worker has posted', async (rig) => {
+    const worker = rig.platform.startWorker('history');
+    const inbox: FromJudge[] = [];
+    worker.onmessage = ({ data }: MessageEvent<FromJudge>) => {
+      inbox.push(data);
+      worker.terminate();
+    };
+    const operations = range(20).map((i) => read(`key ${i}`, null));
+    worker.postMessage({ operations, initial: new Map() });
+    await until(rig, () => inbox.length > 0);
+    await rig.wait(quietMs);
+    expect(inbox).toEqual([{ type: 'progress', checked: 1, keys: 20 }]);
+  });
+
+  test('a port that is transferred to a worker carries messages both ways', async (rig) => {
+    const worker = rig.platform.startWorker('client');
+    const [near, port] = rig.platform.createPorts();
+    const fromWorker = inboxOf(worker);
+    const fromPort = inboxOf(near);
+    const command = { op: 'get', key: 'k' } as const;
+    worker.postMessage(clientBoot);
+    worker.postMessage({ type: 'replica', port } satisfies ToClient, [port]);
+    worker.postMessage({ type: 'submit', id: 7, command } satisfies ToClient);
+    await until(rig, () => fromPort.length > 0);
+    const result = { ok: true, value: 'v' };
+    near.postMessage([{ reply: { type: 'done', seq: 1, index: 1, result, leader: null } }]);
+    await until(rig, () => fromWorker.length > 0);
+    worker.terminate();
+    expect(fromWorker).toMatchObject([{ type: 'settled', id: 7, result }]);
+  });
+}

@@ -20,6 +20,10 @@ export class Person {
   tab: Tab;
   /** The invitation that this person has, from `#` on. */
   link: string;
+  /** The address that this person opens after closing the tab; `null`: the invitation. */
+  reopens: string | null = null;
+  /** Whether this person has chosen another room. */
+  hasMoved = false;
   /** What this person does on the page of a duplicated tab. */
   wish: 'take over' | 'twin' = 'take over';
   readonly #world: World;
@@ -74,11 +78,11 @@ export class Person {
       this.tab.emit({ type: wasKnown ? 'online' : 'offline' });
   }
 
-  /** Wakes the device, finds a network, and opens the room's link again if the page is gone. */
+  /** Wakes the device, and opens the room again if the page is gone. */
   comeBack(): void {
     this.device.wake();
-    this.setNetwork('online');
-    if (this.tab.state === 'closed') this.tab = new Tab(this.#world, this.browser, this.link);
+    if (this.tab.state === 'closed')
+      this.tab = new Tab(this.#world, this.browser, this.reopens ?? this.link);
     this.tab.show();
     if (this.tab.state === 'open' && !this.isLooking) this.tab.navigate(this.link);
   }

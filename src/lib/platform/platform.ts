@@ -40,7 +40,7 @@ export type Locks = Pick<LockManager, 'request' | 'query'>;
 export type TabChannel = Pick<BroadcastChannel, 'postMessage' | 'onmessage' | 'close'>;
 
 export interface Socket {
-  /** Drops the message if the socket has closed. */
+  /** Throws before the first message has come. Drops the message if the socket has closed. */
   send(message: string | Uint8Array<ArrayBuffer>): void;
   /** Closes the socket after what was sent before. No event follows. */
   close(): void;

@@ -16,7 +16,7 @@ export interface Clock {
   /** Milliseconds since 1970, by this device's clock, which may be wrong. */
   wallClock(): number;
   /**
-   * Calls `fn` once, no sooner than `ms` from now. Never calls it after {@link clear}.
+   * Calls `fn` once, `ms` from now; a browser drops the fraction. Never calls it after {@link clear}.
    *
    * @param slackMs it may come this much later, to share a wake-up with another timer
    */

@@ -1,8 +1,14 @@
 /** Describes a message of any protocol: its numbers, the first digits of its digests, and its commands. */
+import * as v from 'valibot';
 import { shorten } from '#protocols/contract/words.ts';
 import { shortCommand } from '#protocols/contract/command-text.ts';
 import type { Command } from '#protocols/contract/commands.ts';
-import { type ClientMessage, type ClientReply, isQuery } from '#protocols/contract/client.ts';
+import {
+  type ClientMessage,
+  type ClientReply,
+  commandSchema,
+  isQuery,
+} from '#protocols/contract/client.ts';
 import type { Instances } from '#protocols/contract/instances.ts';
 import { type BatchSummary, summarizeBatch } from '#protocols/contract/summary.ts';
 import { commandsIn } from '#lib/host/shown-message.ts';
@@ -84,6 +90,7 @@ function textOfList(values: readonly unknown[]): string {
 
 function commandOf(value: unknown): Command | null {
   if (typeof value !== 'object' || value === null) return null;
-  if ('command' in value) return value.command as Command;
+  // A liar, or a student's file, may send anything under this name.
+  if ('command' in value) return v.is(commandSchema, value.command) ? value.command : null;
   return 'request' in value ? commandOf(value.request) : null;
 }

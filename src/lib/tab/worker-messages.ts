@@ -282,3 +282,13 @@ export type LineToClient = readonly AddressedReply[];
 
 /** A part of a value: its length in characters, and who wrote it; `null` if that is unknown. */
 export type ValuePart = readonly [characters: number, writer: MemberId | null];
+
+/** The buffers that move to the page with `message`, and are empty in the worker afterwards. */
+export function transferable(message: FromReplica): Transferable[] {
+  if (message.type === 'trace') return [message.bytes.buffer as ArrayBuffer];
+  if (message.type !== 'send') return [];
+  const buffers = message.dispatches.flatMap(({ sections }) =>
+    sections.map(({ bytes }) => bytes.buffer as ArrayBuffer),
+  );
+  return [...new Set(buffers)];
+}

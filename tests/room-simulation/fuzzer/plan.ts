@@ -36,12 +36,13 @@ const themes: readonly Theme[] = [
   { acts: ['silent socket', 'silent channel', 'new network', 'sleep', 'restart the server'] },
   { acts: ['wipe', 'clear the site data', 'latecomer', 'lead the cluster', 'offline'] },
   { acts: ['lie', 'write'] },
-  { acts: ['delegate', 'withdraw', 'offline', 'new epoch', 'freeze', 'heal all'] },
+  { acts: ['delegate', 'withdraw', 'offline', 'new epoch', 'freeze', 'heal all', 'write'] },
   { acts: ['door', 'admit', 'remove', 'latecomer', 'wipe'] },
   { acts: ['hall', 'latecomer', 'send to the hall', 'seat a guest', 'write in the hall'] },
   { acts: ['start a lesson', 'lead the lesson', 'take part in the lesson'] },
   { acts: ['hall', 'latecomer', 'start a lesson', 'lead the lesson', 'vote in the hall'] },
   { acts: ['groups', 'banks', 'new epoch'], people: 5 },
+  { acts: ['abandon the room', 'open a new room', 'accept an invitation'] },
   { acts: ['printer', 'print', 'play by hand', 'step by hand'] },
   { acts: ['add a bot', "give a bot's seat", 'show another screen', 'latecomer', 'reload'] },
 ];
@@ -81,7 +82,7 @@ export function setupOf(seed: number, protocol = protocolOf(seed)): RoomSetup {
     random.between(least, Math.max(least, 5)),
     protocolNamed(protocol).votersMax,
   );
-  const bots = random.chance(300) ? random.between(1, seats - 2) : 0;
+  const bots = seats > 2 && random.chance(300) ? random.between(1, seats - 2) : 0;
   const people = Array.from({ length: Math.max(seats - bots, themeOf(seed).people ?? 0) }, () =>
     drawTraits(random),
   );

@@ -50,7 +50,7 @@ class Player {
   async take(step: Step): Promise<boolean> {
     const room = this.#room;
     const person = this.#personFor(step);
-    const wasAway = !person.isLooking || person.device.network !== 'online';
+    const wasAway = !person.isLooking;
     if (wasAway) {
       this.taken.push(step);
       this.#tell(`${person.name} comes back`);
@@ -65,7 +65,7 @@ class Player {
     this.#tell(`${person.name}: ${step.act}${step.isDouble ? ', twice' : ''}`);
     if (step.isDouble) await room.pass(doublePressMs);
     if (step.isDouble && person.isLooking) act();
-    await room.pass(step.pauseMs);
+    await room.pass(Math.max(step.pauseMs, acts[step.act].lastsMs ?? 0));
     return true;
   }
 

@@ -21,6 +21,9 @@ export const promises = {
 /** People undo something at most this often, in ms. */
 const undoEveryMs = 2_000;
 
+/** A synchronous protocol loses an instance that begins before all links are up. People begin another after this long. */
+const instanceMsMax = 20_000;
+
 export interface Recovered {
   /** From the end of the faults to the last answer, in ms. */
   readonly tookMs: number;
@@ -144,6 +147,7 @@ export class Recovery {
   #answerCheck(): () => string | null {
     const keys = new Map<Person, { readonly key: string; readonly by: unknown }>();
     const decidedBefore = new Map<string, number>();
+    let begunAt = this.#room.now;
     const isAnswered = (person: Person): boolean => {
       const { view, guest, screen } = person;
       const protocol = this.#room.founder.view?.header.protocol ?? 'raft';
@@ -159,6 +163,10 @@ export class Recovery {
       return false;
     };
     return () => {
+      if (this.#room.now - begunAt > instanceMsMax) {
+        decidedBefore.clear();
+        begunAt = this.#room.now;
+      }
       const writers = this.#admitted.filter(({ link }) => !link.includes('watch'));
       const waiting = writers.filter((person) => !isAnswered(person));
       const words = waiting.map((one) => `${one.name} (${stateOf(one, keys.get(one)?.key ?? '')})`);
@@ -262,7 +270,9 @@ export class Recovery {
     if (room.now - this.#undoneAt < undoEveryMs) return;
     this.#undoneAt = room.now;
     for (const person of people) {
+      person.setNetwork('online');
       person.comeBack();
+      findRoom(person);
       person.tab.app?.screens.choose(0);
       for (const session of person.sessions) undoPresses(session);
     }
@@ -278,6 +288,17 @@ export class Recovery {
     if (view?.door?.entry !== 'open') void orders.setEntry('open');
     if (view?.people.isBlank) void orders.blankWall(false);
   }
+}
+
+/** Somebody who has left for another room, or for a code that leads nowhere, scans the invitation again. */
+function findRoom(person: Person): void {
+  const { tab, view, place, link } = person;
+  const { mayMove, wayBack } = view?.header.facilitation ?? {};
+  const isLost = place?.at === 'trouble' && place.trouble === 'unknownRoom';
+  if (tab.state === 'open' && (person.hasMoved || isLost)) {
+    person.hasMoved = false;
+    tab.navigate(link);
+  } else if (mayMove && wayBack) void tab.app?.acceptInvitation(wayBack);
 }
 
 /** *Restart*, *Wake* and *Stop lying*. Nobody restarts a replica that has halted without a press. */

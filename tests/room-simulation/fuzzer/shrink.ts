@@ -15,7 +15,9 @@ function* smallerThan(plan: Plan): Generator<(plan: Plan) => Plan | null> {
   }
   for (let i = 0; i < plan.steps.length; i++) {
     yield withSteps((steps) =>
-      steps[i]?.isDouble ? steps.with(i, { ...steps[i], isDouble: false }) : null,
+      steps[i]?.isDouble
+        ? steps.map((step, at) => (at === i ? { ...step, isDouble: false } : step))
+        : null,
     );
   }
   yield (now) => ({ ...now, setup: { ...now.setup, people: now.setup.people.map(() => ({})) } });

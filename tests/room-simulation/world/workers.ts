@@ -4,6 +4,7 @@ import { ClientProcess } from '#lib/tab/client/client-process.ts';
 import { checkHistory } from '#lib/tab/client/history-check.ts';
 import { clockProgram } from '#lib/tab/clock.ts';
 import { ReplicaProcess } from '#lib/tab/replica/replica-process.ts';
+import { transferable } from '#lib/tab/worker-messages.ts';
 import { Thread } from './thread.ts';
 
 /** Time for a message between two threads, in ms. */
@@ -69,12 +70,15 @@ const copyOf = (message: unknown, transfer: Transferable[]): unknown =>
     ? structuredClone(message, { transfer })
     : message;
 
-type Program = (platform: Platform, post: (message: unknown) => void) => (data: never) => void;
+type Program = (
+  platform: Platform,
+  post: (message: unknown, transfer?: Transferable[]) => void,
+) => (data: never) => void;
 
 const programs: Readonly<Record<WorkerProgram, Program>> = {
   clock: ({ clock }, post) => clockProgram(clock, () => post(null)),
   replica(platform, post) {
-    const replica = new ReplicaProcess(platform, post);
+    const replica = new ReplicaProcess(platform, (message) => post(message, transferable(message)));
     return (data) => replica.onMessage(data);
   },
   client(platform, post) {
@@ -94,7 +98,9 @@ export function startWorker(
   const [outer, inner] = Port.pair(page, thread);
   const loadMs = page.device.randomFor(`${program} worker`).between(10, 150);
   thread.post(loadMs, () => {
-    const receive = programs[program](platformOf(thread), (message) => inner.postMessage(message));
+    const receive = programs[program](platformOf(thread), (message, transfer) =>
+      inner.postMessage(message, transfer),
+    );
     inner.onmessage = ({ data }) => receive(data);
   });
   if (!page.isAlive) thread.end();

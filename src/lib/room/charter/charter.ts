@@ -45,6 +45,7 @@ import { shareKeyProblem } from '../accountability/share-keys.ts';
 import { moderationSchema, noModeration } from '../moderation/orders.ts';
 import { splitSchema } from '../epoch/split.ts';
 import type { Platform } from '#lib/platform/platform.ts';
+import { codeSchema } from '#signaling/rules/messages.ts';
 
 /** A freeze ends by itself after this long: the facilitator's battery may be empty. */
 export const freezeMsMax = 600_000;
@@ -115,6 +116,8 @@ export const charterSchema = v.strictObject({
   relayed: v.boolean(),
   /** The groups that the room is split into; `null`: it is not split. */
   split: v.nullable(splitSchema),
+  /** Only in the room of a group: the big room, for those who came here without it. */
+  home: v.exactOptional(v.strictObject({ code: codeSchema, founder: replicaIdSchema })),
   /** Absent or `null` unless the two groups of `split` are banks. */
   banks: v.exactOptional(v.nullable(banksOrderSchema)),
   moderation: moderationSchema,

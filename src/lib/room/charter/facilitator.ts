@@ -159,6 +159,11 @@ export class Facilitator {
     return this.#order(({ banks }) => (banks ? { banks: change(banks) } : {}));
   }
 
+  /** Names the big room of this group. */
+  setHome(home: NonNullable<Charter['home']>): Promise<void> {
+    return this.#order(() => ({ home }));
+  }
+
   /** Calls everybody back to this room. */
   callBack(): Promise<void> {
     return this.#order(() => ({ split: null, banks: null }));

@@ -6,7 +6,7 @@ import type { EntryKind } from './signaling-events.ts';
 import type { PagePlatform } from '#lib/platform/platform.ts';
 
 export interface SignalingLine {
-  /** Drops the message if the line is not open. */
+  /** Only after the first message has come. Drops the message if the line has closed. */
   send(message: string | Bytes): void;
   /** Closes the line after what was sent before. No event follows. */
   close(): void;

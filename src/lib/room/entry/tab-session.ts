@@ -164,6 +164,8 @@ export class TabSession {
   #passOn(group: Visit): void {
     const home = this.#visit?.session;
     if (!home?.charter || !group.session.isFacilitator) return;
+    if (!group.session.charter?.home)
+      void group.facilitator.setHome({ code: home.options.code, founder: home.founder });
     const { moderation } = home.charter;
     const text = JSON.stringify([group.code, moderation]);
     if (text !== this.#passedOn) void group.facilitator.moderate(() => moderation);

@@ -234,6 +234,9 @@ export class Bots {
         const isOut = news.order.door.removed.includes(id) || (!mayAdd && !named.has(id));
         if (isOut) void this.remove(id);
       }
+      // The order of another facilitator may have dropped a bot that still runs here. Nobody else could reach it.
+      if (mayAdd && this.#ids().some((id) => !named.has(id)))
+        void this.#working.run(() => this.#tellOf());
     }
     // The next step of a lesson may need a bot that has no seat now.
     if (news.type !== 'epoch' || this.#person?.session.conductor) return;

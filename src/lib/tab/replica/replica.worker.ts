@@ -1,7 +1,7 @@
 /// <reference lib="webworker" />
 /** A dedicated worker for one replica. To crash the replica, the page terminates this worker. */
 import { ReplicaProcess } from './replica-process.ts';
-import type { FromReplica, ToReplica } from '../worker-messages.ts';
+import { transferable, type FromReplica, type ToReplica } from '../worker-messages.ts';
 import { browserThread } from '#lib/platform/browser-thread.ts';
 
 const scope = self as unknown as DedicatedWorkerGlobalScope;
@@ -10,12 +10,3 @@ const replica = new ReplicaProcess(browserThread, (message: FromReplica) => {
   scope.postMessage(message, transferable(message));
 });
 scope.onmessage = ({ data }: MessageEvent<ToReplica>) => replica.onMessage(data);
-
-function transferable(message: FromReplica): Transferable[] {
-  if (message.type === 'trace') return [message.bytes.buffer as ArrayBuffer];
-  if (message.type !== 'send') return [];
-  const buffers = message.dispatches.flatMap(({ sections }) =>
-    sections.map(({ bytes }) => bytes.buffer as ArrayBuffer),
-  );
-  return [...new Set(buffers)];
-}

@@ -10,15 +10,31 @@
     readonly actions: MoveActions;
   }
   const { header, actions }: Props = $props();
-  const { invitations } = $derived(header.facilitation);
+  const { invitations, wayBack } = $derived(header.facilitation);
   const [first] = $derived(invitations);
   const isOffline = $derived(header.signaling.state !== 'connected');
   let isOpen = $state(false);
 </script>
 
-<button class:primary={first} type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
-  {first ? `${first.name} invites you to a new room` : 'Move to a new room'}
-</button>
+{#if wayBack}
+  <button
+    class="primary"
+    type="button"
+    disabled={isOffline}
+    onclick={() => actions.acceptInvitation(wayBack)}
+  >
+    Back to the big room
+  </button>
+{:else}
+  <button
+    class:primary={first}
+    type="button"
+    aria-haspopup="dialog"
+    onclick={() => (isOpen = true)}
+  >
+    {first ? `${first.name} invites you to a new room` : 'Move to a new room'}
+  </button>
+{/if}
 
 {#if isOpen}
   <Sheet title="Move to a new room" onClose={() => (isOpen = false)}>

@@ -54,6 +54,8 @@ export interface FacilitationView {
   readonly mayMove: boolean;
   /** To other rooms; none while a facilitator is here. */
   readonly invitations: readonly InvitationView[];
+  /** The big room, for somebody who came straight into a group's room, and was not called back with it. */
+  readonly wayBack: Invitation | null;
   /** Whether the epoch has ended and no other has begun. */
   readonly isBetweenEpochs: boolean;
   /** When a freeze ends by itself, in ms since 1970; `null`: the room is not frozen. */
@@ -99,6 +101,8 @@ export function facilitationOf({
       ...one,
       name: nameTag(one.from),
     })),
+    wayBack:
+      !home && session.charter?.home ? { type: 'invitation', ...session.charter.home } : null,
     absences: [...(own ? [own] : []), ...(away ? [away] : [])],
     isBetweenEpochs: end !== null && options.clock.now() - end.heardAt >= saidAfterMs,
     frozenUntil: freeze.until,

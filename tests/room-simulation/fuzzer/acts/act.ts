@@ -19,6 +19,8 @@ export interface Act {
   readonly weight: number;
   /** Whether only a facilitator can do it. */
   readonly isOrder?: true;
+  /** The least time until the next step, in ms. */
+  readonly lastsMs?: number;
   /** Returns `false` if it is not possible now. It must not wait. */
   run(context: ActContext): boolean;
 }

@@ -1,5 +1,7 @@
 /** What happens to tabs, devices, the network and the server. */
 import type { Random } from '#lib/simulator/random.ts';
+import { abandonedAfterMs } from '#lib/room/charter/attendance.ts';
+import type { Person } from '../../person.ts';
 import type { DeviceTraits } from '../../world/device.ts';
 import { roomsAddress, type Ending } from '../../world/tab.ts';
 import { withOne, type Act, type ActContext } from './act.ts';
@@ -26,6 +28,21 @@ function invite({ room, random }: ActContext, route: 'r' | 'watch'): boolean {
   return true;
 }
 
+/** An act of somebody whose screen offers to move to another room, whoever the step names. */
+const whenAbandoned = (move: (person: Person) => unknown): Act => ({
+  weight: 3,
+  run: ({ room, random }) => {
+    const able = room.people.filter(
+      ({ isLooking, view }) => isLooking && view?.header.facilitation.mayMove,
+    );
+    return withOne(random, able, (person) => {
+      if (move(person) === false) return false;
+      person.hasMoved = true;
+      return true;
+    });
+  },
+});
+
 function duplicate({ room, person, random, ledger }: ActContext): boolean {
   const first = person.tab;
   const [session] = person.sessions;
@@ -50,7 +67,25 @@ export const deviceActs = {
   'reload with a late goodbye': onPage(2, ({ person, random }) =>
     person.tab.reload({ lateMs: random.between(500, 8_000) }),
   ),
-  close: onPage(3, ({ person, random }) => person.tab.close(drawEnding(random))),
+  close: onPage(3, ({ person, random }) => {
+    // Some find the page again in the browser's history.
+    person.reopens = random.chance(500) ? person.tab.address : null;
+    person.tab.close(drawEnding(random));
+  }),
+  'abandon the room': {
+    weight: 1,
+    lastsMs: abandonedAfterMs + 3_000,
+    run({ room }) {
+      const leaders = room.people.filter(({ view }) => view?.header.facilitator);
+      for (const { tab } of leaders) tab.close();
+      return leaders.length > 0;
+    },
+  },
+  'open a new room': whenAbandoned((person) => person.tab.app?.openNewRoom()),
+  'accept an invitation': whenAbandoned(({ view, tab }) => {
+    const [invitation] = view?.header.facilitation.invitations ?? [];
+    return invitation ? tab.app?.acceptInvitation(invitation) : false;
+  }),
   back: onPage(2, ({ person }) => person.tab.navigate(roomsAddress)),
   'back and forward': onPage(2, ({ person: { tab }, room, random }) => {
     const { address } = tab;
@@ -62,8 +97,14 @@ export const deviceActs = {
   hide: onPage(1, ({ person }) => person.tab.setHidden(true)),
   'freeze the tab': onPage(2, ({ person }) => person.tab.freeze()),
   sleep: onPage(3, ({ person }) => person.device.sleep()),
-  offline: onPage(3, ({ person, random }) => person.setNetwork(random.pick(['offline', 'silent']))),
+  offline: onPage(3, ({ person, random, room }) => {
+    person.setNetwork(random.pick(['offline', 'silent']));
+    room.world.scheduler.after(random.pick([1_000, 5_000, 20_000, 90_000]), () =>
+      person.setNetwork('online'),
+    );
+  }),
   'new network': onPage(3, ({ person, random }) => {
+    person.setNetwork('online');
     person.device.address++;
     if (random.chance(500)) person.tab.emit({ type: 'network' });
   }),

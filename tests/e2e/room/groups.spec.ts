@@ -46,8 +46,8 @@ test('one draw makes two clusters, and one press calls everybody back', async ({
   ).toEqual(guests.map(({ name }) => name));
   for (const [i, tabs] of clusters.entries()) {
     for (const { page } of tabs) await expectLinked(page, tabs.length);
-    for (const { page } of tabs)
-      await expect(page).toHaveURL(new RegExp(`#/r/${at(groups, i).code}`));
+    // The address stays that of the big room, which outlives the group.
+    for (const { page } of tabs) await expect(page).toHaveURL(new RegExp(`#/r/${room.code}`));
     // The first drawn runs its room.
     const { page } = at(tabs, 0);
     await expect(page.getByText(`Group ${i + 1} of 2.`)).toBeVisible();

@@ -26,6 +26,8 @@ const pauses = [
 /** Some acts need others before them. So a seed has a theme, whose acts come more often. */
 interface Theme {
   readonly acts: readonly ActName[];
+  /** The first acts. */
+  readonly opening?: readonly ActName[];
   /** The least number of people. */
   readonly people?: number;
 }
@@ -35,16 +37,43 @@ const themes: readonly Theme[] = [
   { acts: ['crash', 'cut', 'partition', 'new epoch', 'reload'] },
   { acts: ['silent socket', 'silent channel', 'new network', 'sleep', 'restart the server'] },
   { acts: ['wipe', 'clear the site data', 'latecomer', 'lead the cluster', 'offline'] },
-  { acts: ['lie', 'write'] },
-  { acts: ['delegate', 'withdraw', 'offline', 'new epoch', 'freeze', 'heal all', 'write'] },
-  { acts: ['door', 'admit', 'remove', 'latecomer', 'wipe'] },
-  { acts: ['hall', 'latecomer', 'send to the hall', 'seat a guest', 'write in the hall'] },
-  { acts: ['start a lesson', 'lead the lesson', 'take part in the lesson'] },
-  { acts: ['hall', 'latecomer', 'start a lesson', 'lead the lesson', 'vote in the hall'] },
+  { acts: ['lie', 'write', 'write'], opening: ['lie as the leader', 'write'] },
+  {
+    acts: ['delegate', 'withdraw', 'offline', 'new epoch', 'freeze', 'heal all', 'write'],
+    opening: ['delegate'],
+  },
+  { acts: ['door', 'door', 'admit', 'remove', 'latecomer', 'wipe'], opening: ['door'] },
+  {
+    acts: [
+      'hall',
+      'latecomer',
+      'send to the hall',
+      'seat a guest',
+      'write in the hall',
+      'raise a hand',
+    ],
+    opening: ['hall', 'latecomer'],
+  },
+  {
+    acts: ['lead the lesson', 'lead the lesson', 'take part in the lesson'],
+    opening: ['start a lesson'],
+  },
+  {
+    acts: ['lead the lesson', 'vote in the hall', 'vote in the hall'],
+    opening: ['hall', 'latecomer', 'latecomer', 'start a lesson'],
+    people: 5,
+  },
   { acts: ['groups', 'banks', 'new epoch'], people: 5 },
-  { acts: ['abandon the room', 'open a new room', 'accept an invitation'] },
-  { acts: ['printer', 'print', 'play by hand', 'step by hand'] },
-  { acts: ['add a bot', "give a bot's seat", 'show another screen', 'latecomer', 'reload'] },
+  {
+    acts: ['open a new room', 'accept an invitation', 'accept an invitation'],
+    opening: ['abandon the room', 'open a new room', 'accept an invitation'],
+  },
+  { acts: ['print', 'crash', 'reload'], opening: ['printer'] },
+  { acts: ['step by hand', 'step by hand', 'write'], opening: ['play by hand'] },
+  {
+    acts: ['add a bot', "give a bot's seat", 'show another screen', 'latecomer', 'reload'],
+    opening: ['add a bot', 'new epoch', 'latecomer'],
+  },
 ];
 /** Each act of the theme counts with this weight. */
 const themeWeight = 14;
@@ -105,6 +134,9 @@ export function* stepsOf(seed: number): Generator<Step, never> {
   const chosen = actNames.filter((name) => name === 'write' || random.chance(500));
   const bag = chosen.flatMap((name) => Array<ActName>(acts[name].weight).fill(name));
   bag.push(...themeOf(seed).acts.flatMap((name) => Array<ActName>(themeWeight).fill(name)));
+  for (const act of themeOf(seed).opening ?? []) {
+    yield { act, who: 0, choice: random.between(0, 999), isDouble: false, pauseMs: 3_000 };
+  }
   for (;;) {
     yield {
       act: random.pick(bag),

@@ -15,7 +15,10 @@ export const rareStates = {
   'no line to the server': ({ view }) => view?.header.signaling.state === 'reconnecting',
   'an abandoned room': ({ screen }) => screen?.session.gossip.attendance.isAbandoned,
   'no quorum on a screen': ({ view }) =>
-    view && view.header.unheard === 0 && view.header.alive < view.header.quorum,
+    view?.header.phase === 'running' &&
+    view.header.unheard === 0 &&
+    view.header.alive < view.header.quorum,
+  'an epoch that waits': ({ view }) => view?.header.nextEpoch?.isLate,
   'an epoch that carries a state': ({ screen }) => screen?.session.run?.genesis.carried,
   'a change of members': ({ screen }) => {
     const run = screen?.session.run;

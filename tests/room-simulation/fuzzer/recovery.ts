@@ -295,7 +295,8 @@ function findRoom(person: Person): void {
   const { tab, view, place, link } = person;
   const { mayMove, wayBack } = view?.header.facilitation ?? {};
   const isLost = place?.at === 'trouble' && place.trouble === 'unknownRoom';
-  if (tab.state === 'open' && (person.hasMoved || isLost)) {
+  const isAlone = mayMove && view?.header.phase === 'joining';
+  if (tab.state === 'open' && (person.hasMoved || isLost || isAlone)) {
     person.hasMoved = false;
     tab.navigate(link);
   } else if (mayMove && wayBack) void tab.app?.acceptInvitation(wayBack);

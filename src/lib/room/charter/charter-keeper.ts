@@ -40,6 +40,12 @@ const recordKey = (room: string): string => `charter/${room}`;
 /** A change that lost against another facilitator's is made again if it is at most this old, in ms. */
 export const repeatedWithinMs = 60_000;
 
+/**
+ * An order that begins an epoch skips this many numbers. Otherwise a facilitator who gives a few orders without a network
+ * would outrank it later, and undo an epoch that has writes.
+ */
+const epochStep = 1_000;
+
 export interface CharterKeeperOptions {
   readonly platform: Pick<Platform, 'crypto' | 'randomBytes'>;
   readonly seat: Pick<Seat, 'id' | 'signer' | 'get' | 'put'>;
@@ -193,7 +199,9 @@ export class CharterKeeper {
     };
     const terms = consistent({ ...before, ...own.change(before) }, this.#options);
     if (newest && canonical(terms) === canonical(before)) return;
-    const rank = await this.#rankAfter(newest?.order ?? null, terms.deputies);
+    const beginsEpoch = terms.charter.genesis !== before.charter.genesis;
+    const step = beginsEpoch ? epochStep : 1;
+    const rank = await this.#rankAfter(newest?.order ?? null, terms.deputies, step);
     if (!rank) return;
     const count = countAfter(countOf(terms.charter, seat.id));
     const changes = [founder, ...terms.deputies].map((by) => ({
@@ -213,11 +221,12 @@ export class CharterKeeper {
   async #rankAfter(
     last: SignedOrder | null,
     deputies: readonly MemberId[],
+    step: number,
   ): Promise<{ readonly delegation: Delegation; readonly number: number } | null> {
     const { seat, code, founder } = this.#options;
     if (last?.delegation.deputies.join() === deputies.join()) {
       const { delegation, number } = last;
-      if (number < authorityLimits.numberMax) return { delegation, number: number + 1 };
+      if (number + step <= authorityLimits.numberMax) return { delegation, number: number + step };
     }
     if (seat.id !== founder) return null;
     const edition = last ? last.delegation.edition + 1 : 0;

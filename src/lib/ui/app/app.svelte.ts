@@ -164,7 +164,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   async #arrive(link: RoomLink, meets: PeerPlace | null): Promise<void> {
     const { code } = link;
     if (this.#isIn(link)) return;
-    if (this.#visit?.code !== code && (await this.#session?.choose(code))) return;
+    if (await this.#session?.choose(code)) return;
     this.#link = link;
     this.rendezvous.place = meets;
     if (this.rendezvous.problem !== null) return this.#trouble('problem', this.rendezvous.problem);
@@ -291,10 +291,10 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     });
   }
 
-  /** The room that this tab is in, as a member or in the hall. */
+  /** The room that this tab is in, as a member or in the hall. In a group, that is the big room. */
   get #here(): RoomLink | null {
     if (this.place.at === 'hall') return this.place.visit;
-    return this.#visit && linkTo(this.#visit);
+    return this.#visit && linkTo(this.#visit.home ?? this.#visit);
   }
 
   #isIn({ code, founder }: RoomLink): boolean {
@@ -368,7 +368,8 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
         if (this.screen)
           this.#onOpen?.(this.screen, roomHash(linkTo(news.visit), this.rendezvous.place));
         this.#onOpen = null;
-        return this.#onInside(news.visit.code);
+        // The address stays that of the big room: a group's room ends, and knows nothing of a lost seat.
+        return this.#onInside((news.visit.home ?? news.visit).code);
       case 'inHall':
         this.place = { at: 'hall', visit: news.visit };
         skipOfflineCopy();

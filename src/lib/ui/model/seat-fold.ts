@@ -198,6 +198,11 @@ export class SeatFolds {
     this.of(id).condition = 'removed';
   }
 
+  /** The removal of `id` was undone: its seat is unknown until it reports. */
+  readmit(id: ReplicaId): void {
+    this.#folds.delete(id);
+  }
+
   all(): readonly SeatFold[] {
     return [...this.#folds.values()];
   }

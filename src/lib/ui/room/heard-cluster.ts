@@ -60,4 +60,13 @@ export class HeardCluster {
     this.fold.forget(id);
     return true;
   }
+
+  /** Hears again whoever was removed, and is not among `removed` any more. */
+  readmitExcept(removed: readonly MemberId[]): void {
+    for (const id of this.#removed) {
+      if (removed.includes(id)) continue;
+      this.#removed.delete(id);
+      this.fold.seats.readmit(id);
+    }
+  }
 }

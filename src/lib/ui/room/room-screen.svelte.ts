@@ -285,7 +285,9 @@ export class RoomScreen {
 
   /** Takes back what removed members have said, in the past too (T4). */
   #forgetRemoved(): void {
-    for (const id of this.session.door.removed) {
+    const { removed } = this.session.door;
+    this.#heard?.readmitExcept(removed);
+    for (const id of removed) {
       if (this.#heard?.remove(id)) this.#history.forget(id);
     }
   }

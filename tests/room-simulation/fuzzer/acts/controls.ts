@@ -6,6 +6,7 @@ import type { ButtonView } from '#lib/ui/controls/buttons.ts';
 import { stepByHand } from '#lib/ui/controls/hand/hand.ts';
 import { menuOfLies } from '#lib/ui/lies/lab.ts';
 import { isLeading } from '#lib/ui/model/seat.ts';
+import type { Person } from '../../person.ts';
 import { onScreen, withOne, type Act, type ScreenContext } from './act.ts';
 
 /** By protocol: its menu of lies. */
@@ -44,7 +45,7 @@ function lie(context: ScreenContext): ReplicaAction | null {
   const menu = menus.get(header.protocol)?.(room) ?? [];
   if (menu.length === 0 || !mayLie(context)) return null;
   // Many people take the first line.
-  const { id } = context.random.pick(context.random.chance(400) ? menu.slice(0, 1) : menu);
+  const { id } = context.random.pick(context.random.chance(500) ? menu.slice(0, 1) : menu);
   const behaviour = { what: id, to: null, with: [], when: null };
   return { type: 'behave', behaviours: [behaviour] };
 }
@@ -82,6 +83,8 @@ const linkFaults = [
   { loss: 300, duplicate: 200, reorder: 200 },
 ] as const;
 
+const lieAct = onScreen(3, (context) => press(context, 'Lie', () => lie(context)));
+
 export const controlActs = {
   write: onScreen(12, write),
   read: onScreen(1, (context) => {
@@ -101,7 +104,17 @@ export const controlActs = {
       perform(context, { type: 'setLink', fault: { peer, ...random.pick(linkFaults) } }),
     );
   }),
-  lie: onScreen(3, (context) => press(context, 'Lie', () => lie(context))),
+  lie: lieAct,
+  /** The leader does it, whoever the step names. */
+  'lie as the leader': {
+    weight: 2,
+    run(context) {
+      const leads = ({ view, isLooking }: Person) =>
+        isLooking && view?.seats.some((seat) => seat.mine && isLeading(seat));
+      const person = context.room.people.find(leads);
+      return person !== undefined && lieAct.run({ ...context, person });
+    },
+  },
   clock: onScreen(2, (context) =>
     press(context, 'Clock', () => {
       const rate = context.random.pick([0.01, 0.5, 10] as const);

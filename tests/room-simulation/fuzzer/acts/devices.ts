@@ -22,9 +22,12 @@ export const drawTraits = (random: Random): DeviceTraits => ({
 const drawEnding = (random: Random): Ending =>
   random.pick<Ending>(['goodbye', 'goodbye', 'killed', 'vanished', { lateMs: 1_000 }]);
 
-function invite({ room, random }: ActContext, route: 'r' | 'watch'): boolean {
+function invite({ room, random, person }: ActContext, route: 'r' | 'watch'): boolean {
   if (room.isFull) return false;
-  room.invite(drawTraits(random), route);
+  const newcomer = room.invite(drawTraits(random), route);
+  // Some scan the code on a neighbour's screen, which may be that of a group.
+  const { group, tabUrl } = person.view?.header ?? {};
+  if (route === 'r' && group && tabUrl) newcomer.tab.navigate(tabUrl);
   return true;
 }
 

@@ -32,6 +32,8 @@ export interface ReplicationOptions {
   readonly bus: RoomBus;
   /** Monotonic, in milliseconds. */
   readonly now: () => number;
+  /** Starts a timer, and returns a function that cancels it. */
+  readonly after: (ms: number, run: () => void) => () => void;
   /** Gets each event of this process's rooms, in the order that all processes have. */
   readonly onEvent: (event: DirectoryEvent) => void;
   /** Gets a signal or a frame for people whose connections are at this process. */
@@ -53,7 +55,7 @@ interface Question {
   expected: number | null;
   answers: number;
   readonly waiting: (() => void)[];
-  readonly timer: NodeJS.Timeout;
+  readonly cancelTimer: () => void;
 }
 
 /** How long to wait for answers, in ms: a process may die before it answers. */
@@ -87,8 +89,14 @@ export class RoomReplication {
     if (this.#codes.has(code)) return known();
 
     const { bus } = this.#options;
-    const timer = setTimeout(() => this.#closeQuestion(code, []), answerMs).unref();
-    const question: Question = { since: null, expected: null, answers: 0, waiting: [known], timer };
+    const cancelTimer = this.#options.after(answerMs, () => this.#closeQuestion(code, []));
+    const question: Question = {
+      since: null,
+      expected: null,
+      answers: 0,
+      waiting: [known],
+      cancelTimer,
+    };
     this.#codes.add(code);
     this.#questions.set(code, question);
     const receive = (text: string): void => this.#receive(code, parseRoomMessage(text));
@@ -156,7 +164,7 @@ export class RoomReplication {
     const question = this.#questions.get(code);
     if (!question) return;
     const { directory, now } = this.#options;
-    clearTimeout(question.timer);
+    question.cancelTimer();
     this.#questions.delete(code);
     for (const state of rooms) addRoom(directory, roomOf(code, state, now()));
     for (const message of question.since ?? []) this.#handle(code, message);

@@ -76,6 +76,7 @@ export class Rooms {
       directory,
       bus,
       now: platform.now,
+      after: platform.after,
       onEvent: (event) => this.#step(event),
       onParcel: (parcel) => this.#onParcel(parcel),
       onOutput: (output) => this.#deliver(output),

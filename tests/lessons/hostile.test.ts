@@ -232,7 +232,12 @@ describe('envelopes', () => {
   ] as const;
   const [ana, ben] = all;
   const [anas, bens, eves] = all.map(
-    (own) => new LessonSeals(own, (id) => all.find((one) => one.id === id)?.publicKey ?? null),
+    (own) =>
+      new LessonSeals(
+        browserThread,
+        own,
+        (id) => all.find((one) => one.id === id)?.publicKey ?? null,
+      ),
   ) as [LessonSeals, LessonSeals, LessonSeals];
 
   test('[T6] only its holder opens a card, and equal cards look different', () => {

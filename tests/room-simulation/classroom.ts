@@ -45,11 +45,7 @@ export class Classroom {
     this.world = new World(seed);
   }
 
-  /**
-   * Plays `story` in a new world.
-   *
-   * @throws RoomFailure if any code of the room throws or warns meanwhile
-   */
+  /** Plays `story` in a new world. */
   static play<T>(seed: number, story: (room: Classroom) => Promise<T>): Promise<T> {
     const room = new Classroom(seed);
     return room.world.scheduler.play(() => story(room));
@@ -112,7 +108,11 @@ export class Classroom {
     await this.#expect('the first epoch', () => this.people.every(runs));
   }
 
-  /** Lets `ms` pass. People give their names, and press what a page that keeps them out asks for. */
+  /**
+   * Lets `ms` pass. People give their names, and press what a page that keeps them out asks for.
+   *
+   * @throws RoomFailure if any code of the room throws or warns meanwhile
+   */
   async pass(ms: number): Promise<void> {
     const { scheduler } = this.world;
     for (const end = this.now + ms; this.now < end;) {

@@ -14,6 +14,9 @@ import { dealFor, withEpoch, withNext, withoutRemoved } from '#lib/room/charter/
 import { type Genesis, genesisSchema } from '#lib/room/epoch/genesis.ts';
 import { type Keys, newKeys } from '../mesh/members.ts';
 import { firstOrder } from './first-order.ts';
+import { browserThread } from '#lib/platform/browser-thread.ts';
+
+const { randomBytes } = browserThread;
 
 const room = 'ABCDEF';
 const ana = newKeys();
@@ -33,7 +36,7 @@ function nextOf(seats: readonly Keys[], change: Partial<Genesis> = {}): NextEpoc
     protocolVersion: 1,
     profile: 'wifi',
     roster,
-    ...dealFor(change.protocol ?? 'raft', roster),
+    ...dealFor(change.protocol ?? 'raft', roster, randomBytes),
     carried: null,
     bug: null,
     switches: [],
@@ -61,9 +64,9 @@ test('the order ends a freeze', () => {
 test('removed people and bots lose their seats, as long as the protocol has enough', () => {
   const raft = { ...nextOf([ana, ben, cleo, dan]), bots: [cleo.id, dan.id] };
   const bots = [{ id: dan.id, tab: ana.id, name: 'Bot 2' }];
-  expect(seatsIn(withoutRemoved(raft, [ben.id], bots))).toEqual([ana.id, dan.id]);
+  expect(seatsIn(withoutRemoved(raft, [ben.id], bots, randomBytes))).toEqual([ana.id, dan.id]);
   const dealt = nextOf([ana, ben, cleo, dan, eva], { protocol: 'commoncoin' });
-  const left = withoutRemoved(dealt, [ben.id, cleo.id], []);
+  const left = withoutRemoved(dealt, [ben.id, cleo.id], [], randomBytes);
   expect(seatsIn(left)).toEqual([ana.id, cleo.id, dan.id, eva.id]);
   expect(v.is(genesisSchema, left.draft)).toBe(true);
 });
@@ -81,7 +84,11 @@ test('voters go to the hall with the epoch that begins, unless it has a seat for
 test('a draft that would not hold as a genesis is refused', async () => {
   const genesis = await signGenesis(nextOf([ana], { epoch: 1 }).draft, ana);
   const problemOf = async (next: NextEpoch) =>
-    charterProblem(await firstOrder(room, { genesis, next }, ana), { code: room, founder: ana.id });
+    charterProblem(await firstOrder(room, { genesis, next }, ana), {
+      code: room,
+      founder: ana.id,
+      platform: browserThread,
+    });
   expect(await problemOf(nextOf([ana, ben]))).toBeNull();
   expect(await problemOf(nextOf([ana], { epoch: 1 }))).toContain('does not follow');
   expect(await problemOf(nextOf([ana], { room: 'AAAAAA' }))).toContain('does not follow');

@@ -50,7 +50,6 @@ import type { BankingMessage } from '#lib/banking/messages.ts';
 import type { PrintingMessage } from '#lib/printing/messages.ts';
 import type { Settled } from '#lib/tab/client/client-machine.ts';
 import { Reporter } from './reporter.ts';
-import { keptLostDisks } from './seats/lost-disk.ts';
 
 /** Events of a session, for screens and tests. */
 export type SessionNews =
@@ -141,7 +140,7 @@ export class RoomSession {
     this.forensics = new RoomForensics({
       self: this.id,
       signer: seat.signer,
-      verify: options.platform.crypto.verify,
+      platform: options.platform,
       say: (to, message) => this.gossip.say(to, message),
       tellAll: (message) => {
         if (!this.#isSecret) this.gossip.tellAll(message);
@@ -198,8 +197,6 @@ export class RoomSession {
   async begin(): Promise<void> {
     const { keeper } = this.gossip;
     await this.files.load();
-    for (const lost of await keptLostDisks(this.options.seat))
-      void this.forensics.receive(this.id, lost);
     await keeper.load();
     if (this.id === this.founder && !keeper.newest) await keeper.order(() => ({}));
     this.#reportLater();

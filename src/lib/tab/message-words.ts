@@ -91,6 +91,9 @@ function textOfList(values: readonly unknown[]): string {
 function commandOf(value: unknown): Command | null {
   if (typeof value !== 'object' || value === null) return null;
   // A liar, or a student's file, may send anything under this name.
-  if ('command' in value) return v.is(commandSchema, value.command) ? value.command : null;
+  if ('command' in value) {
+    const parsed = v.safeParse(commandSchema, value.command);
+    return parsed.success ? parsed.output : null;
+  }
   return 'request' in value ? commandOf(value.request) : null;
 }

@@ -3,9 +3,11 @@ import type { MemberId } from '#protocols/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { genesisDigest, type Genesis } from '#lib/room/epoch/genesis.ts';
 import type { RoomSession } from '#lib/room/session.ts';
-import type { EpochChoice } from '#lib/ui/epoch/choice.ts';
-import type { RoomScreen } from '#lib/ui/room/room-screen.svelte.ts';
 import { keyOf, RoomFailure, type Classroom } from '../classroom.ts';
+import type { Person } from '../person.ts';
+
+/** Time for a screen to draw what an order has done, in ms. */
+const orderShownMs = 1_000;
 
 export class Ledger {
   /** Whether lies or a lesson may have harmed the cluster. Then the protocol promises nothing until an empty epoch. */
@@ -45,23 +47,23 @@ export class Ledger {
     this.isHarmed = true;
   }
 
-  /** Notes if `screen` says that a possible epoch has failed, and no other epoch came between. */
-  async watchOrder(screen: RoomScreen, choice: EpochChoice, order: Promise<void>): Promise<void> {
-    const { session } = screen;
-    const before = session.run;
+  /** A possible order of the only facilitator must soon have begun its epoch, or be shown as waiting. */
+  async watchOrder(person: Person, order: Promise<void>): Promise<void> {
+    const { screen } = person;
+    const before = screen?.session.run;
     await order;
-    this.#room.world.scheduler.after(1_000, () => {
-      const problem = screen.view?.header.problem ?? '';
-      const isAlone = session.facilitators.length === 1 && session.isFacilitator;
-      if (problem !== '' && isAlone && session.run === before && /epoch/.test(problem)) {
-        this.#failed ??= `the order for ${choice.protocol} is open, and its screen says “${problem}”`;
-      }
+    this.#room.world.scheduler.after(orderShownMs, () => {
+      const header = screen?.view?.header;
+      const isDrawn = screen === person.tab.app?.screen && person.isLooking;
+      if (!header || !isDrawn || screen.session.facilitators.length > 1) return;
+      if (screen.session.run !== before || header.nextEpoch) return;
+      this.#failed ??= `no epoch has begun or waits, and the screen says “${header.problem}”`;
     });
   }
 
   /** Reads all screens. */
   look(): void {
-    if (this.#failed) throw new RoomFailure('order shown as failed', this.#failed);
+    if (this.#failed) throw new RoomFailure('order not shown', this.#failed);
     for (const { screen, view, guest } of this.#room.people) {
       const genesis = screen?.session.run?.genesis;
       if (genesis) this.#noteEpoch(genesis);

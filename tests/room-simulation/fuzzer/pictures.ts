@@ -27,10 +27,11 @@ function faultsOf({ name, condition, stale, summary, liar, faults, clock, disk }
 
 export function pictureOf({ header, members, seats, store }: RoomView): Picture {
   const { epoch, protocol, phase, frozen, locked, lies } = header;
+  const next = header.nextEpoch?.epoch;
   const running = seats.filter(({ condition, stale }) => condition === 'running' && !stale);
   const sorted = (texts: readonly string[]): string => texts.toSorted().join(', ');
   return {
-    epoch: JSON.stringify({ epoch, protocol, phase, frozen, locked, lies }),
+    epoch: JSON.stringify({ epoch, protocol, phase, next, frozen, locked, lies }),
     people: sorted(members.map(({ name, facilitator }) => (facilitator ? `${name}*` : name))),
     faults: seats.map(faultsOf).join(', '),
     log: running.map(({ name, summary }) => `${name} ${summary?.commitIndex}`).join(', '),

@@ -56,7 +56,7 @@ const themes: readonly Theme[] = [
   },
   {
     acts: ['lead the lesson', 'lead the lesson', 'take part in the lesson'],
-    opening: ['start a lesson'],
+    opening: ['start a lesson', 'go through the lesson'],
   },
   {
     acts: ['lead the lesson', 'vote in the hall', 'vote in the hall'],
@@ -104,9 +104,17 @@ export function protocolOf(seed: number): RoomProtocolName {
   return names[Math.floor(seed / 2) % names.length] as RoomProtocolName;
 }
 
+/** With some switches, a cluster may stop for good, waits for people, or needs more seats than a simulated room has. */
+const keepsPromises = (protocol: RoomProtocolName, name: string): boolean =>
+  !/^memory-only$|^without-|-by-hand$/.test(name) && seatsEnough(protocol, [name]) <= 5;
+
 export function setupOf(seed: number, protocol = protocolOf(seed)): RoomSetup {
   const random = new Random(seed, 'setup');
-  const least = seatsEnough(protocol);
+  const offered = protocolNamed(protocol)
+    .switches.map(({ name }) => name)
+    .filter((name) => keepsPromises(protocol, name));
+  const switches = offered.length > 0 && random.chance(200) ? [random.pick(offered)] : [];
+  const least = seatsEnough(protocol, switches);
   const seats = Math.min(
     random.between(least, Math.max(least, 5)),
     protocolNamed(protocol).votersMax,
@@ -125,7 +133,7 @@ export function setupOf(seed: number, protocol = protocolOf(seed)): RoomSetup {
     'lecture',
     'fast',
   ] as const);
-  return { protocol, pace, switches: [], people, bots };
+  return { protocol, pace, switches, people, bots };
 }
 
 /** Draws steps without end. Each seed leaves out half of the acts, so that the others meet more often (swarm testing). */

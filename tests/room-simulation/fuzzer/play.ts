@@ -50,7 +50,7 @@ class Player {
   async take(step: Step): Promise<boolean> {
     const room = this.#room;
     const person = this.#personFor(step);
-    const wasAway = !person.isLooking;
+    const wasAway = !person.isLooking && acts[step.act].by !== 'whoever';
     if (wasAway) {
       this.taken.push(step);
       this.#tell(`${person.name} comes back`);
@@ -62,7 +62,9 @@ class Player {
       acts[step.act].run({ ...context, random: new Random(step.choice, '') });
     if (!act()) return false;
     if (!wasAway) this.taken.push(step);
-    this.#tell(`${person.name}: ${step.act}${step.isDouble ? ', twice' : ''}`);
+    this.#tell(
+      `${acts[step.act].by === 'whoever' ? 'somebody' : person.name}: ${step.act}${step.isDouble ? ', twice' : ''}`,
+    );
     if (step.isDouble) await room.pass(doublePressMs);
     if (step.isDouble && person.isLooking) act();
     await room.pass(Math.max(step.pauseMs, acts[step.act].lastsMs ?? 0));
@@ -84,7 +86,7 @@ class Player {
   #personFor({ act, who }: Step): Person {
     const { people, founder } = this.#room;
     const leads = (person: Person) => person === founder || person.view?.header.facilitator;
-    const able = acts[act].isOrder ? people.filter(leads) : people;
+    const able = acts[act].by === 'facilitator' ? people.filter(leads) : people;
     return able[who % able.length] as Person;
   }
 

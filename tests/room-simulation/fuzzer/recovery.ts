@@ -56,7 +56,10 @@ export class Recovery {
     await this.#expect(
       'outside',
       promises.returnMs,
-      () => this.#whoIsOutside(this.#admitted) ?? this.#differs(['epoch', 'people']),
+      () =>
+        this.#whoIsOutside(this.#admitted) ??
+        this.#differs(['epoch', 'people']) ??
+        this.#whoIsMiscounted(),
     );
     const hadNoQuorum = await this.#serve();
     const tookMs = room.now - begun;
@@ -202,6 +205,16 @@ export class Recovery {
     return outside.length > 0 ? words.join(', ') : null;
   }
 
+  /** Screens that agree may still all be wrong. */
+  #whoIsMiscounted(): string | null {
+    const here = this.#members.flatMap(({ sessions }) => sessions);
+    const shown = this.#room.founder.view?.members ?? [];
+    const ghost = shown.find(({ id }) => !here.some((session) => session.id === id));
+    if (ghost) return `the screens show ${ghost.name}, who has gone`;
+    const missing = here.find(({ id }) => !shown.some((member) => member.id === id));
+    return missing ? `no screen shows ${missing.options.seat.name}` : null;
+  }
+
   #differs(parts?: Parameters<typeof differenceOf>[1]): string | null {
     const pictures = this.#members.map(
       ({ name, view }) => [name, view && pictureOf(view)] as const,
@@ -212,14 +225,15 @@ export class Recovery {
   /** What *Heal all* and the people's own presses should have ended. */
   #faultLeft(): string | null {
     const { view } = this.#room.founder;
+    if (!view || view.header.nextEpoch) return 'an epoch still waits';
     const here = new Set(this.#members.flatMap(({ sessions }) => sessions.map(({ id }) => id)));
-    const faulty = view?.seats.find(({ id, condition, stale, liar, faults, clock, disk }) => {
+    const faulty = view.seats.find(({ id, condition, stale, liar, faults, clock, disk }) => {
       const hasFault =
         condition !== 'running' || stale || faults.length > 0 || clock.rate !== 1 || disk;
       return here.has(id) && (hasFault || liar === 'declared');
     });
     return faulty
-      ? `the seat of ${faulty.name} still has a fault: ${pictureOf(view as NonNullable<typeof view>).faults}`
+      ? `the seat of ${faulty.name} still has a fault: ${pictureOf(view).faults}`
       : null;
   }
 

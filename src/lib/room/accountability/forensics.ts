@@ -17,7 +17,13 @@ import { EvidenceArchive, sidesPerReplicaMax } from './evidence-archive.ts';
 import type { SignedCharter } from '../charter/charter.ts';
 import type { EpochNews, EpochRun } from '../epoch/epoch-run.ts';
 import { DivergenceDetector, type DigestQuestion } from './divergence.ts';
-import { signDiskLost, whoseDisk, type DiskLost } from '../seats/lost-disk.ts';
+import {
+  keepLostDisk,
+  keptLostDisks,
+  signDiskLost,
+  whoseDisk,
+  type DiskLost,
+} from '../seats/lost-disk.ts';
 import {
   nothingDeclared,
   type ForensicsMessage,
@@ -25,7 +31,7 @@ import {
   type RoomMessage,
 } from '../messages.ts';
 import type { SessionNews } from '../session.ts';
-import type { Verify } from '#lib/host/crypto/ed25519.ts';
+import type { PagePlatform } from '#lib/platform/platform.ts';
 
 /** Lies that the screen of a lying replica remembers. */
 const liesMax = 60;
@@ -42,7 +48,7 @@ const sourceIn = (behaviours: readonly Behaviour[]): string | undefined =>
 export interface ForensicsOptions {
   readonly self: MemberId;
   readonly signer: HelloSigner;
-  readonly verify: Verify;
+  readonly platform: Pick<PagePlatform, 'crypto' | 'browserNotes'>;
   readonly say: (to: MemberId, message: RoomMessage) => void;
   readonly tellAll: (message: RoomMessage) => void;
   readonly tell: (news: SessionNews) => void;
@@ -99,6 +105,9 @@ export class RoomForensics {
         forked: (fork) => tell({ type: 'forked', fork }),
       });
     this.#declare({});
+    for (const lost of keptLostDisks(this.#options.platform.browserNotes)) {
+      if (lost.cluster === run.setting.cluster) void this.#onLostDisk(lost);
+    }
     for (const { from, message } of this.#early.drain()) void this.receive(from, message);
   }
 
@@ -177,14 +186,13 @@ export class RoomForensics {
     this.behave([...others, twin]);
   }
 
-  /**
-   * This tab's disk is about to be deleted. Tells everybody who is linked now, and resolves to all lost disks of the
-   * epoch, for the seat that comes next.
-   */
-  async loseDisk(): Promise<readonly DiskLost[]> {
-    const { signer } = this.#options;
-    if (this.#run) await this.#onLostDisk(await signDiskLost(this.#run.setting.cluster, signer));
-    return this.#lostDisks;
+  /** This tab's disk is about to be deleted. Resolves when everybody who has a link has been told. */
+  async loseDisk(): Promise<void> {
+    const { signer, platform } = this.#options;
+    if (!this.#run) return;
+    const lost = await signDiskLost(this.#run.setting.cluster, signer);
+    keepLostDisk(platform.browserNotes, lost);
+    await this.#onLostDisk(lost);
   }
 
   /** Handles what a member says. Returns what is wrong with it, `null` if nothing is. */
@@ -301,7 +309,7 @@ export class RoomForensics {
   /** Everybody who learns of a lost disk forwards the news. Resolves to what is wrong with it, `null` if nothing is. */
   async #onLostDisk(lost: DiskLost): Promise<string | null> {
     if (this.#lostDisks.some(({ publicKey }) => publicKey === lost.publicKey)) return null;
-    const from = await whoseDisk(lost, this.#options.verify);
+    const from = await whoseDisk(lost, this.#options.platform.crypto.verify);
     if (from === null) return 'a lost disk with a false signature';
     // Another epoch may have begun, or somebody else told it meanwhile.
     const isOurs = lost.cluster === this.#run?.setting.cluster;

@@ -1,6 +1,6 @@
 /**
  * A disk was deleted, and with it all promises of its replica. Before that, its owner signs a last statement with the
- * old key. That member is then gone, so its owner's next seat stores the statement, and all pass it on.
+ * old key. That member is then gone, so its owner's browser keeps the statement, and all pass it on.
  */
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
@@ -11,7 +11,7 @@ import { clusterSchema } from '#lib/host/wire.ts';
 import type { HelloSigner } from '#lib/mesh/hello.ts';
 import { publicKeySchema } from '../epoch/genesis.ts';
 import type { Verify } from '#lib/host/crypto/ed25519.ts';
-import type { Seat } from './seat.ts';
+import type { Notes } from '#lib/platform/platform.ts';
 
 export const diskLostSchema = v.strictObject({
   type: v.literal('diskLost'),
@@ -37,15 +37,16 @@ export async function whoseDisk(lost: DiskLost, verify: Verify): Promise<MemberI
   return isSigned ? memberIdOf(key) : null;
 }
 
-const recordKey = 'lost disks';
+const note = 'synod-lost-disks';
+const noteSchema = v.pipe(v.string(), v.parseJson(), v.array(diskLostSchema));
+const keptMax = 8;
 
-/** The links of the old seat may all have been down when it told the others. */
-export async function keepLostDisks(seat: Seat, lost: readonly DiskLost[]): Promise<void> {
-  await seat.put(recordKey, [...lost]);
+/** The links of the old seat may all be down when it tells the others. */
+export function keepLostDisk(notes: Notes, lost: DiskLost): void {
+  notes.set(note, JSON.stringify([...keptLostDisks(notes), lost].slice(-keptMax)));
 }
 
-export async function keptLostDisks(seat: Seat): Promise<readonly DiskLost[]> {
-  const kept = await seat.get(recordKey);
-  const parsed = v.safeParse(v.array(diskLostSchema), kept.ok ? kept.value : null);
-  return parsed.success ? parsed.output : [];
+export function keptLostDisks(notes: Notes): readonly DiskLost[] {
+  const kept = v.safeParse(noteSchema, notes.get(note));
+  return kept.success ? kept.output : [];
 }

@@ -78,6 +78,8 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   readonly #importMembers: () => Promise<Code>;
   /** People press twice, or go back while a seat opens. So one way in or out ends before the next begins. */
   readonly #moves = new SerialQueue();
+  /** Calls of {@link goHome} that wait for their turn. The address has left the room already. */
+  #waysHome = 0;
   #session: Stay | null = null;
   #seat: Seat | null = null;
   /** The seat of the tab that this one was duplicated from. */
@@ -117,7 +119,9 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
 
   /** Leaves the room this tab is in, if any, and looks for the seats of this browser. */
   async goHome(): Promise<void> {
+    this.#waysHome++;
     await this.#moves.run(async () => {
+      this.#waysHome--;
       this.#leave('it left the room');
       this.place = { at: 'home' };
       this.#link = null;
@@ -263,11 +267,10 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
       // The founder's key runs the room. Otherwise a deputy could destroy it with a lesson.
       if (session.founder === session.id) return;
       this.#link = linkTo(home ?? { code, session });
-      const lost = await session.forensics.loseDisk();
+      await session.forensics.loseDisk();
       this.#leave('its disk was wiped');
       this.place = { at: 'entering' };
       const wiped = await wipe(this.platform, session.options.seat);
-      if (wiped.ok) await this.memberCode?.keepLostDisks(wiped.seat, lost);
       if (wiped.ok && wiped.seat.room !== code)
         await this.memberCode?.chooseGroup(wiped.seat, code);
       await this.#sit(wiped, 'came back wiped');
@@ -401,6 +404,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   #onInside(code: string): void {
     this.busy = false;
     this.problem = '';
+    if (this.#waysHome > 0) return;
     // The seat has stored the founder, so the address stays short enough to read out.
     this.onEntered(code, roomHash({ code, founder: null }, this.rendezvous.place));
   }

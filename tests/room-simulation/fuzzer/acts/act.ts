@@ -17,8 +17,8 @@ export interface ActContext {
 export interface Act {
   /** How often it is drawn, beside the weights of the others. */
   readonly weight: number;
-  /** Whether only a facilitator can do it. */
-  readonly isOrder?: true;
+  /** Who does it: the person that the step names, among all or among the facilitators; or `whoever` can, as it finds. */
+  readonly by?: 'facilitator' | 'whoever';
   /** The least time until the next step, in ms. */
   readonly lastsMs?: number;
   /** Returns `false` if it is not possible now. It must not wait. */
@@ -43,7 +43,7 @@ export const onScreen = (weight: number, press: (context: ScreenContext) => unkn
 /** An act on a facilitator's own screen. */
 export const order = (weight: number, press: (context: ScreenContext) => unknown): Act => ({
   weight,
-  isOrder: true,
+  by: 'facilitator',
   run(context) {
     const { screen, view } = context.person;
     return screen && view?.header.facilitator

@@ -2,12 +2,14 @@
 import { lessons } from '#lib/lessons/content/index.ts';
 import { onScreen, order, withOne, type Act, type ActContext } from './act.ts';
 
+const goingThroughMs = 12_000;
 const lessonCommands = ['next', 'next', 'next', 'skip', 'back', 'playAgain', 'leave'] as const;
 
-/** Somebody in the hall who looks at the screen, whoever the step names. */
+/** Somebody in the hall who looks at the screen. */
 function inHall(weight: number, press: (guest: Guest, context: ActContext) => unknown): Act {
   return {
     weight,
+    by: 'whoever',
     run(context) {
       const guests = context.room.people.flatMap(
         ({ guest, isLooking }) => (isLooking && guest) || [],
@@ -37,6 +39,20 @@ export const activityActs = {
     ({ screen: { lessons }, random }) =>
       lessons.isOn && lessons.lead.give({ type: random.pick(lessonCommands) }),
   ),
+  /** Presses *Next* again and again, and closes each vote. */
+  'go through the lesson': {
+    ...order(3, ({ screen: { lessons }, person, room }) => {
+      if (!lessons.isOn) return false;
+      const press = (): void => {
+        const type = lessons.lead.desk?.offers.includes('closeVote') ? 'closeVote' : 'next';
+        if (person.isLooking && person.screen?.lessons === lessons)
+          void lessons.lead.give({ type });
+      };
+      for (let ms = 0; ms < goingThroughMs; ms += 2_000) room.world.scheduler.after(ms, press);
+      return true;
+    }),
+    lastsMs: goingThroughMs,
+  },
   'take part in the lesson': onScreen(4, ({ screen: { lessons }, random }) => {
     if (!lessons.view) return false;
     return lessons.view.phase === 'ask' ? lessons.answer(random.between(0, 1)) : lessons.press();

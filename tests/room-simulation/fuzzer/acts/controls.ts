@@ -105,9 +105,9 @@ export const controlActs = {
     );
   }),
   lie: lieAct,
-  /** The leader does it, whoever the step names. */
   'lie as the leader': {
     weight: 2,
+    by: 'whoever',
     run(context) {
       const leads = ({ view, isLooking }: Person) =>
         isLooking && view?.seats.some((seat) => seat.mine && isLeading(seat));
@@ -140,9 +140,10 @@ export const controlActs = {
     perform(context, { type: 'restartWiped' });
     return true;
   }),
-  /** Hands over, admits or removes. The leader does it, whoever the step names. */
+  /** Hands over, admits or removes. */
   'lead the cluster': {
     weight: 3,
+    by: 'whoever',
     run({ room, random }) {
       const leader = room.people.find(({ isLooking, view }) => isLooking && view?.leadership);
       const acts = leader?.view?.leadership?.flatMap((member) => member.acts) ?? [];

@@ -31,9 +31,10 @@ function invite({ room, random, person }: ActContext, route: 'r' | 'watch'): boo
   return true;
 }
 
-/** An act of somebody whose screen offers to move to another room, whoever the step names. */
+/** An act of somebody whose screen offers to move to another room. */
 const whenAbandoned = (move: (person: Person) => unknown): Act => ({
   weight: 3,
+  by: 'whoever',
   run: ({ room, random }) => {
     const able = room.people.filter(
       ({ isLooking, view }) => isLooking && view?.header.facilitation.mayMove,
@@ -77,6 +78,7 @@ export const deviceActs = {
   }),
   'abandon the room': {
     weight: 1,
+    by: 'whoever',
     lastsMs: abandonedAfterMs + 3_000,
     run({ room }) {
       const leaders = room.people.filter(({ view }) => view?.header.facilitator);
@@ -131,10 +133,11 @@ export const deviceActs = {
     1,
     ({ person, room }) => person !== room.founder && person.browser.clearData(),
   ),
-  latecomer: { weight: 4, run: (context) => invite(context, 'r') },
-  'late screen': { weight: 1, run: (context) => invite(context, 'watch') },
+  latecomer: { weight: 4, by: 'whoever', run: (context) => invite(context, 'r') },
+  'late screen': { weight: 1, by: 'whoever', run: (context) => invite(context, 'watch') },
   'restart the server': {
     weight: 3,
+    by: 'whoever',
     run({ room: { world }, random }) {
       world.server.stop(random.pick(['killed', 'vanished']));
       world.scheduler.after(random.pick([500, 5_000, 30_000]), () => world.server.start());

@@ -25,13 +25,16 @@ export function epochOf(
   return { protocol, profile: header.profile, seats, state, bug: null, switches: [] };
 }
 
-function newEpoch({ screen, view, random, ledger }: ScreenContext, state: EpochChoice['state']) {
+function newEpoch(
+  { person, screen, view, random, ledger }: ScreenContext,
+  state: EpochChoice['state'],
+) {
   const running = view.header.protocol;
   const protocol = random.pick([running, running, running, 'raft', 'pbft', 'hotstuff'] as const);
   const choice = epochOf(view, protocol, state) ?? epochOf(view, 'raft', state);
   if (!choice) return false;
   if (view.header.phase === 'lobby') return void screen.orders.start();
-  return void ledger.watchOrder(screen, choice, screen.orders.newEpoch(choice));
+  return void ledger.watchOrder(person, screen.orders.newEpoch(choice));
 }
 
 /** The people on the screen who are no facilitators. */

@@ -24,8 +24,8 @@ import {
   type Vote,
 } from '#lib/lessons/messages.ts';
 import type { Identity } from '#lib/room/seats/identity.ts';
+import type { Platform } from '#lib/platform/platform.ts';
 
-const cipher = managedNonce(xchacha20poly1305);
 /** More than the most voters with the longest names in the most rounds, and than the longest agenda. */
 const unpackedBytesMax = 2_000_000;
 
@@ -37,13 +37,22 @@ function parsed<T>(schema: v.GenericSchema<unknown, T>, bytes: Uint8Array | null
   return result.success ? result.output : null;
 }
 
+const cipherOf = (randomBytes: Platform['randomBytes']) =>
+  managedNonce(xchacha20poly1305, (length = 24) => randomBytes(length));
+
 export class LessonSeals {
+  readonly #cipher: ReturnType<typeof cipherOf>;
   readonly #own: Identity;
   readonly #keyOf: (member: MemberId) => Uint8Array | null;
   readonly #shared = new Map<MemberId, Uint8Array>();
 
   /** @param keyOf the key that a member has proved; `null` before that */
-  constructor(own: Identity, keyOf: (member: MemberId) => Uint8Array | null) {
+  constructor(
+    { randomBytes }: Pick<Platform, 'randomBytes'>,
+    own: Identity,
+    keyOf: (member: MemberId) => Uint8Array | null,
+  ) {
+    this.#cipher = cipherOf(randomBytes);
     this.#own = own;
     this.#keyOf = keyOf;
   }
@@ -127,13 +136,13 @@ export class LessonSeals {
 
   #seal(to: MemberId, bytes: Uint8Array): string | null {
     const key = this.#sharedWith(to);
-    return key && bytesToHex(cipher(key).encrypt(bytes));
+    return key && bytesToHex(this.#cipher(key).encrypt(bytes));
   }
 
   #open(from: MemberId, sealed: string): Uint8Array | null {
     const key = this.#sharedWith(from);
     try {
-      return key && cipher(key).decrypt(hexToBytes(sealed));
+      return key && this.#cipher(key).decrypt(hexToBytes(sealed));
     } catch {
       return null;
     }

@@ -120,7 +120,9 @@ export class RoomLessons implements LessonActions {
     this.#visit = visit;
     this.#screen = screen;
     this.nameOf = nameOf;
-    this.#envelopes = new LessonSeals(seat.identity, (member) => session.relays.keyOf(member));
+    this.#envelopes = new LessonSeals(session.options.platform, seat.identity, (member) =>
+      session.relays.keyOf(member),
+    );
     this.#votes = new RoomVotes(visit, this.#envelopes, (from, vote) =>
       this.conducting?.onVote(from, vote),
     );

@@ -1,0 +1,313 @@
+/** Faults that the fuzzer has found, or that a real class has met. Each is the shortest story that showed it. */
+import { describe, expect, test } from 'vitest';
+import { slowDisk } from '#protocols/contract/disk-fault.ts';
+import { present } from '../setup/present.ts';
+import { Classroom, put } from './classroom.ts';
+import { epochOf } from './fuzzer/acts/orders.ts';
+import type { Person } from './person.ts';
+import {
+  expectRecovery,
+  expectWithin,
+  inRoom,
+  keysOn,
+  namesOn,
+  sessionOf,
+  write,
+} from './story.ts';
+import { roomsAddress } from './world/tab.ts';
+
+const press = (person: Person, type: 'crash' | 'restart' | 'restartWiped'): void =>
+  sessionOf(person).controls.perform({ type });
+
+function orderEpoch({ screen, view }: Person): void {
+  void present(screen).orders.newEpoch(present(epochOf(present(view), 'raft', 'carried')));
+}
+
+const conditionOn = ({ view }: Person, place: number) => view?.seats[place]?.condition;
+const placeOf = (person: Person): number =>
+  present(person.view).seats.findIndex(({ mine }) => mine);
+
+describe('orders', () => {
+  test('a new epoch without a quorum waits on every screen, also through a reload, and then begins', () =>
+    inRoom(async (room, ana, ben, cleo) => {
+      await write(room, ana, 'before');
+      press(ben, 'crash');
+      press(cleo, 'crash');
+      orderEpoch(ana);
+      await room.pass(15_000);
+      for (const { view } of [ana, ben, cleo]) {
+        expect(present(view).header).toMatchObject({
+          problem: '',
+          nextEpoch: { epoch: 2, isLate: true },
+        });
+      }
+      ana.tab.reload();
+      await room.pass(2_000);
+      press(ben, 'restart');
+      await expectWithin(room, 15_000, () => cleo.view?.header.epoch, 2);
+      await write(room, cleo, 'after', 10_000);
+      await expectWithin(room, 2_000, () => keysOn(ben), ['after', 'before']);
+    }));
+
+  test('orders that a facilitator gives without a network do not undo an epoch that has writes', () =>
+    inRoom(async (room, ana, ben, cleo) => {
+      void room.orders.delegate(sessionOf(ben).id);
+      await room.pass(1_000);
+      ana.setNetwork('silent');
+      await room.pass(6_000);
+      orderEpoch(ben);
+      await expectWithin(room, 15_000, () => cleo.view?.header.epoch, 2);
+      await write(room, cleo, 'late', 15_000);
+      for (let presses = 0; presses < 4; presses++) void room.orders.healAll();
+      await room.pass(65_000);
+      ana.setNetwork('online');
+      await expectWithin(room, 45_000, () => keysOn(ana), ['late']);
+    }));
+
+  test('Heal all reaches a tab that was away meanwhile', () =>
+    inRoom(async (room, ana, ben) => {
+      const device = { clock: { rate: 0.5, offsetMs: 0 }, disk: slowDisk(200) } as const;
+      sessionOf(ben).controls.perform({ type: 'setDevice', device });
+      await room.pass(1_000);
+      ben.tab.navigate(roomsAddress);
+      void room.orders.healAll();
+      await room.pass(1_000);
+      ben.comeBack();
+      await expectWithin(room, 5_000, () => ana.view?.seats.filter(({ disk }) => disk).length, 0);
+      await expectRecovery(room);
+    }));
+
+  test('a seat whose removal was undone is shown again', () =>
+    inRoom(async (room, ana, ben) => {
+      const { id } = sessionOf(ben);
+      const place = placeOf(ben);
+      void room.orders.remove(id);
+      await expectWithin(room, 2_000, () => conditionOn(ana, place), 'removed');
+      await room.pass(2_000);
+      void room.orders.admit([id]);
+      await room.pass(1_000);
+      ben.tab.navigate(ben.link);
+      await expectWithin(room, 10_000, () => conditionOn(ana, place), 'running');
+    }));
+});
+
+describe('connections that die without an event', () => {
+  test('a tab whose socket is dead connects again, and its write is answered', () =>
+    inRoom(
+      async (room, _, ben) => {
+        for (const { connection } of present(ben.tab.page).sockets) connection.cut();
+        await write(room, ben, 'after', 45_000);
+      },
+      { people: [{}, { isIsolated: true }] },
+    ));
+
+  test('a guest in the hall, and one who waits at the door, notice it too', () =>
+    inRoom(async (room, ana) => {
+      void room.orders.setHall(true);
+      await room.pass(1_000);
+      const dan = room.invite();
+      await room.pass(3_000);
+      void room.orders.setEntry('approval');
+      await room.pass(1_000);
+      const eva = room.invite();
+      await expectWithin(room, 3_000, () => ana.view?.door?.waiting.length, 1);
+      for (const { tab } of [dan, eva])
+        for (const { connection } of present(tab.page).sockets) connection.cut();
+      void room.orders.setEntry('open');
+      await room.pass(30_000);
+      expect([dan, eva].map(({ guest }) => guest?.state.isHostHeard)).toEqual([true, true]);
+    }));
+
+  test('page and replica open their database again, and lose nothing', () =>
+    inRoom(
+      async (room, ana) => {
+        await write(room, ana, 'before');
+        ana.browser.dropConnections(() => true);
+        await write(room, ana, 'after');
+        press(ana, 'crash');
+        press(ana, 'restart');
+        await write(room, ana, 'restarted', 10_000);
+        await expectWithin(room, 2_000, () => keysOn(ana), ['after', 'before', 'restarted']);
+      },
+      { people: [{}] },
+    ));
+});
+
+describe('links', () => {
+  test.each([1, 2, 3])(
+    'people who scan the code at one moment all link with each other at once (seed %i)',
+    (seed) =>
+      Classroom.play(seed, async (room) => {
+        await room.open({ people: Array.from({ length: 7 }, () => ({})), bots: 0 });
+        const linksOf = ({ view }: Person) =>
+          view?.members.filter(({ link }) => link?.state === 'up').length;
+        await expectWithin(room, 3_000, () => room.people.map(linksOf), Array<number>(7).fill(6));
+      }),
+  );
+
+  test('a member whose device has vanished leaves every screen, also that of a latecomer', () =>
+    inRoom(
+      async (room) => {
+        for (const { tab } of room.people.slice(1)) tab.close('vanished');
+        const late = room.invite();
+        await expectWithin(room, 40_000, () => namesOn(late), ['Ana', 'Finn']);
+      },
+      { people: [{}, {}, {}, {}, {}] },
+    ));
+});
+
+describe('state that was sent only once', () => {
+  test('a late watcher sees the store', () =>
+    inRoom(async (room, ana) => {
+      await write(room, ana, 'early');
+      await room.pass(1_000);
+      const wall = room.invite({}, 'watch');
+      await expectWithin(room, 4_000, () => keysOn(wall), ['early']);
+    }));
+
+  test('all screens show a seat as wiped, although its links were down at that moment', () =>
+    inRoom(async (room, ana, ben, cleo) => {
+      const place = placeOf(ben);
+      ben.device.address++;
+      press(ben, 'crash');
+      press(ben, 'restartWiped');
+      const conditions = () => [ana, ben, cleo].map((person) => conditionOn(person, place));
+      await expectWithin(room, 30_000, conditions, ['wiped', 'wiped', 'wiped']);
+    }));
+
+  test('a screen that comes after a bot was removed still calls its seat by that name', () =>
+    inRoom(
+      async (room, ana) => {
+        void room.orders.remove(present(present(ana.view).bots.bots[0]).id);
+        await room.pass(1_000);
+        const late = room.invite();
+        const seats = () => late.view?.seats.map(({ name }) => name).sort();
+        await expectWithin(room, 5_000, seats, ['Ana', 'Ben', 'Bot 1']);
+      },
+      { people: [{}, {}], bots: 1 },
+    ));
+
+  test("bots stay reachable when a deputy's lesson drops them from the charter", () =>
+    inRoom(
+      async (room, ana, ben) => {
+        void room.orders.delegate(sessionOf(ben).id);
+        await room.pass(1_000);
+        const choice = { lesson: 'one-list' };
+        const start = {
+          type: 'start',
+          choice,
+          isScored: false,
+          isByName: false,
+          holder: null,
+        } as const;
+        void present(ben.screen).lessons.lead.give(start);
+        await expectWithin(room, 10_000, () => ana.view?.header.epoch, 2);
+        ben.tab.reload();
+        await room.pass(10_000);
+        expect(namesOn(ben)).toEqual(namesOn(ana));
+      },
+      { people: [{}, {}], bots: 3 },
+    ));
+});
+
+describe('groups', () => {
+  const five = { people: [{}, {}, {}, {}, {}] };
+
+  async function split(room: Classroom): Promise<void> {
+    const { drawable } = present(room.founder.view).split;
+    void room.orders.split([drawable.slice(0, 2), drawable.slice(2)]);
+    await room.pass(3_000);
+  }
+
+  test('somebody who opens a closed tab again gets the old seat, and is called back', () =>
+    inRoom(async (room, _, ben) => {
+      const { id } = sessionOf(ben);
+      await split(room);
+      ben.reopens = ben.tab.address;
+      ben.tab.close();
+      await room.pass(1_000);
+      ben.comeBack();
+      await expectWithin(room, 10_000, () => ben.screen?.session.id, id);
+      await expectRecovery(room);
+    }, five));
+
+  test("somebody who came by a group's link is offered the way to the big room", () =>
+    inRoom(async (room, ana, ben) => {
+      await split(room);
+      const late = room.invite();
+      late.tab.navigate(present(ben.view).header.tabUrl);
+      await room.pass(3_000);
+      void room.orders.callBack();
+      const offer = () =>
+        late.view?.header.facilitation.mayMove && late.view.header.facilitation.wayBack?.code;
+      await expectWithin(room, 30_000, offer, present(ana.view).header.code);
+      await expectRecovery(room);
+    }, five));
+
+  test('a member who came shortly before the draw has a name afterwards', () =>
+    inRoom(async (room, _, ben) => {
+      await split(room);
+      room.invite();
+      await room.pass(30_000);
+      void room.orders.callBack();
+      await expectWithin(room, 20_000, () => namesOn(ben), [
+        'Ana',
+        'Ben',
+        'Cleo',
+        'Dan',
+        'Eva',
+        'Finn',
+      ]);
+    }, five));
+});
+
+describe('impatient people', () => {
+  test.each([true, false])(
+    'Back while the seat opens leaves the room, and Forward returns (secure: %s)',
+    (isSecure) =>
+      inRoom(
+        async (room, ana, ben) => {
+          const { id } = sessionOf(ben);
+          for (const address of [roomsAddress, ben.link, roomsAddress]) {
+            ben.tab.navigate(address);
+            await room.pass(2);
+          }
+          await room.pass(3_000);
+          expect([ben.place, namesOn(ana)]).toEqual([{ at: 'home' }, ['Ana', 'Cleo']]);
+          for (const address of [ben.link, roomsAddress, ben.link]) ben.tab.navigate(address);
+          await expectWithin(room, 3_000, () => ben.screen?.session.id, id);
+        },
+        { people: [{}, { isSecure }, {}] },
+      ),
+  );
+
+  test('a double press on Wipe makes one new member, whose write is answered at once', () =>
+    inRoom(async (room, ana, ben) => {
+      await write(room, ana, 'before');
+      press(ben, 'crash');
+      press(ben, 'restartWiped');
+      press(ben, 'restartWiped');
+      await room.pass(2_000);
+      expect(namesOn(ana)).toEqual(['Ana', 'Ben', 'Cleo']);
+      await write(room, ben, 'after', 8_000);
+    }));
+});
+
+test("steps by hand show the messages of a student's file, whatever it calls a command", () =>
+  inRoom(
+    async (room, ana, ben) => {
+      await write(room, ana, 'first', 15_000);
+      void room.orders.playByHand();
+      await room.pass(1_000);
+      put(ben, 'second');
+      for (let round = 0; round < 4; round++) {
+        await room.pass(1_000);
+        for (const person of room.people) {
+          for (const { deliver } of person.view?.hand?.messages ?? [])
+            sessionOf(person).run?.step(present(deliver));
+        }
+      }
+      await expectRecovery(room);
+    },
+    { protocol: 'own' },
+  ));

@@ -1,0 +1,107 @@
+/** A few simulated rooms, and the fuzzer's own promises. `npm run rooms` plays as many as one likes. */
+import { execFileSync } from 'node:child_process';
+import { afterEach, expect, test, vi } from 'vitest';
+import { roomProtocolNames } from '#protocols/registry.ts';
+import { BadArguments } from '#cli/command.ts';
+import { TabControls } from '#lib/room/controls.ts';
+import { present } from '../setup/present.ts';
+import { isFullSize, size } from '../setup/size.ts';
+import { planOfText, protocolOf, textOfPlan } from './fuzzer/plan.ts';
+import { playPlan, playSeed } from './fuzzer/play.ts';
+import { shrink } from './fuzzer/shrink.ts';
+
+afterEach(() => vi.restoreAllMocks());
+
+test.each(size({ quick: [7, 9, 11], full: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] }))(
+  'the room of seed %i comes back after 16 careless acts',
+  async (seed) => {
+    const { failure, happened } = await playSeed(seed, { acts: 16 });
+    expect(failure).toBeNull();
+    expect(happened).toHaveLength(16);
+  },
+);
+
+test('half of the seeds run Raft, PBFT and HotStuff, and the others the rest of the registry', () => {
+  const drawn = Array.from({ length: 100 }, (_, seed) => protocolOf(seed));
+  expect(drawn.filter((name) => ['raft', 'pbft', 'hotstuff'].includes(name))).toHaveLength(50);
+  expect(new Set(drawn)).toEqual(new Set(roomProtocolNames));
+});
+
+test('the printed plan of a seed plays the same run again, and another seed plays another', async () => {
+  const run = await playSeed(21, { acts: 6 });
+  const again = await playPlan(planOfText(textOfPlan(run.plan)));
+  const other = await playPlan({ ...run.plan, seed: 22 });
+  expect(again.digest).toBe(run.digest);
+  expect(other.digest).not.toBe(run.digest);
+});
+
+test('a room with bots, a hall and a lesson uses no real clock, timer, port or chance', async () => {
+  const plan = planOfText(
+    '1 pbft wifi; Ana, Ben insecure isolated, bot, bot; write 1 0 500, reload 1 0 1000, hall 0 0 500, ' +
+      'latecomer 0 0 2000, write in the hall 0 0 500, start a lesson 0 0 4000',
+  );
+  // Code that loads on demand may read the clock while it loads.
+  await playPlan(plan);
+  const spies = [
+    vi.spyOn(Date, 'now'),
+    vi.spyOn(performance, 'now'),
+    vi.spyOn(Math, 'random'),
+    vi.spyOn(globalThis, 'setTimeout'),
+    vi.spyOn(globalThis, 'setInterval'),
+    vi.spyOn(globalThis, 'MessageChannel'),
+  ];
+  const callers = new Set<string>();
+  for (const spy of spies) {
+    spy.mockImplementation((() => {
+      const frames = new Error('a real global').stack?.split('\n').slice(2) ?? [];
+      const caller = frames.find((line) => !/@vitest|tinyspy/.test(line)) ?? '';
+      if (!caller.includes('node_modules')) callers.add(caller.trim());
+      return 0;
+    }) as never);
+  }
+  const run = await playPlan(plan);
+  vi.restoreAllMocks();
+  expect([...callers]).toEqual([]);
+  expect([run.failure, run.plan.steps.length]).toEqual([null, 6]);
+});
+
+test.each([
+  ['', 'A plan has 1 to 7 people.'],
+  ['1 rift wifi; Ana;', 'not "rift"'],
+  ['1 raft wifi; Ana; dance 0 0 0', 'not "dance"'],
+  ['1 raft wifi; Ana; crash', 'A step is like'],
+])('the plan “%s” gets a sentence', (text, words) => {
+  expect(() => planOfText(text)).toThrow(BadArguments);
+  expect(() => planOfText(text)).toThrow(words);
+});
+
+if (isFullSize) {
+  test('a seed gives the same run in another process', async () => {
+    const loaders = [
+      '--import=@oxc-node/core/register',
+      '--import=./tests/setup/svelte-loader.mjs',
+    ];
+    const args = [
+      ...loaders,
+      'tests/room-simulation/main.ts',
+      '--seeds',
+      '21',
+      '--acts',
+      '8',
+      '--verbose',
+    ];
+    const printed = execFileSync(process.execPath, args, { encoding: 'utf8' });
+    expect(printed).toContain(`run ${(await playSeed(21, { acts: 8 })).digest}:`);
+  });
+
+  test('a failure is shrunk to the act that causes it', async () => {
+    vi.spyOn(TabControls.prototype, 'followHeals').mockImplementation(() => undefined);
+    const failed = await playPlan(
+      planOfText(
+        '1 raft wifi; Ana, Ben; write 0 0 50, slow disk 1 0 300 twice, clock 1 0 50, write 1 0 50',
+      ),
+    );
+    expect(present(failed.failure).message).toContain('still has a fault');
+    expect((await shrink(failed)).plan.steps).toHaveLength(1);
+  });
+}

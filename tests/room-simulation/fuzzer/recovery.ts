@@ -46,6 +46,8 @@ export class Recovery {
     const room = this.#room;
     room.world.server.start();
     const begun = room.now;
+    this.#undo([room.founder]);
+    await room.pass(300);
     // *Heal all* comes while the others are still away. It alone must end their cuts, clocks and disks.
     await this.#expect('outside', promises.returnMs, () => this.#whoIsOutside([room.founder]), [
       room.founder,

@@ -32,11 +32,11 @@ export class EventBook {
   #lines: readonly EventLine[] = [];
   /** When each line happened. */
   #times: readonly number[] = [];
-  readonly #zeroAt: number | undefined;
+  readonly #zeroAt: () => number | undefined;
   #nextId = 1;
 
-  /** @param zeroAt the wall clock at time 0, for times that are not those of the page */
-  constructor(now: () => number = () => performance.now(), zeroAt?: number) {
+  /** @param zeroAt gives the wall clock at time 0; `undefined` for the times of `performance.now()` */
+  constructor(now: () => number = () => performance.now(), zeroAt: () => number | undefined = () => undefined) {
     this.#zeroAt = zeroAt;
     this.now = now;
   }
@@ -57,7 +57,7 @@ export class EventBook {
   ): number {
     const now = this.now();
     const place = this.#times.findLastIndex((time) => time <= at) + 1;
-    const wallClock = Math.round(wallClockOf({ zeroAt: this.#zeroAt }, at));
+    const wallClock = Math.round(wallClockOf({ zeroAt: this.#zeroAt() }, at));
     // The list never runs backwards, even if somebody sets the clock of this device.
     const before = this.#lines[place - 1]?.at ?? 0;
     const after = this.#lines[place]?.at ?? Infinity;

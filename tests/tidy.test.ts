@@ -34,6 +34,7 @@ import {
   lengthFindings,
   linesMax,
   markFindings,
+  platformFindings,
   purityFindings,
   siteDataFindings,
   webRtcFindings,
@@ -180,6 +181,18 @@ hold('site data is asked for where its refusal is expected', siteDataFindings, {
     ['src/lib/tab/storage/site-data.ts', 'localStorage'],
     ['src/lib/ui/room/x.ts', '// localStorage'],
     ['src/lib/room/x.ts', 'let channel: BroadcastChannel;'],
+  ],
+});
+
+hold('a room gets time, chance and the network from its platform', platformFindings, {
+  bad: [
+    ['src/lib/room/x.ts', 'const at = Date.now();'],
+    ['src/lib/hall/x.ts', 'setTimeout(retry, 1_000 * Math.random());'],
+    ['src/lib/ui/room/x.svelte.ts', 'const socket = new WebSocket(url);'],
+  ],
+  good: [
+    ['src/lib/room/x.ts', 'clock.setTimeout(retry, 1_000 * platform.random());'],
+    ['src/lib/tab/clock.ts', 'const at = Date.now();'],
   ],
 });
 

@@ -85,6 +85,20 @@ jobs:
           path: test-results
           if-no-files-found: ignore
 
+  # Fresh seeds each night. A failure prints the command that plays it again.
+  rooms:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - run: npm run rooms -- --count 1000
+
   publish:
     if: github.event_name == 'push'
     needs: test

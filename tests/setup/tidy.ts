@@ -102,6 +102,33 @@ export function siteDataFindings(source: Source): string[] {
     .map((node) => at(source, node, node.getText(tree)));
 }
 
+const roomCode =
+  /^src\/lib\/(banking|hall|lessons|mesh|printing|room|tab|ui\/(app|bots|controls|epoch|facilitator|lobby|people|room|status))\/.*\.ts$/;
+
+/** They stand behind the platform, or measure the real device. */
+const mayUseGlobals = [
+  'src/lib/mesh/connection.ts',
+  'src/lib/mesh/webrtc/ice-survey.ts',
+  'src/lib/mesh/webrtc/peerjs-call.ts',
+  'src/lib/mesh/webrtc/simple-peer-channel.ts',
+  'src/lib/room/entry/preflight.ts',
+  'src/lib/tab/clock.ts',
+  'src/lib/tab/storage/disk-trial.ts',
+];
+
+const platformCalls =
+  /^(Date\.now|performance\.now|Math\.random|setTimeout|setInterval|fetch|MessageChannel|WebSocket)$/;
+
+/** A simulated room cannot be played again if its code reads a real clock, or reaches a real network. */
+export function platformFindings(source: Source): string[] {
+  const { path, tree } = source;
+  if (!roomCode.test(path) || mayUseGlobals.includes(path)) return [];
+  return nodesOf(tree)
+    .filter((node) => ts.isCallExpression(node) || ts.isNewExpression(node))
+    .filter(({ expression }) => platformCalls.test(expression.getText(tree)))
+    .map((node) => at(source, node, 'get this from the platform (src/lib/platform/platform.ts)'));
+}
+
 /** After an upgrade, a worker's program may be gone. The person learns that only if somebody listens. */
 export function workerFindings(source: Source): string[] {
   const { path, tree } = source;

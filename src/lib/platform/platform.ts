@@ -1,8 +1,8 @@
 /**
  * All that a room gets from outside: time, randomness, keys, storage, workers and the network. A browser implements it
- * (browser.ts, browser-member.ts), and so does the simulation of whole rooms (tests/rooms). The code of a room uses no
- * global for any of this. Only the nonces and session keys of connections come straight from the system: nothing
- * depends on their values.
+ * (browser.ts, browser-member.ts), and so does the simulation of whole rooms (tests/room-simulation). The code of a
+ * room uses no global for any of this. Only the nonces and session keys of connections come straight from the system:
+ * nothing depends on their values.
  */
 import type { Cryptography } from '#lib/host/crypto/cryptography.ts';
 import type { WebRtc } from '#lib/mesh/webrtc/attempt.ts';

@@ -78,7 +78,10 @@ function watch({ setting, batches }: Honest, { witnessesNeeded, liar }: Watched 
     voters.indexOf(id) === liar?.place ? 'Eve' : `S${voters.indexOf(id)}`;
   const witness = { witnessesNeeded: witnessesNeeded ?? witnessesAmong(voters.length, setting) };
   let now = 0;
-  const book = new EventBook(() => now, () => 0);
+  const book = new EventBook(
+    () => now,
+    () => 0,
+  );
   const cluster = new HeardCluster(
     { setting, membership: new Membership(voters) },
     {

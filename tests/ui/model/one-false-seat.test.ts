@@ -38,7 +38,10 @@ const epoch = { setting, membership: new Membership(voters) };
 /** A watcher's screen in a room of three seats under Raft. */
 class Screen {
   now = 1_000;
-  readonly book = new EventBook(() => this.now, () => 0);
+  readonly book = new EventBook(
+    () => this.now,
+    () => 0,
+  );
   readonly cluster = new HeardCluster(epoch, {
     self: watcher,
     eventWriter: new EventWriter(this.book, name, () => ({ witnessesNeeded: 2 })),

@@ -62,7 +62,10 @@ export class Story {
     const members = [...voters, ...clients.present().map(ownerOf)];
     members.forEach((id, i) => this.#names.set(id, nameIn(script, i)));
     for (const name of script.world.names ?? []) addVerbatimName(name);
-    this.book = new EventBook(() => queue.now, () => zeroAt);
+    this.book = new EventBook(
+      () => queue.now,
+      () => zeroAt,
+    );
     this.#writer = new EventWriter(this.book, this.name);
     const asked = new RequestLines(() => true, this.name);
     this.fold = new ClusterFold(

@@ -30,6 +30,7 @@ import {
 } from '#lib/ui/addresses/addresses.ts';
 import { leadsToHall } from '#lib/ui/addresses/room-name.ts';
 import { seatFitting, seatNamed, seatOffers, seatOfRemote, seatToWatch } from './browser-seats.ts';
+import { FormerRoom } from './former-room.ts';
 import { setLastName } from '#lib/ui/entry/last-name.ts';
 import { needsNetwork, RendezvousChoice } from './rendezvous-choice.svelte.ts';
 import {
@@ -48,9 +49,6 @@ import type { Farewell } from '#lib/mesh/farewells.ts';
 import type { MemberPlatform, PagePlatform } from '#lib/platform/platform.ts';
 import type { Standing } from '#lib/ui/upgrade/words.ts';
 import { SerialQueue } from '#lib/tab/serial.ts';
-
-/** A tab that has opened a new room stays in the old one for this long, in ms, so that its invitation gets out. */
-const invitingMs = 2_000;
 
 const notLoaded = 'The room did not load. Check your network, and reload this page.';
 
@@ -85,8 +83,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
   /** The seat of the tab that this one was duplicated from. */
   #copied: MemberId | null = null;
   #visit: Visit | null = null;
-  /** The room that this tab is leaving for a new one of its own. */
-  #former: { readonly session: Stay; readonly visit: Visit } | null = null;
+  #former: FormerRoom | null = null;
   /** The last link that this tab followed. It still counts after the page has asked for a name. */
   #link: RoomLink | null = null;
   #onOpen: OnOpen | null = null;
@@ -244,7 +241,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     if (!session || !visit) return;
     this.#session = null;
     this.#leave('it went to another room');
-    this.#former = { session, visit };
+    this.#former = new FormerRoom(session, visit);
     this.#link = null;
     this.place = { at: 'entering' };
     await this.startRoom(visit.session.options.seat.name);
@@ -367,7 +364,8 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     switch (news.type) {
       case 'inside':
         this.#show(news.visit);
-        this.#inviteFormerRoom(news.visit);
+        this.#former?.inviteTo(news.visit);
+        this.#former = null;
         if (this.screen)
           this.#onOpen?.(this.screen, roomHash(linkTo(news.visit), this.rendezvous.place));
         this.#onOpen = null;
@@ -407,17 +405,6 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     if (this.#waysHome > 0) return;
     // The seat has stored the founder, so the address stays short enough to read out.
     this.onEntered(code, roomHash({ code, founder: null }, this.rendezvous.place));
-  }
-
-  #inviteFormerRoom({ code, session: { founder } }: Visit): void {
-    const former = this.#former;
-    if (!former) return;
-    this.#former = null;
-    former.visit.session.gossip.tellAll({ type: 'invitation', code, founder });
-    this.platform.clock.setTimeout(
-      () => former.session.leave('it went to another room'),
-      invitingMs,
-    );
   }
 
   #onSignaling(state: SignalingState): void {
@@ -477,7 +464,7 @@ export class App<Code extends MemberCode = typeof import('./member-page.ts')> {
     this.screens.close();
     if (this.place.at === 'hall') this.place = { at: 'entering' };
     this.#session?.leave(reason);
-    this.#former?.session.leave(reason);
+    this.#former?.leave(reason);
     this.#former = null;
     this.#onOpen = null;
     this.#visit = null;

@@ -104,7 +104,12 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
     partition: (sides) => facilitator.partition(sides),
     healAll: () => facilitator.healAll(),
     openPrinter: (guard) =>
-      facilitator.setPrinter({ tab: session.id, id: session.options.clock.wallClock(), guard, waitsAtRandom: true }),
+      facilitator.setPrinter({
+        tab: session.id,
+        id: session.options.clock.wallClock(),
+        guard,
+        waitsAtRandom: true,
+      }),
     switchPrinter: (change) => facilitator.switchPrinter(change),
     closePrinter: () => facilitator.setPrinter(null),
     setEntry: (entry) => door.setEntry(entry),

@@ -84,7 +84,10 @@ export class RoomScreen {
   readonly #visit: Visit;
   readonly #inviteUrl: string;
   readonly #platform: MemberPlatform;
-  readonly #book = new EventBook(() => this.#platform.clock.now(), () => this.#platform.clock.wallClock() - this.#platform.clock.now());
+  readonly #book = new EventBook(
+    () => this.#platform.clock.now(),
+    () => this.#platform.clock.wallClock() - this.#platform.clock.now(),
+  );
   readonly #commands = new CommandBook();
   readonly #eventWriter: EventWriter;
   /** `null` before the first epoch. */

@@ -36,7 +36,10 @@ export class EventBook {
   #nextId = 1;
 
   /** @param zeroAt gives the wall clock at time 0; `undefined` for the times of `performance.now()` */
-  constructor(now: () => number = () => performance.now(), zeroAt: () => number | undefined = () => undefined) {
+  constructor(
+    now: () => number = () => performance.now(),
+    zeroAt: () => number | undefined = () => undefined,
+  ) {
     this.#zeroAt = zeroAt;
     this.now = now;
   }

@@ -37,6 +37,7 @@ const directoryEventSchema: v.GenericSchema<unknown, DirectoryEvent> = v.variant
     version: versionSchema,
     wiped: v.boolean(),
     order: v.nullable(orderSchema),
+    followsOrder: v.exactOptional(v.boolean()),
   }),
   v.strictObject({ ...happened, type: v.literal('order'), order: orderSchema }),
   v.strictObject({

@@ -47,6 +47,8 @@ export interface Entering extends Happened, Entrant {
   readonly type: 'create' | 'join' | 'resume';
   /** The order that came with a `resume`, if it may be news. */
   readonly order: SignedOrder | null;
+  /** Whether a `resume` came with an order, be it news or not. */
+  readonly followsOrder?: boolean;
 }
 
 export type DirectoryEvent =
@@ -132,13 +134,16 @@ export function step(directory: RoomDirectory, event: DirectoryEvent, now: numbe
 }
 
 function stepEntry(directory: RoomDirectory, event: Entering, now: number): RoomOutput[] {
-  const { type, member, connection, at, version, wiped, order } = event;
+  const { type, member, connection, at, version, wiped, order, followsOrder = false } = event;
   const room = roomAt(directory, event) ?? makeRoom(directory, event, now);
   if (!room) return refuse(connection, 'no-such-room');
   // The order comes first: those whom it puts out must not hear of this member.
   const obeyed = order ? obey(room, order, now) : [];
   const how = type === 'resume' ? 'returning' : 'new';
-  return [...obeyed, ...enter(room, { member, connection, at, version, wiped }, { how, now })];
+  return [
+    ...obeyed,
+    ...enter(room, { member, connection, at, version, wiped }, { how, followsOrder, now }),
+  ];
 }
 
 function makeRoom(directory: RoomDirectory, event: Entering, now: number): Room | null {

@@ -250,6 +250,8 @@ export const toTabSchema = v.variant('type', [
     founder: memberIdSchema,
     /** As in `joined`. */
     delegation: v.exactOptional(delegationSchema),
+    /** To a tab that was a member: the room's order, by which it can check that it belongs there. */
+    order: v.exactOptional(orderSchema),
   }),
   /**
    * For facilitators: guests who came into the hall or came back on a new connection, and guests who are no longer

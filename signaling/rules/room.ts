@@ -42,6 +42,8 @@ const errorOf = { removed: 'removed', locked: 'room-locked' } as const;
 interface Entry {
   /** Whether the tab says that it was in before. */
   readonly how: 'new' | 'returning';
+  /** Whether it says that it follows an order, as a member does. It may have links then. */
+  readonly followsOrder?: boolean;
   readonly now: number;
 }
 
@@ -73,7 +75,7 @@ export function setVersion(room: Room, runs: RoomVersion, now: number): RoomOutp
 const versionErrorFor = ({ version }: Present): SignalingError =>
   version === '' ? 'bad-message' : 'other-version';
 
-function answer(room: Room, arrival: Entrant, { how, now }: Entry): RoomOutput[] {
+function answer(room: Room, arrival: Entrant, { how, followsOrder, now }: Entry): RoomOutput[] {
   const { member, connection, version } = arrival;
   const admission = admissionAt(room, arrival);
   if (admission === 'removed' || admission === 'locked') {
@@ -98,10 +100,23 @@ function answer(room: Room, arrival: Entrant, { how, now }: Entry): RoomOutput[]
   ) {
     return refuse(connection, 'room-busy');
   }
-  return admit(room, { member: { ...member, name }, connection, at: arrival.at, version }, now);
+  const person = { member: { ...member, name }, connection, at: arrival.at, version };
+  const outgoing = admit(room, person, now);
+  return followsOrder ? withProof(room, outgoing) : outgoing;
 }
 
 const proofOf = ({ order }: Room): { order?: SignedOrder } => (order ? { order } : {});
+
+/**
+ * A member leaves its links only for a signed order, and may have no link with anybody who has it. So it gets the order
+ * with its `inHall`. The guests of the hall get none: they are too many, and have no links.
+ */
+const withProof = (room: Room, outgoing: readonly RoomOutput[]): RoomOutput[] =>
+  outgoing.map((output) =>
+    'message' in output && output.message.type === 'inHall'
+      ? { ...output, message: { ...output.message, ...proofOf(room) } }
+      : output,
+  );
 
 const isPutInHall = (room: Room, id: string): boolean => room.hasHall && isInHall(room.order, id);
 
@@ -279,7 +294,7 @@ function keepOut(room: Room, order: SignedOrder, now: number): RoomOutput[] {
 function movePeople(room: Room, isDelegated: boolean, now: number): RoomOutput[] {
   const guests = [...room.hall.values()];
   const leaving = [...room.present.values()].filter(({ member }) => isPutInHall(room, member.id));
-  const outgoing = leaving.flatMap((person) => admitToHall(room, person, now));
+  const outgoing = leaving.flatMap((person) => withProof(room, admitToHall(room, person, now)));
   const message: ToTab = { type: 'inHall', ...termsOf(room) };
   for (const guest of guests) {
     const { id } = guest.member;

@@ -39,8 +39,10 @@ export function admit(context: ServerContext, guest: Guest, message: EntryMessag
   const name = { code, founder: message.founder };
   // A room that returns brings the same order 64 times.
   const order = type === 'resume' && message.order;
-  if (!order || !rooms.isNews(name, order)) return rooms.enter(guest, name, entry);
-  if (isSignedAtCost(context, guest, order, name)) rooms.enter(guest, name, { ...entry, order });
+  if (!order) return rooms.enter(guest, name, entry);
+  const ofMember = { ...entry, followsOrder: true };
+  if (!rooms.isNews(name, order)) return rooms.enter(guest, name, ofMember);
+  if (isSignedAtCost(context, guest, order, name)) rooms.enter(guest, name, { ...ofMember, order });
   else sendError(guest, 'bad-proof');
 }
 

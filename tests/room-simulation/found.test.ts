@@ -91,6 +91,43 @@ describe('orders', () => {
     }));
 });
 
+describe('the hall', () => {
+  test.each(['stays', 'restarts'])(
+    'people who came while the facilitator was offline follow her order into the hall (the server %s)',
+    (server) =>
+      inRoom(
+        async (room, ana, ben) => {
+          ana.setNetwork('silent');
+          const late = [room.invite(), room.invite()];
+          // They learn the old order from Ben, who is gone before the new one comes.
+          await expectWithin(
+            room,
+            10_000,
+            () => late.map(({ view }) => view?.header.epoch),
+            [1, 1],
+          );
+          ben.tab.close();
+          await expectWithin(
+            room,
+            10_000,
+            () => late.every(({ view }) => view?.members.some(({ link }) => link?.state === 'up')),
+            true,
+          );
+          void room.orders.setHall(true);
+          if (server === 'restarts') room.world.server.stop('killed');
+          await room.pass(1_000);
+          room.world.server.start();
+          ana.setNetwork('online');
+          await expectWithin(room, 30_000, () => late.map(({ place }) => place?.at), [
+            'hall',
+            'hall',
+          ]);
+        },
+        { people: [{}, {}] },
+      ),
+  );
+});
+
 describe('connections that die without an event', () => {
   test('a tab whose socket is dead connects again, and its write is answered', () =>
     inRoom(
@@ -173,6 +210,20 @@ describe('state that was sent only once', () => {
       press(ben, 'restartWiped');
       const conditions = () => [ana, ben, cleo].map((person) => conditionOn(person, place));
       await expectWithin(room, 30_000, conditions, ['wiped', 'wiped', 'wiped']);
+    }));
+
+  test('old and new screens show a removed liar alike', () =>
+    inRoom(async (room, ana, ben) => {
+      const place = placeOf(ben);
+      sessionOf(ben).controls.perform({
+        type: 'behave',
+        behaviours: [{ what: 'G1', to: null, with: [], when: null }],
+      });
+      await expectWithin(room, 2_000, () => ana.view?.seats[place]?.liar, 'declared');
+      void room.orders.remove(sessionOf(ben).id);
+      await room.pass(1_000);
+      room.invite();
+      await expectRecovery(room);
     }));
 
   test('a screen that comes after a bot was removed still calls its seat by that name', () =>

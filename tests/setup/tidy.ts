@@ -113,6 +113,7 @@ const mayUseGlobals = [
   'src/lib/mesh/webrtc/simple-peer-channel.ts',
   'src/lib/room/entry/preflight.ts',
   'src/lib/tab/clock.ts',
+  'src/lib/tab/programs.ts',
   'src/lib/tab/storage/disk-trial.ts',
 ];
 

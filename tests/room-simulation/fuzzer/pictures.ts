@@ -1,4 +1,5 @@
 /** What all screens of a room must agree on, as texts. */
+import { hiddenText } from '#lib/ui/model/foreign/filter.ts';
 import type { RoomView } from '#lib/ui/room/view.ts';
 
 export interface Picture {
@@ -6,6 +7,7 @@ export interface Picture {
   readonly people: string;
   readonly faults: string;
   readonly log: string;
+  readonly entries: string;
   readonly store: string;
 }
 
@@ -35,6 +37,7 @@ export function pictureOf({ header, members, seats, store }: RoomView): Picture 
     people: sorted(members.map(({ name, facilitator }) => (facilitator ? `${name}*` : name))),
     faults: seats.map(faultsOf).join(', '),
     log: running.map(({ name, summary }) => `${name} ${summary?.commitIndex}`).join(', '),
+    entries: String(store.entries.length),
     store: sorted(store.entries.map(({ key, value }) => `${key}=${value}`)),
   };
 }
@@ -42,10 +45,13 @@ export function pictureOf({ header, members, seats, store }: RoomView): Picture 
 /** The first of `parts` in which two screens differ, in words; `null` if there is none. */
 export function differenceOf(
   screens: readonly (readonly [name: string, picture: Picture | null])[],
-  parts: readonly (keyof Picture)[] = ['epoch', 'people', 'faults', 'log', 'store'],
+  parts: readonly (keyof Picture)[] = ['epoch', 'people', 'faults', 'log', 'entries', 'store'],
 ): string | null {
-  const [first, ...others] = screens;
   for (const part of parts) {
+    // After a removal, a screen hides each text whose writer it does not know. A late screen knows fewer writers.
+    const [first, ...others] = screens.filter(
+      ([, picture]) => !picture?.[part].includes(hiddenText),
+    );
     const other = others.find(([, picture]) => picture?.[part] !== first?.[1]?.[part]);
     if (!other || !first) continue;
     return `${part}: ${[first, other].map(([name, picture]) => `${name} sees “${picture?.[part]}”`).join('; ')}`;

@@ -151,6 +151,7 @@ export class RoomEntry {
           return this.#tell({ type: 'signaling', state: event.state });
         case 'inHall':
           this.#hallOf = event.founder as MemberId;
+          if (event.order) void this.#sentToHall(event.order);
           return this.#followIntoHall();
         case 'keptOut':
           return void this.#keptOut(event.order);
@@ -314,9 +315,17 @@ export class RoomEntry {
     const founder = this.#hallOf;
     if (!founder || this.#options.rendezvous.via !== 'server') return;
     const session = this.#visit?.session;
-    const isLinked = this.#mesh?.links().some(({ state }) => state === 'up');
+    // Without any order it has only met other newcomers, and has nothing to lose.
+    const isLinked = session?.order && this.#mesh?.links().some(({ state }) => state === 'up');
     const stays = session && !session.isInHall(session.id) && (isLinked || founder === session.id);
     if (!stays) this.#tell({ type: 'moved', to: 'hall', founder });
+  }
+
+  /** The server has shown the order, which none of this member's links may have brought. */
+  async #sentToHall(order: SignedOrder): Promise<void> {
+    if (!isInHall(order, this.#options.seat.id)) return;
+    if (!(await this.#visit?.session.gossip.keeper.believes(order))) return;
+    if (this.#hallOf) this.#tell({ type: 'moved', to: 'hall', founder: this.#hallOf });
   }
 
   #onOrder({ order, orderBefore }: Adopted): void {

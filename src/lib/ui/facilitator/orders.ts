@@ -92,6 +92,7 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
   return {
     ...moderatingOf(visit),
     ...seatingOf(visit),
+    ...printingOf(visit),
     newEpoch,
     chooseProtocol: (protocol) => beforeStart(facilitator.setProtocol(protocol)),
     turnSwitch: (name, on) => beforeStart(facilitator.turnSwitch(name, on)),
@@ -103,15 +104,6 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
     playByHand: () => facilitator.playByHand(),
     partition: (sides) => facilitator.partition(sides),
     healAll: () => facilitator.healAll(),
-    openPrinter: (guard) =>
-      facilitator.setPrinter({
-        tab: session.id,
-        id: session.options.clock.wallClock(),
-        guard,
-        waitsAtRandom: true,
-      }),
-    switchPrinter: (change) => facilitator.switchPrinter(change),
-    closePrinter: () => facilitator.setPrinter(null),
     setEntry: (entry) => door.setEntry(entry),
     admit: (guests) => door.admit(guests),
     removeAll: (guests) => door.removeAll(guests),
@@ -148,5 +140,22 @@ export function ordersOf(visit: Visit, say: (problem: string) => void): Orders {
       const voters = plannedVoters(session).map((id) => (id === bot.id ? person.id : id));
       say(await reseat(visit, [...new Set(voters)]));
     },
+  };
+}
+
+function printingOf({
+  facilitator,
+  session,
+}: Visit): Pick<Orders, 'openPrinter' | 'switchPrinter' | 'closePrinter'> {
+  return {
+    openPrinter: (guard) =>
+      facilitator.setPrinter({
+        tab: session.id,
+        id: session.options.clock.wallClock(),
+        guard,
+        waitsAtRandom: true,
+      }),
+    switchPrinter: (change) => facilitator.switchPrinter(change),
+    closePrinter: () => facilitator.setPrinter(null),
   };
 }

@@ -31,6 +31,9 @@ export function seatsOf(
     const isSilent = heardAgoMs === null || heardAgoMs > staleMs;
     const link = links.get(id) ?? null;
     const running = fold.condition === 'running' || fold.condition === 'paused';
+    const condition = conditionOf(session, id, fold);
+    // A screen that came after the removal cannot know what the seat had declared.
+    const declared = condition === 'removed' ? [] : forensics.declarationOf(id).behaviours;
     const known: KnownSeat = {
       id,
       name: nameTag(id),
@@ -38,8 +41,8 @@ export function seatsOf(
       mine,
       ...folds.witness(id),
       bot: botWords(session, id),
-      condition: conditionOf(session, id, fold),
-      liar: liarMark(id, forensics.declarationOf(id).behaviours, forensics.cases?.convictions),
+      condition,
+      liar: liarMark(id, declared, forensics.cases?.convictions),
       unstored: fold.unstored,
       hasLostWrites: forensics.declarationOf(id).lostWrites,
       fork,

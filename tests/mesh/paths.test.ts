@@ -177,6 +177,22 @@ describe('of two paths', () => {
     await untilBy('relayed');
   });
 
+  test('a dial ends with a channel or a failure, also while an older relayed channel is open', async () => {
+    const { direct, relayed } = dialler();
+    direct.leads = 'nowhere';
+    const source = new PathSource(direct, relayed, clock);
+    const outcomes: string[] = [];
+    source.onChannel(({ path }) => outcomes.push(`${path}`));
+    source.onFailed((_, why) => outcomes.push(why));
+    b = member(keys[1]);
+    source.dial(b.id);
+    await until('the first dial has ended', () => outcomes.length === 1);
+    relayed.leads = 'nowhere';
+    source.dial(b.id);
+    await until('the second dial has ended', () => outcomes.length === 2);
+    expect(outcomes).toEqual(['relayed', 'no way through']);
+  });
+
   if (isFullSize) {
     test('the direct one is tried again with growing pauses, with one RTCPeerConnection each', async () => {
       dialler().direct.leads = 'nowhere';

@@ -12,6 +12,8 @@ interface Plan {
   readonly dialledAt: number;
   direct: boolean;
   relayed: boolean;
+  /** Whether this dial has opened a relayed channel. An older one may be dead, and is no answer to the dial. */
+  hasOpened: boolean;
   /** Attempts at a direct channel since the server began to relay. */
   upgrades: number;
   /** Timer for the relay, or for the next attempt at a direct channel. */
@@ -40,7 +42,14 @@ export class PathSource implements ChannelSource {
   dial(peer: MemberId): 'dialing' | 'unreachable' {
     this.#forget(peer);
     const dialledAt = this.clock.now();
-    const plan: Plan = { dialledAt, direct: false, relayed: false, upgrades: 0, timer: null };
+    const plan: Plan = {
+      dialledAt,
+      direct: false,
+      relayed: false,
+      hasOpened: false,
+      upgrades: 0,
+      timer: null,
+    };
     this.#plans.set(peer, plan);
     if (!this.#tryDirect(peer, plan)) return this.#tryRelay(peer, plan) ? 'dialing' : 'unreachable';
     this.#relayWhenStuck(peer, plan);
@@ -109,7 +118,7 @@ export class PathSource implements ChannelSource {
     const plan = this.#plans.get(peer);
     if (!plan) return this.#failed(peer, why);
     plan.direct = false;
-    if (this.relay.has(peer)) return this.#upgradeLater(peer, plan);
+    if (plan.hasOpened && this.relay.has(peer)) return this.#upgradeLater(peer, plan);
     if (plan.relayed || this.#tryRelay(peer, plan)) return;
     this.#forget(peer);
     this.#failed(peer, why);
@@ -123,6 +132,7 @@ export class PathSource implements ChannelSource {
     if (!plan && dials(this.self, peer) && this.direct.has(peer)) return channel.close();
     if (plan) {
       plan.relayed = false;
+      plan.hasOpened = true;
       if (!plan.direct) this.#upgradeLater(peer, plan);
     }
     this.#opened(channel);

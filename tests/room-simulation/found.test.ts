@@ -202,6 +202,20 @@ describe('state that was sent only once', () => {
       await expectWithin(room, 4_000, () => keysOn(wall), ['early']);
     }));
 
+  test('a watcher follows the store of the only seat that is left', () =>
+    inRoom(
+      async (room, ana, ben) => {
+        press(ben, 'crash');
+        press(ben, 'restartWiped');
+        await room.pass(6_000);
+        await write(room, ana, 'first');
+        await room.pass(1_000);
+        await write(room, ana, 'second');
+        await expectWithin(room, 4_000, () => keysOn(ben), ['first', 'second']);
+      },
+      { protocol: 'noconsensus', people: [{}, {}] },
+    ));
+
   test('all screens show a seat as wiped, although its links were down at that moment', () =>
     inRoom(async (room, ana, ben, cleo) => {
       const place = placeOf(ben);

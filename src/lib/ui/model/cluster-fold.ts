@@ -14,7 +14,7 @@ import type { Cut, HeardTrace, SeatNews } from './story/causal-order.ts';
 import { Flights } from './flights.ts';
 import { Forks } from './forks.ts';
 import { Chart, type IsTold, type StepsView } from './story/chart.ts';
-import { SeatFolds, staleMs, type SeatFold } from './seat-fold.ts';
+import { SeatFolds, staleMs } from './seat-fold.ts';
 import { StoreCopies, type StoreCopy } from './store-copies.ts';
 import type { EventWriter } from './story/event-writer.ts';
 import { Proposals } from './story/proposals.ts';
@@ -102,9 +102,9 @@ export class ClusterFold {
 
   #applyStore(copy: StoreCopy, now: number): void {
     if (this.#isOwn(copy.from)) return this.#stores.show(copy);
-    const holder = this.seats.of(copy.from);
-    const isHeard = ({ heardAt }: SeatFold): boolean => now - (heardAt ?? -Infinity) <= staleMs;
-    const isAlone = !this.seats.all().some((fold) => fold !== holder && isHeard(fold));
+    // A watcher also hears its own machine, which has no copy.
+    const others = this.seats.ids().filter((id) => id !== copy.from && !this.#isOwn(id));
+    const isAlone = others.every((id) => now - (this.seats.of(id).heardAt ?? -Infinity) > staleMs);
     this.#stores.addCopy(copy, { isAlone });
   }
 

@@ -203,6 +203,10 @@ export class SeatFolds {
     this.#folds.delete(id);
   }
 
+  ids(): readonly ReplicaId[] {
+    return [...this.#folds.keys()];
+  }
+
   all(): readonly SeatFold[] {
     return [...this.#folds.values()];
   }

@@ -2,6 +2,7 @@
 import { test as base, expect, type BrowserContext, type Page } from '@playwright/test';
 import { ServerProcess } from '../../setup/server-process.ts';
 import { describeTabs } from './failure.ts';
+import { checkTabCount } from './tab-count.ts';
 import { keepStalling } from './stalls.ts';
 
 export { expect } from './expect.ts';
@@ -59,6 +60,8 @@ interface Fixtures {
   readonly complaints: Complaints;
   /** After a failure, prints what the tabs knew. A rare failure cannot be repeated to look at it. */
   readonly failureReport: undefined;
+  /** Fails a test that has several tabs open and no tag that says so. */
+  readonly tabCount: undefined;
 }
 
 interface WorkerFixtures {
@@ -100,6 +103,7 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
     },
     { auto: true },
   ],
+  tabCount: [checkTabCount, { auto: true }],
   failureReport: [
     // It asks for the context, so that the context is still open afterwards.
     async ({ browser, context }, use, testInfo) => {

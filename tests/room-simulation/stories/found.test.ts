@@ -1,27 +1,13 @@
 /** Faults that the fuzzer has found, or that a real class has met. Each is the shortest story that showed it. */
 import { describe, expect, test } from 'vitest';
 import { slowDisk } from '#protocols/contract/disk-fault.ts';
-import { present } from '../setup/present.ts';
-import { Classroom, put } from './classroom.ts';
-import { epochOf } from './fuzzer/acts/orders.ts';
-import type { Person } from './person.ts';
-import {
-  expectRecovery,
-  expectWithin,
-  inRoom,
-  keysOn,
-  namesOn,
-  sessionOf,
-  write,
-} from './story.ts';
-import { roomsAddress } from './world/tab.ts';
-
-const press = (person: Person, type: 'crash' | 'restart' | 'restartWiped'): void =>
-  sessionOf(person).controls.perform({ type });
-
-function orderEpoch({ screen, view }: Person): void {
-  void present(screen).orders.newEpoch(present(epochOf(present(view), 'raft', 'carried')));
-}
+import { present } from '../../setup/present.ts';
+import type { Classroom } from '../classroom.ts';
+import type { Person } from '../person.ts';
+import { roomsAddress } from '../world/tab.ts';
+import { orderEpoch, perform, send, write } from './helpers/actions.ts';
+import { keysOn, namesOn, sessionOf } from './helpers/screen.ts';
+import { expectRecovery, expectWithin, inLobby, inRoom, people } from './helpers/story.ts';
 
 const conditionOn = ({ view }: Person, place: number) => view?.seats[place]?.condition;
 const placeOf = (person: Person): number =>
@@ -29,10 +15,10 @@ const placeOf = (person: Person): number =>
 
 describe('orders', () => {
   test('a new epoch without a quorum waits on every screen, also through a reload, and then begins', () =>
-    inRoom(async (room, ana, ben, cleo) => {
+    inRoom(async (room, [ana, ben, cleo]) => {
       await write(room, ana, 'before');
-      press(ben, 'crash');
-      press(cleo, 'crash');
+      perform(ben, { type: 'crash' });
+      perform(cleo, { type: 'crash' });
       orderEpoch(ana);
       await room.pass(15_000);
       for (const { view } of [ana, ben, cleo]) {
@@ -43,14 +29,14 @@ describe('orders', () => {
       }
       ana.tab.reload();
       await room.pass(2_000);
-      press(ben, 'restart');
+      perform(ben, { type: 'restart' });
       await expectWithin(room, 15_000, () => cleo.view?.header.epoch, 2);
       await write(room, cleo, 'after', 10_000);
       await expectWithin(room, 2_000, () => keysOn(ben), ['after', 'before']);
     }));
 
   test('orders that a facilitator gives without a network do not undo an epoch that has writes', () =>
-    inRoom(async (room, ana, ben, cleo) => {
+    inRoom(async (room, [ana, ben, cleo]) => {
       void room.orders.delegate(sessionOf(ben).id);
       await room.pass(1_000);
       ana.setNetwork('silent');
@@ -65,9 +51,9 @@ describe('orders', () => {
     }));
 
   test('Heal all reaches a tab that was away meanwhile', () =>
-    inRoom(async (room, ana, ben) => {
+    inRoom(async (room, [ana, ben]) => {
       const device = { clock: { rate: 0.5, offsetMs: 0 }, disk: slowDisk(200) } as const;
-      sessionOf(ben).controls.perform({ type: 'setDevice', device });
+      perform(ben, { type: 'setDevice', device });
       await room.pass(1_000);
       ben.tab.navigate(roomsAddress);
       void room.orders.healAll();
@@ -78,7 +64,7 @@ describe('orders', () => {
     }));
 
   test('a seat whose removal was undone is shown again', () =>
-    inRoom(async (room, ana, ben) => {
+    inRoom(async (room, [ana, ben]) => {
       const { id } = sessionOf(ben);
       const place = placeOf(ben);
       void room.orders.remove(id);
@@ -96,7 +82,7 @@ describe('the hall', () => {
     'people who came while the facilitator was offline follow her order into the hall (the server %s)',
     (server) =>
       inRoom(
-        async (room, ana, ben) => {
+        async (room, [ana, ben]) => {
           ana.setNetwork('silent');
           const late = [room.invite(), room.invite()];
           // They learn the old order from Ben, who is gone before the new one comes.
@@ -123,7 +109,7 @@ describe('the hall', () => {
             'hall',
           ]);
         },
-        { people: [{}, {}] },
+        { people: people(2) },
       ),
   );
 });
@@ -131,7 +117,7 @@ describe('the hall', () => {
 describe('connections that die without an event', () => {
   test('a tab whose socket is dead connects again, and its write is answered', () =>
     inRoom(
-      async (room, _, ben) => {
+      async (room, [, ben]) => {
         for (const { connection } of present(ben.tab.page).sockets) connection.cut();
         await write(room, ben, 'after', 45_000);
       },
@@ -139,7 +125,7 @@ describe('connections that die without an event', () => {
     ));
 
   test('a guest in the hall, and one who waits at the door, notice it too', () =>
-    inRoom(async (room, ana) => {
+    inRoom(async (room, [ana]) => {
       void room.orders.setHall(true);
       await room.pass(1_000);
       const dan = room.invite();
@@ -157,16 +143,16 @@ describe('connections that die without an event', () => {
 
   test('page and replica open their database again, and lose nothing', () =>
     inRoom(
-      async (room, ana) => {
+      async (room, [ana]) => {
         await write(room, ana, 'before');
         ana.browser.dropConnections(() => true);
         await write(room, ana, 'after');
-        press(ana, 'crash');
-        press(ana, 'restart');
+        perform(ana, { type: 'crash' });
+        perform(ana, { type: 'restart' });
         await write(room, ana, 'restarted', 10_000);
         await expectWithin(room, 2_000, () => keysOn(ana), ['after', 'before', 'restarted']);
       },
-      { people: [{}] },
+      { people: people(1) },
     ));
 });
 
@@ -174,12 +160,15 @@ describe('links', () => {
   test.each([1, 2, 3])(
     'people who scan the code at one moment all link with each other at once (seed %i)',
     (seed) =>
-      Classroom.play(seed, async (room) => {
-        await room.open({ people: Array.from({ length: 7 }, () => ({})), bots: 0 });
-        const linksOf = ({ view }: Person) =>
-          view?.members.filter(({ link }) => link?.state === 'up').length;
-        await expectWithin(room, 3_000, () => room.people.map(linksOf), Array<number>(7).fill(6));
-      }),
+      inLobby(
+        async (room) => {
+          const linksOf = ({ view }: Person) =>
+            view?.members.filter(({ link }) => link?.state === 'up').length;
+          await expectWithin(room, 3_000, () => room.people.map(linksOf), Array<number>(7).fill(6));
+        },
+        { people: people(7) },
+        seed,
+      ),
   );
 
   test('a member whose device has vanished leaves every screen, also that of a latecomer', () =>
@@ -189,13 +178,13 @@ describe('links', () => {
         const late = room.invite();
         await expectWithin(room, 40_000, () => namesOn(late), ['Ana', 'Finn']);
       },
-      { people: [{}, {}, {}, {}, {}] },
+      { people: people(5) },
     ));
 });
 
 describe('state that was sent only once', () => {
   test('a late watcher sees the store', () =>
-    inRoom(async (room, ana) => {
+    inRoom(async (room, [ana]) => {
       await write(room, ana, 'early');
       await room.pass(1_000);
       const wall = room.invite({}, 'watch');
@@ -204,32 +193,32 @@ describe('state that was sent only once', () => {
 
   test('a watcher follows the store of the only seat that is left', () =>
     inRoom(
-      async (room, ana, ben) => {
-        press(ben, 'crash');
-        press(ben, 'restartWiped');
+      async (room, [ana, ben]) => {
+        perform(ben, { type: 'crash' });
+        perform(ben, { type: 'restartWiped' });
         await room.pass(6_000);
         await write(room, ana, 'first');
         await room.pass(1_000);
         await write(room, ana, 'second');
         await expectWithin(room, 4_000, () => keysOn(ben), ['first', 'second']);
       },
-      { protocol: 'noconsensus', people: [{}, {}] },
+      { protocol: 'noconsensus', people: people(2) },
     ));
 
   test('all screens show a seat as wiped, although its links were down at that moment', () =>
-    inRoom(async (room, ana, ben, cleo) => {
+    inRoom(async (room, [ana, ben, cleo]) => {
       const place = placeOf(ben);
       ben.device.address++;
-      press(ben, 'crash');
-      press(ben, 'restartWiped');
+      perform(ben, { type: 'crash' });
+      perform(ben, { type: 'restartWiped' });
       const conditions = () => [ana, ben, cleo].map((person) => conditionOn(person, place));
       await expectWithin(room, 30_000, conditions, ['wiped', 'wiped', 'wiped']);
     }));
 
   test('old and new screens show a removed liar alike', () =>
-    inRoom(async (room, ana, ben) => {
+    inRoom(async (room, [ana, ben]) => {
       const place = placeOf(ben);
-      sessionOf(ben).controls.perform({
+      perform(ben, {
         type: 'behave',
         behaviours: [{ what: 'G1', to: null, with: [], when: null }],
       });
@@ -242,19 +231,19 @@ describe('state that was sent only once', () => {
 
   test('a screen that comes after a bot was removed still calls its seat by that name', () =>
     inRoom(
-      async (room, ana) => {
+      async (room, [ana]) => {
         void room.orders.remove(present(present(ana.view).bots.bots[0]).id);
         await room.pass(1_000);
         const late = room.invite();
         const seats = () => late.view?.seats.map(({ name }) => name).sort();
         await expectWithin(room, 5_000, seats, ['Ana', 'Ben', 'Bot 1']);
       },
-      { people: [{}, {}], bots: 1 },
+      { people: people(2), bots: 1 },
     ));
 
   test("bots stay reachable when a deputy's lesson drops them from the charter", () =>
     inRoom(
-      async (room, ana, ben) => {
+      async (room, [ana, ben]) => {
         void room.orders.delegate(sessionOf(ben).id);
         await room.pass(1_000);
         const choice = { lesson: 'one-list' };
@@ -271,12 +260,12 @@ describe('state that was sent only once', () => {
         await room.pass(10_000);
         expect(namesOn(ben)).toEqual(namesOn(ana));
       },
-      { people: [{}, {}], bots: 3 },
+      { people: people(2), bots: 3 },
     ));
 });
 
 describe('groups', () => {
-  const five = { people: [{}, {}, {}, {}, {}] };
+  const five = { people: people(5) };
 
   async function split(room: Classroom): Promise<void> {
     const { drawable } = present(room.founder.view).split;
@@ -285,7 +274,7 @@ describe('groups', () => {
   }
 
   test('somebody who opens a closed tab again gets the old seat, and is called back', () =>
-    inRoom(async (room, _, ben) => {
+    inRoom(async (room, [, ben]) => {
       const { id } = sessionOf(ben);
       await split(room);
       ben.reopens = ben.tab.address;
@@ -297,7 +286,7 @@ describe('groups', () => {
     }, five));
 
   test("somebody who came by a group's link is offered the way to the big room", () =>
-    inRoom(async (room, ana, ben) => {
+    inRoom(async (room, [ana, ben]) => {
       await split(room);
       const late = room.invite();
       late.tab.navigate(present(ben.view).header.tabUrl);
@@ -310,7 +299,7 @@ describe('groups', () => {
     }, five));
 
   test('a member who came shortly before the draw has a name afterwards', () =>
-    inRoom(async (room, _, ben) => {
+    inRoom(async (room, [, ben]) => {
       await split(room);
       room.invite();
       await room.pass(30_000);
@@ -331,7 +320,7 @@ describe('impatient people', () => {
     'Back while the seat opens leaves the room, and Forward returns (secure: %s)',
     (isSecure) =>
       inRoom(
-        async (room, ana, ben) => {
+        async (room, [ana, ben]) => {
           const { id } = sessionOf(ben);
           for (const address of [roomsAddress, ben.link, roomsAddress]) {
             ben.tab.navigate(address);
@@ -347,11 +336,11 @@ describe('impatient people', () => {
   );
 
   test('a double press on Wipe makes one new member, whose write is answered at once', () =>
-    inRoom(async (room, ana, ben) => {
+    inRoom(async (room, [ana, ben]) => {
       await write(room, ana, 'before');
-      press(ben, 'crash');
-      press(ben, 'restartWiped');
-      press(ben, 'restartWiped');
+      perform(ben, { type: 'crash' });
+      perform(ben, { type: 'restartWiped' });
+      perform(ben, { type: 'restartWiped' });
       await room.pass(2_000);
       expect(namesOn(ana)).toEqual(['Ana', 'Ben', 'Cleo']);
       await write(room, ben, 'after', 8_000);
@@ -360,11 +349,11 @@ describe('impatient people', () => {
 
 test("steps by hand show the messages of a student's file, whatever it calls a command", () =>
   inRoom(
-    async (room, ana, ben) => {
+    async (room, [ana, ben]) => {
       await write(room, ana, 'first', 15_000);
       void room.orders.playByHand();
       await room.pass(1_000);
-      put(ben, 'second');
+      send(ben, 'put second = x');
       for (let round = 0; round < 4; round++) {
         await room.pass(1_000);
         for (const person of room.people) {

@@ -1,4 +1,7 @@
-/** What Synod is for: people open a room, write, and then crash, cut off and corrupt their own replicas. */
+/**
+ * What Synod is for: people open a room, write, and then crash, cut off and corrupt their own replicas. Raft, PBFT and
+ * HotStuff each meet a crash, a partition and a lie in four real tabs.
+ */
 import { control, crashedLabels, expectControlsInSight, setClockRate } from './helpers/controls.ts';
 import { epochsOf } from './helpers/epochs.ts';
 import { expect, test } from './helpers/fixtures.ts';
@@ -7,6 +10,7 @@ import {
   expectConvicted,
   forensicsOf,
   lie,
+  put,
   savedStatements,
   verifyTranscript,
   waitForPrimary,
@@ -15,6 +19,7 @@ import {
   at,
   comeLate,
   commandLine,
+  cutOff,
   expectDone,
   press,
   send,
@@ -25,10 +30,11 @@ import {
   write,
   type Tab,
 } from './helpers/room.ts';
-import { expectSameLogs, expectStanding, memberId, vitals } from './helpers/screen.ts';
+import { expectStanding, memberId, vitals } from './helpers/screen.ts';
 import { isFullSize } from '../setup/size.ts';
 
 const begin = epochsOf(4);
+const tags = { tag: ['@quick', '@tabs'] };
 
 /** In HotStuff the replicas take turns, so each of them leads one view in four. */
 const anyReplica = (tabs: readonly Tab[]): Tab => at(tabs, 2);
@@ -36,12 +42,12 @@ const anyReplica = (tabs: readonly Tab[]): Tab => at(tabs, 2);
 for (const { protocol, profile, leaderOf } of [
   { protocol: 'raft', profile: 'wifi', leaderOf: waitForLeader },
   { protocol: 'pbft', profile: 'wifi', leaderOf: waitForPrimary },
-  // Each turn of the crashed replica costs a timeout, and the test does not care about further ones.
+  // Each turn of a missing replica costs a timeout, and the tests do not care about further ones.
   { protocol: 'hotstuff', profile: 'fast', leaderOf: anyReplica },
 ] as const) {
   test(
     `${protocol}: a leader crashes, the others go on, and it catches up from its disk`,
-    { tag: '@quick' },
+    tags,
     async () => {
       const { tabs } = await begin({ protocol, profile });
       await write(at(tabs, 1).page, 'before', 'the crash');
@@ -62,37 +68,78 @@ for (const { protocol, profile, leaderOf } of [
       await expectConvicted(tabs, []);
     },
   );
+
+  test(
+    `${protocol}: only the majority of a partition commits, and healing loses nothing`,
+    tags,
+    async () => {
+      const { tabs } = await begin({ protocol, profile });
+      const old = await leaderOf(tabs);
+      const majority = without(tabs, old);
+      await press(control(old.page, 'Cut'));
+      await expect(control(old.page, 'Heal')).toBeVisible();
+      await send(old.page, 'put minority = one');
+      await write(at(majority, 0).page, 'majority', 'three');
+      await waitCommitted(majority, 'majority', 'three');
+      await expect(vitals(old.page)).toContainText(/cannot (commit|decide)/);
+      await expect(commandLine(old.page, 'put minority = one')).toContainText('waiting');
+      for (const { page } of tabs) await expect(stored(page, 'minority')).toHaveCount(0);
+      await expect(stored(old.page, 'majority')).toHaveCount(0);
+
+      await press(control(old.page, 'Heal'));
+      await expectDone(old.page, 'put minority = one');
+      await waitCommitted(tabs, 'minority', 'one');
+      await waitCommitted(tabs, 'majority', 'three');
+      await expectConvicted(tabs, []);
+    },
+  );
 }
 
-test(
-  'raft: only the majority of a partition commits, and healing loses nothing',
-  { tag: '@quick' },
-  async () => {
-    const { tabs } = await begin();
-    const old = await waitForLeader(tabs);
-    const majority = without(tabs, old);
-    await press(control(old.page, 'Cut'));
-    await send(old.page, 'put minority = one');
-    const next = await waitForLeader(majority);
-    expect(next.term).toBeGreaterThan(old.term);
-    await write(next.page, 'majority', 'three');
-    await waitCommitted(majority, 'majority', 'three');
-    await expect(vitals(old.page)).toContainText('cannot commit');
-    await expect(commandLine(old.page, 'put minority = one')).toContainText('waiting');
-    for (const { page } of tabs) await expect(stored(page, 'minority')).toHaveCount(0);
-    await expect(stored(old.page, 'majority')).toHaveCount(0);
+test('[RB5] raft: a leader sends two different logs, and the stores differ', tags, async () => {
+  const { tabs } = await begin();
+  const liar = await waitForLeader(tabs);
+  const followers = without(tabs, liar);
+  const victim = at(followers, 0);
+  const other = at(followers, 1);
+  // Now no other replica reaches a majority, so the same one wins every election.
+  await cutOff(victim.page, without(followers, victim));
+  await cutOff(other.page, without(followers, victim, other));
+  await lie(liar.page, 'RB5', { to: [victim.name] });
+  await expectBudget([other], '1 declared, f = 0');
+  await send(other.page, 'put colour = plum');
+  await waitCommitted([liar, other], 'colour', 'plum');
+  await waitCommitted([victim], 'lie', 'lie');
+  await expect(stored(victim.page, 'colour')).toHaveCount(0);
+  // Raft signs nothing, so nothing proves the lie.
+  await expectConvicted(followers, []);
+});
 
-    await press(control(old.page, 'Heal'));
-    await expectDone(old.page, 'put minority = one');
-    await waitCommitted(tabs, 'minority', 'one');
-    await waitCommitted(tabs, 'majority', 'three');
-    await expectSameLogs(tabs.map(({ page }) => page));
-  },
-);
+test('[HB1, E1] hotstuff: a leader makes two proposals, which convict it', tags, async () => {
+  const { tabs } = await begin({ protocol: 'hotstuff', profile: 'fast' });
+  const ana = at(tabs, 0);
+  const ben = at(tabs, 1);
+  const rest = without(tabs, ben);
+  await lie(ben.page, 'HB1');
+  await expectBudget(rest, '1 of f = 1 declared');
+  // Views turn only while commands wait, and a busy machine may cost the liar its turn. So each look brings a command.
+  let turns = 0;
+  const writeAndLook = async () => {
+    await put(ana, 'turn', String(++turns));
+    return (await forensicsOf(ana.page)).convictions.filter(({ kind }) => kind === 'E1');
+  };
+  await expect
+    .poll(writeAndLook, { timeout: 90_000, intervals: [500] })
+    .toMatchObject([{ name: 'Ben', statements: [{ kind: 'PROPOSAL' }, { kind: 'PROPOSAL' }] }]);
+  const told = ben.page.getByRole('list', { name: 'Lies told' });
+  await expect(told).toContainText('should have sent PROPOSAL: view');
+  await write(at(rest, 1).page, 'despite', 'the lie');
+  await waitCommitted(rest, 'despite', 'the lie');
+  await expectConvicted(rest, ['Ben']);
+});
 
 test(
-  '[PB1, E1, V1] a primary sends two halves different proposals: the room survives and names it',
-  { tag: '@quick' },
+  '[PB1, E1, V1] pbft: a primary sends two halves different proposals: the room survives and names it',
+  tags,
   async () => {
     const room = await begin({ protocol: 'pbft' });
     const { tabs } = room;

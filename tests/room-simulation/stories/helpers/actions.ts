@@ -46,6 +46,22 @@ export async function write(room: Classroom, person: Person, key: string, msMax 
   if (state !== 'done') throw new Error(`The write of ${key} is ${state}: ${outcome}`);
 }
 
+/** Each of `writers` sends `count` writes at once, and all must be done. */
+export async function writeFromAll(room: Classroom, writers: readonly Person[], count: number) {
+  const sent = writers.flatMap((person) =>
+    Array.from({ length: count }, (_, i) => ({
+      person,
+      typed: `put ${person.name}${i} = ${room.now}`,
+    })),
+  );
+  for (const { person, typed } of sent) send(person, typed);
+  const open = () =>
+    sent
+      .filter(({ person, typed }) => lineOn(person, typed)?.state !== 'done')
+      .map(({ typed }) => typed);
+  await expectWithin(room, 2 * screensMsMax, open, []);
+}
+
 interface Lie {
   /** Its id on the menu: `PB1`. */
   readonly what: string;

@@ -1,0 +1,88 @@
+/** What a room of four must do under every protocol of the registry. A new protocol needs no change here. */
+import { describe, expect, test } from 'vitest';
+import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+import { isLeading } from '#lib/ui/model/seat.ts';
+import { begunBy } from '#lib/ui/model/instances.ts';
+import { present } from '../../setup/present.ts';
+import { size } from '../../setup/size.ts';
+import type { Classroom } from '../classroom.ts';
+import { propose } from '../fuzzer/acts/controls.ts';
+import type { Person } from '../person.ts';
+import { press, send, write, writeFromAll } from './helpers/actions.ts';
+import {
+  convictedOn,
+  expectSameScreens,
+  keysOn,
+  seatOn,
+  sessionOf,
+  viewOf,
+  without,
+} from './helpers/screen.ts';
+import { expectOnScreens, expectWithin, inRoom, people, screensMsMax } from './helpers/story.ts';
+
+const withCommands = protocolNames.filter((name) => !protocolNamed(name).instances);
+const withInstances = protocolNames.filter((name) => protocolNamed(name).instances);
+const writesEach = size({ quick: 1, full: 6 });
+/** A write has left its tab after this time, and is not decided yet. */
+const inFlightMs = 10;
+
+/** Where nobody leads, the founder's neighbour does as well as any. */
+function mostNeeded(among: readonly Person[]): Person {
+  const leads = (person: Person) => isLeading(present(seatOn(person, person)));
+  return among.find(leads) ?? present(among[1]);
+}
+
+async function expectStored(room: Classroom, viewers: readonly Person[], key: string) {
+  await expectOnScreens(room, viewers, (viewer) => keysOn(viewer).includes(key), true);
+}
+
+describe.each(withCommands)('%s', (protocol) => {
+  test('all write at once; the leader crashes during a write, and catches up; then its tab closes for good', () =>
+    inRoom(
+      async (room) => {
+        const all = room.people;
+        await writeFromAll(room, all, writesEach);
+        const crashed = mostNeeded(all);
+        const rest = without(all, crashed);
+        send(present(rest[0]), 'put during = x');
+        await room.pass(inFlightMs);
+        await press(room, crashed, 'Crash');
+        await writeFromAll(room, rest, writesEach);
+        await expectOnScreens(room, all, (one) => seatOn(one, crashed)?.condition, 'crashed');
+
+        await press(room, crashed, 'Restart from its disk');
+        await write(room, crashed, 'back', screensMsMax);
+        await expectStored(room, [crashed], 'during');
+        await expectSameScreens(room, all);
+
+        const gone = mostNeeded(all);
+        const left = without(all, gone);
+        gone.tab.close();
+        await writeFromAll(room, left, writesEach);
+        await write(room, present(left[0]), 'last', screensMsMax);
+        await expectStored(room, left, 'last');
+        expect(left.map(convictedOn)).toEqual([[], [], []]);
+      },
+      { protocol, people: people(4) },
+    ));
+});
+
+describe.each(withInstances)('%s', (protocol) => {
+  const decisionOn = (person: Person) =>
+    begunBy(seatOn(person, person)?.summary ?? null)[0]?.decision;
+
+  test('all inputs are equal, and every replica decides that value', () =>
+    inRoom(
+      async (room, [ana]) => {
+        // The generals never repeat a message, so all replicas must run before the first input.
+        await expectOnScreens(room, room.people, ({ view }) => view?.header.alive, 4);
+        const { inputs } = present(protocolNamed(protocol).instances);
+        for (const person of inputs === 'all' ? room.people : [ana]) {
+          expect(propose(sessionOf(person), viewOf(person), 1)).toBe(true);
+        }
+        // Coins may decide how many rounds it takes.
+        await expectWithin(room, 60_000, () => room.people.map(decisionOn), [1, 1, 1, 1]);
+      },
+      { protocol, people: people(4) },
+    ));
+});

@@ -112,11 +112,6 @@ export class LongBrowser {
     return tabs;
   }
 
-  /** Closes the tab at `index` for good. */
-  async closeTab(index: number): Promise<void> {
-    await this.pages[index]?.close();
-  }
-
   /** Memory of the browser's processes in MiB, with shared memory divided among them; only on Linux. */
   async memory(): Promise<{ all: number; largest: number } | null> {
     const held = (await this.#processes()).map(({ kB }) => kB / 1_024);

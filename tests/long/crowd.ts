@@ -37,7 +37,7 @@ export async function gatherCrowd(
   const linked = `all in one room and linked after ${seconds()} s`;
   report.progress(linked);
   report.figure('pace', isProfileGiven ? profile : await measuredPace(screen));
-  await room.start(isProfileGiven ? profile : null, protocol, []);
+  await room.start(isProfileGiven ? profile : null, protocol);
   const deciding = `in an epoch that decides after ${seconds()} s`;
   report.progress(deciding);
   report.figure('gathered', `${linked}, ${deciding}`);
@@ -49,7 +49,7 @@ async function measuredPace(facilitator: Tab): Promise<string> {
   return facilitator.takeMeasuredPace();
 }
 
-export interface Decided {
+interface Decided {
   /** The counts on the screen after every replica has reported. */
   readonly counts: CountsView;
   /** Number of answered commands. */

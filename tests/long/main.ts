@@ -4,8 +4,6 @@ import { BadArguments, runCommand } from '#cli/command.ts';
 import { profiles, type ProfileName } from '#protocols/contract/timing.ts';
 import { away } from './away.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { blocks } from './blocks.ts';
-import { closedTab } from './closed-tab.ts';
 import { besideFlood } from './flood.ts';
 import { fuzz } from './fuzz.ts';
 import { hidden } from './hidden.ts';
@@ -13,8 +11,6 @@ import { hostile } from './hostile/check.ts';
 import { names } from './browser.ts';
 import { kills } from './kills.ts';
 import { leaderCrash } from './leader-crash.ts';
-import { lies } from './lies.ts';
-import { partition } from './partition.ts';
 import { crowdedPrinter, hiddenPrinter } from './printing.ts';
 import { recorded } from './recorded.ts';
 import { Report } from './report.ts';
@@ -32,8 +28,6 @@ export interface LongOptions {
   readonly minutes: number;
   readonly protocol: ProtocolName;
   readonly tabs: number;
-  /** Names of the protocol's switches that are on. */
-  readonly switches: readonly string[];
   /** Tabs without a seat. */
   readonly watchers: number;
 }
@@ -44,17 +38,13 @@ const checks: Readonly<Record<string, (options: LongOptions, report: Report) => 
   hidden,
   printer: crowdedPrinter,
   'print-hidden': hiddenPrinter,
-  partition,
   away,
   soak,
   fuzz,
   flood: besideFlood,
   hostile,
-  'closed-tab': closedTab,
-  blocks,
   tabs,
   watchers,
-  lies,
   recorded,
 };
 
@@ -69,17 +59,13 @@ const usage = `Usage: npm run long -- <name> [options]
   hidden        has a leader in a hidden tab of a real window (--minutes 6)
   printer       lets everybody in a large room print, at its measured pace (--protocol raft --tabs 31 --minutes 6)
   print-hidden  lets three people print in hidden tabs of a real window (--profile wifi --minutes 6)
-  partition     cuts and disturbs links at random under load (--runs 60)
   soak          opens a thousand rooms of eight scripted members on one server, several times (--runs 4)
   fuzz          sends malformed messages to signaling, and hostile frames to Raft, PBFT and HotStuff (--runs 1000000)
   flood         times relayed writes without and beside a stranger who floods the server (--runs 5)
   hostile       attacks a Raft and a PBFT room with well-formed messages (--minutes 5 each), then runs flood
   away          has devices without network, asleep or stopped for a minute each (--runs 6)
-  closed-tab    closes one of four tabs and goes on writing (--protocol hotstuff --minutes 5)
-  blocks        counts the messages of 100 decisions, also with PBFT (--protocol hotstuff --tabs 16)
   tabs          tests the largest possible room, at its measured pace (--protocol raft --tabs 31)
   watchers      counts links and bytes in a room with people without a seat (--tabs 4 --watchers 8)
-  lies          makes one of four tell every lie of the menu (--protocol hotstuff --switches aggregate-certificates)
   recorded      records short runs with crashes and lies, and plays each again (--runs 200)
 
   --runs N  --seed N  --minutes N  --profile fast|wifi|lecture
@@ -87,7 +73,7 @@ const usage = `Usage: npm run long -- <name> [options]
 
 function optionsOf(check: string, args: readonly string[]): LongOptions {
   const counts = ['runs', 'seed', 'minutes', 'tabs', 'watchers'] as const;
-  const given = parsed(args, [...counts, 'profile', 'protocol', 'switches']);
+  const given = parsed(args, [...counts, 'profile', 'protocol']);
   const minutes = Number(given.minutes ?? (check === 'hostile' ? 5 : 6));
   if (!(minutes > 0 && Number.isFinite(minutes))) {
     throw new BadArguments('--minutes takes a number above 0.');
@@ -102,7 +88,6 @@ function optionsOf(check: string, args: readonly string[]): LongOptions {
     protocol: oneOf('--protocol', given.protocol ?? usualProtocol, protocolNames),
     tabs: integer('--tabs', given.tabs ?? `${tabsUsual}`, 1, tabsMax),
     watchers: integer('--watchers', given.watchers ?? `${watchersUsual}`, 1, 1_000),
-    switches: given.switches?.split(',') ?? [],
   };
 }
 

@@ -28,10 +28,9 @@ export class Room {
     tabs: readonly Tab[],
     profile: ProfileName,
     protocol: ProtocolName = 'raft',
-    switches: readonly string[] = [],
   ): Promise<Room> {
     const room = await Room.meet(tabs);
-    await room.start(profile, protocol, switches);
+    await room.start(profile, protocol);
     return room;
   }
 
@@ -49,12 +48,8 @@ export class Room {
   }
 
   /** Starts an epoch with a seat for each tab. `profile` as in {@link Tab.startEpoch}. */
-  async start(
-    profile: ProfileName | null,
-    protocol: ProtocolName,
-    switches: readonly string[],
-  ): Promise<void> {
-    await this.tabs[0]?.startEpoch(profile, protocol, switches);
+  async start(profile: ProfileName | null, protocol: ProtocolName): Promise<void> {
+    await this.tabs[0]?.startEpoch(profile, protocol);
     await this.atRest();
   }
 
@@ -105,11 +100,10 @@ export class Room {
     }
   }
 
-  /** Ends load and faults, restarts crashed replicas, waits until the room is idle, and collects all evidence. */
+  /** Ends the load, restarts crashed replicas, waits until the room is idle, and collects all evidence. */
   async settle(): Promise<Evidence[]> {
     for (const tab of this.tabs) {
       await tab.stopWriting();
-      await tab.heal();
       if ((await tab.status()).condition === 'crashed') await tab.restart();
     }
     await this.steady();

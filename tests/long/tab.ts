@@ -1,9 +1,6 @@
 /** A tab of a running room, controlled by a check. */
-import type { MemberId } from '#protocols/contract/ids.ts';
 import type { ProfileName } from '#protocols/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import type { ReplicaAction } from '#lib/controls/actions.ts';
-import { noFault, type LinkFault } from '#lib/controls/link-fault.ts';
 import type {
   Evidence,
   Probe,
@@ -74,21 +71,15 @@ export class Tab {
   }
 
   /** @param profile `null`: uses the pace that was accepted before */
-  async startEpoch(
-    profile: ProfileName | null,
-    protocol: ProtocolName,
-    switches: readonly string[],
-  ): Promise<void> {
+  async startEpoch(profile: ProfileName | null, protocol: ProtocolName): Promise<void> {
     await this.inPage(
-      async ({ synod }, chosen, rules, on) => {
+      async ({ synod }, chosen, rules) => {
         if (chosen) await synod.screen?.orders.chooseProfile(chosen);
         await synod.screen?.orders.chooseProtocol(rules);
-        for (const name of on) await synod.screen?.orders.turnSwitch(name, true);
         await synod.screen?.orders.start();
       },
       profile,
       protocol,
-      switches,
     );
   }
 
@@ -119,19 +110,6 @@ export class Tab {
 
   stopWriting(): Promise<void> {
     return this.inPage(({ probe }) => probe.stopWriting());
-  }
-
-  perform(action: ReplicaAction): Promise<void> {
-    return this.inPage(({ synod }, one) => synod.screen?.session.controls.perform(one), action);
-  }
-
-  /** Replaces the faults of the link to `peer`. */
-  setFaults(peer: string, faults: Partial<LinkFault>): Promise<void> {
-    return this.perform({ type: 'setLink', fault: { ...noFault(peer as MemberId), ...faults } });
-  }
-
-  heal(): Promise<void> {
-    return this.perform({ type: 'healMine' });
   }
 
   leaderAbove(term: number, ms: number): Promise<ClockSample | null> {

@@ -56,14 +56,15 @@ for (const { protocol, profile, leaderOf } of [
       const crashed = await leaderOf(tabs);
       const rest = without(tabs, crashed);
       await press(control(crashed.page, 'Crash'));
-      await send(at(rest, 0).page, 'put during = the crash');
+      const during = `put during = ${protocol}`;
+      await send(at(rest, 0).page, during);
       for (const { page } of rest) await expectStanding(page, crashed.name, /^crashed/);
       if (isFullSize) await expectControlsInSight(crashed.page, crashedLabels);
-      await expectDone(at(rest, 0).page, 'put during = the crash');
-      await waitCommitted(rest, 'during', 'the crash');
+      await expectDone(at(rest, 0).page, during);
+      await waitCommitted(rest, 'during', protocol);
 
       await press(control(crashed.page, 'Restart from its disk'));
-      await waitCommitted([crashed], 'during', 'the crash');
+      await waitCommitted([crashed], 'during', protocol);
       await waitCommitted(tabs, 'before', 'the crash');
       await expectConvicted(tabs, []);
     },
@@ -78,17 +79,18 @@ for (const { protocol, profile, leaderOf } of [
       const majority = without(tabs, old);
       await press(control(old.page, 'Cut'));
       await expect(control(old.page, 'Heal')).toBeVisible();
-      await send(old.page, 'put minority = one');
+      const lone = `put minority = ${protocol}`;
+      await send(old.page, lone);
       await write(at(majority, 0).page, 'majority', 'three');
       await waitCommitted(majority, 'majority', 'three');
       await expect(vitals(old.page)).toContainText(/cannot (commit|decide)/);
-      await expect(commandLine(old.page, 'put minority = one')).toContainText('waiting');
+      await expect(commandLine(old.page, lone)).toContainText('waiting');
       for (const { page } of tabs) await expect(stored(page, 'minority')).toHaveCount(0);
       await expect(stored(old.page, 'majority')).toHaveCount(0);
 
       await press(control(old.page, 'Heal'));
-      await expectDone(old.page, 'put minority = one');
-      await waitCommitted(tabs, 'minority', 'one');
+      await expectDone(old.page, lone);
+      await waitCommitted(tabs, 'minority', protocol);
       await waitCommitted(tabs, 'majority', 'three');
       await expectConvicted(tabs, []);
     },

@@ -9,6 +9,7 @@ import { expectControlsInSight, order } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { patienceMs } from '../helpers/patience.ts';
 import {
+  chooseProtocol,
   expectEpoch,
   fillUpWithBots,
   lever,
@@ -65,6 +66,7 @@ test('every protocol decides in real workers, with its controls in sight and a r
 }) => {
   test.slow();
   await startRoom(page, 'Leo');
+  await chooseProtocol(page, 'pbft');
   await fillUpWithBots(page, 4);
   await startEpoch({ tabs: [{ name: 'Leo', page }] });
   for (const protocol of protocolNames) {

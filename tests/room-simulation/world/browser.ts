@@ -86,6 +86,11 @@ export class Browser {
   clearData(): void {
     this.notes.clear();
     this.#factory = new fakeIndexedDb.IDBFactory();
+    this.closeConnections();
+  }
+
+  /** Closes all connections to its databases with a `close` event, and keeps the data. */
+  closeConnections(): void {
     for (const [db, thread] of this.#connections) {
       thread.post(hopMs, () => fakeIndexedDb.forceCloseDatabase(db as never));
     }

@@ -1,0 +1,73 @@
+/** What a room needs of its server and its network, and what it measures there. */
+import { expect, test } from 'vitest';
+import { timingOf } from '#protocols/contract/timing.ts';
+import { linkVerdictOf, pairsOf, proposedPace, tripText } from '#lib/ui/lobby/link-quality.ts';
+import { present } from '../../setup/present.ts';
+import type { Person } from '../person.ts';
+import { ask, write } from './helpers/actions.ts';
+import { eventsOn, keysOn, seatOn, sessionOf, viewOf } from './helpers/screen.ts';
+import {
+  expectOnScreens,
+  expectWithin,
+  inLobby,
+  inRoom,
+  people,
+  screensMsMax,
+  waitFor,
+} from './helpers/story.ts';
+
+test('a room goes on without its server, and people can join again when it is back', () =>
+  inRoom(
+    async (room, [ana, ben]) => {
+      const both = [ana, ben];
+      const serverOn = (person: Person) => viewOf(person).header.signaling.state;
+      room.world.server.stop('killed');
+      await expectOnScreens(room, both, serverOn, 'reconnecting');
+      for (const person of both) await write(room, person, person.name);
+      await expectOnScreens(room, both, keysOn, ['Ana', 'Ben']);
+
+      room.world.server.start();
+      await expectOnScreens(room, both, serverOn, 'connected');
+      const late = room.invite();
+      await expectWithin(room, screensMsMax, () => late.view?.header.epoch, 1);
+      expect(viewOf(late).header.seated).toBe(false);
+      const { state, outcome } = await ask(room, late, 'get Ana');
+      expect([state, outcome]).toEqual(['done', expect.stringContaining('= x')]);
+      await write(room, ana, 'after');
+      expect(both.flatMap(eventsOn).join('\n')).not.toContain('is gone');
+    },
+    { people: people(2) },
+  ));
+
+test('a tab whose network changes replaces its links, and nobody sees one go down', () =>
+  inRoom(async (room, [ana, ben, cleo]) => {
+    const linksOfAna = () => [ben, cleo].map((other) => present(seatOn(ana, other)?.link));
+    await write(room, ana, 'before');
+    const replaced = linksOfAna().map(({ connections }) => ['up', connections + 1]);
+    ana.tab.emit({ type: 'online' });
+    const links = () => linksOfAna().map(({ state, connections }) => [state, connections]);
+    await expectWithin(room, screensMsMax, links, replaced);
+    await write(room, ana, 'after');
+    await expectOnScreens(room, room.people, keysOn, ['after', 'before']);
+    expect(room.people.flatMap(eventsOn).join('\n')).not.toContain('is gone');
+  }));
+
+test('every lobby has the round trip of every pair, and the measured pace becomes that of all replicas', () =>
+  inLobby(async (room, [ana]) => {
+    const all = room.people;
+    const pairsOn = (person: Person) => pairsOf(viewOf(person).members);
+    const measured = (person: Person) =>
+      pairsOn(person).filter((pair) => /^\d+$/.test(tripText(pair))).length;
+    await expectOnScreens(room, all, measured, 3);
+    const verdict = /All pairs are connected directly|is the slowest pair/;
+    await expectOnScreens(room, all, (one) => verdict.test(linkVerdictOf(pairsOn(one)).text), true);
+
+    const pace = present(proposedPace(pairsOn(ana)));
+    void room.orders.chooseProfile(pace);
+    await expectOnScreens(room, all, (person) => viewOf(person).header.profile, pace);
+    void room.orders.start();
+    await waitFor(room, screensMsMax, () => all.every(({ view }) => view?.header.epoch === 1));
+    const timing = timingOf(pace);
+    await expectOnScreens(room, all, (person) => sessionOf(person).run?.setting.timing, timing);
+    expect(timing.electionTicksMin).toBeGreaterThanOrEqual(300);
+  }));

@@ -207,6 +207,25 @@ describe('a wiped replica', () => {
       await expectOnScreens(room, [ana, ben, late], (one) => standingOn(one, cleo), 'disk wiped');
     }));
 
+  test('keeps its name, even if the server hears late that the old seat has left', () =>
+    inRoom(async (room, [ana, ben]) => {
+      for (const { connection } of present(ben.tab.page).sockets) connection.stall(1_000);
+      const newId = await wipe(room, ben);
+      const newcomer = (person: Person) => viewOf(person).members.find(({ id }) => id === newId);
+      await expectOnScreens(room, [ana, ben], (person) => newcomer(person)?.name, 'Ben');
+    }, two));
+
+  test('is asked for another name if the server never hears that', () =>
+    inRoom(async (room, [, ben]) => {
+      for (const { connection } of present(ben.tab.page).sockets) connection.cut();
+      perform(ben, { type: 'crash' });
+      perform(ben, { type: 'restartWiped' });
+      // Nobody presses a button in a hidden tab.
+      ben.tab.setHidden(true);
+      const page = () => pageIn(ben.tab);
+      await expectWithin(room, screensMsMax, page, 'Somebody in this room has this name');
+    }, two));
+
   test('does not vote until the next epoch admits it', () =>
     inRoom(async (room, [ana, ben, cleo]) => {
       const all = [ana, ben, cleo];

@@ -68,6 +68,12 @@ const passingForMembers: readonly SignalingError[] = [
 ];
 /** The server's own reason may be false, so a member does not read it. */
 const notLetIn = 'The server does not let this tab in.';
+/**
+ * After a wipe, the old seat gives its name back on the old line, and the entry on the new line can overtake that. So the
+ * new member asks again, at most this often.
+ */
+const oldNameRetriesMax = 3;
+const oldNameHeld = 'The server still keeps your name for your old seat.';
 
 type Entered = Extract<ToTab, { type: 'joined' | 'inHall' }>;
 type Request = Exclude<ToServer, { type: EntryKind['type'] }>;
@@ -335,7 +341,13 @@ export class SignalingClient implements Signaling, Relay {
     if (passing.includes(error)) this.#retry(signalingErrors[error]);
     else if (this.#entry?.type === 'resume' && passingForMembers.includes(error)) {
       this.#retry(notLetIn);
-    } else this.#refuse(error);
+    } else if (error === 'name-taken' && this.#waitsForOldName) this.#retry(oldNameHeld);
+    else this.#refuse(error);
+  }
+
+  get #waitsForOldName(): boolean {
+    const isWiped = this.#entry?.type === 'join' && this.#entry.wiped === true;
+    return isWiped && this.#failures < oldNameRetriesMax;
   }
 
   #refuse(error: SignalingError): void {

@@ -4,7 +4,8 @@ import { connect, createServer, type AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { urlsOf } from '#signaling/network/listen.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { expectLinked, giveName, joinRoom, startRoom } from '../helpers/room.ts';
+import { loadAnew } from '../helpers/links.ts';
+import { expectLinked, startRoom } from '../helpers/room.ts';
 import { memberId } from '../helpers/screen.ts';
 import { hostBuild } from '../helpers/static-host.ts';
 
@@ -25,30 +26,33 @@ const inviteLink = (page: Page): Promise<string> => page.getByLabel('Invite link
 const qr = (page: Page, url: string) => page.getByRole('img', { name: `QR code of ${url}` });
 const onlyHere = /^Other devices cannot open this link/;
 
+/** The invitation loads the page, which finds the server and enters the room. */
+async function expectWayBack(page: Page, link: string): Promise<void> {
+  await loadAnew(page, link);
+  await expectLinked(page, 1);
+  await expect(page.getByText('server connected')).toBeVisible();
+}
+
 test('an invitation has the port that the page was opened with', async ({
-  context,
+  page,
   server,
   atEnd,
 }) => {
   const mapped = await mapPort(server.port);
   atEnd(mapped.close);
-  const page = await context.newPage();
   const url = `http://localhost:${mapped.port}`;
   const code = await startRoom(page, 'Ana', url);
   const link = await inviteLink(page);
   expect(link).toBe(`${url}/#/r/${code}?f=${await memberId(page)}&by=Ana`);
   await expect(qr(page, link)).toBeVisible();
   await expect(page.getByText(onlyHere)).toBeVisible();
-  const guest = await context.newPage();
-  await guest.goto(link);
-  await giveName(guest, 'Ben');
-  for (const each of [page, guest]) await expectLinked(each, 2);
+  await expectWayBack(page, link);
 });
 
 const [lan] = urlsOf(0).lan.map((url) => new URL(url).hostname);
 
 test('an invitation from localhost has the address that others can reach', async ({
-  context,
+  page,
   server,
   atEnd,
 }) => {
@@ -59,7 +63,6 @@ test('an invitation from localhost has the address that others can reach', async
     [`localhost:${server.port}`, `${lan}:${server.port}`],
     [`${lan}:${mapped.port}`, `${lan}:${mapped.port}`],
   ]) {
-    const page = await context.newPage();
     const code = await startRoom(page, 'Ana', `http://${opened}`);
     const link = await inviteLink(page);
     expect(link).toBe(`http://${invited}/#/r/${code}?f=${await memberId(page)}&by=Ana`);
@@ -68,7 +71,6 @@ test('an invitation from localhost has the address that others can reach', async
 });
 
 test('the page runs under any path of our server, with or without the last slash', async ({
-  context,
   page,
   server,
   complaints,
@@ -82,9 +84,8 @@ test('the page runs under any path of our server, with or without the last slash
   expect(page.url()).toBe(`${host.url}/?from=a#/about`);
   // Like a proxy that does not remove its path from requests.
   const url = `${server.url}/some/synod`;
-  const code = await startRoom(page, 'Ana', url);
-  expect(new URL(await inviteLink(page)).pathname).toBe('/some/synod/');
-  const guest = await context.newPage();
-  await joinRoom(guest, { code, url }, 'Ben');
-  for (const each of [page, guest]) await expectLinked(each, 2);
+  await startRoom(page, 'Ana', url);
+  const link = new URL(await inviteLink(page));
+  expect(link.pathname).toBe('/some/synod/');
+  await expectWayBack(page, `${url}/${link.hash}`);
 });

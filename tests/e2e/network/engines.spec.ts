@@ -32,37 +32,37 @@ async function join(page: EnginePage, name: string): Promise<void> {
   await page.type(`${name}\n`);
 }
 
-test('Firefox, WebKit and two tabs of Chromium run PBFT, and each verifies what the others sign', async ({
-  context,
-  server,
-  atEnd,
-}) => {
-  const lacks = lacking(['firefox']) || noWebKit;
-  test.skip(lacks !== '', `needs ${lacks}`);
-  const room = await openLobby(context, 2, { protocol: 'pbft', url: server.url });
-  const ana = at(room.tabs, 0);
-  const link = `${server.url}/#/r/${room.code}`;
-  const firefox = await openFirefox(link);
-  atEnd(() => firefox.close());
-  const webKit = await WebKit.open(link);
-  atEnd(() => webKit.close());
-  const others = Object.entries<EnginePage>({ Firefox: firefox, WebKit: webKit });
-  for (const [name, page] of others) await join(page, name);
-  for (const { page } of room.tabs) await expectLinked(page, 4);
-  await startEpoch(room);
-  for (const [name, page] of others) {
-    await shows(page, 'Epoch 1, PBFT');
-    // This key leads to the field for a command.
-    await page.type('c');
-    await page.type(`put from = ${name}\n`);
-    await waitCommitted(room.tabs, 'from', name);
-  }
+test(
+  'Firefox, WebKit and two tabs of Chromium run PBFT, and each verifies what the others sign',
+  { tag: '@tabs' },
+  async ({ context, server, atEnd }) => {
+    const lacks = lacking(['firefox']) || noWebKit;
+    test.skip(lacks !== '', `needs ${lacks}`);
+    const room = await openLobby(context, 2, { protocol: 'pbft', url: server.url });
+    const ana = at(room.tabs, 0);
+    const link = `${server.url}/#/r/${room.code}`;
+    const firefox = await openFirefox(link);
+    atEnd(() => firefox.close());
+    const webKit = await WebKit.open(link);
+    atEnd(() => webKit.close());
+    const others = Object.entries<EnginePage>({ Firefox: firefox, WebKit: webKit });
+    for (const [name, page] of others) await join(page, name);
+    for (const { page } of room.tabs) await expectLinked(page, 4);
+    await startEpoch(room);
+    for (const [name, page] of others) {
+      await shows(page, 'Epoch 1, PBFT');
+      // This key leads to the field for a command.
+      await page.type('c');
+      await page.type(`put from = ${name}\n`);
+      await waitCommitted(room.tabs, 'from', name);
+    }
 
-  // The quorum is three of four. One tab of Chromium is gone, so every decision needs all three engines.
-  await at(room.tabs, 1).page.close();
-  await write(ana.page, 'needs', 'all three');
-  for (const [name, page] of others) {
-    await shows(page, 'all three');
-    expect(await page.evaluate(() => window.heard), name).toEqual([]);
-  }
-});
+    // The quorum is three of four. One tab of Chromium is gone, so every decision needs all three engines.
+    await at(room.tabs, 1).page.close();
+    await write(ana.page, 'needs', 'all three');
+    for (const [name, page] of others) {
+      await shows(page, 'all three');
+      expect(await page.evaluate(() => window.heard), name).toEqual([]);
+    }
+  },
+);

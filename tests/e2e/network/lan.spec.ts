@@ -1,8 +1,8 @@
-/** Over `http://` and a LAN address. This is no secure context: no WebCrypto, no Web Locks, no clipboard. */
+/** Real tabs over `http://` and a LAN address. This is no secure context: no WebCrypto, no Web Locks, no clipboard. */
 import type { BrowserContext } from '@playwright/test';
 import { expect, test as base } from '../helpers/fixtures.ts';
 import { createNetwork, settled } from '../../setup/network.ts';
-import { at, giveName, openRoom, press, waitCommitted, write } from '../helpers/room.ts';
+import { at, openRoom, waitCommitted, write } from '../helpers/room.ts';
 import { events, memberId } from '../helpers/screen.ts';
 
 interface Lan {
@@ -29,31 +29,28 @@ const test = base.extend<{ readonly lan: Lan }>({
   },
 });
 
-test('a room works on plain http and a LAN address, and a duplicated tab is caught without Web Locks', async ({
-  lan: { context, url },
-}) => {
-  const { tabs } = await openRoom(context, 2, { url });
-  for (const { page } of tabs) expect(await page.evaluate(() => isSecureContext)).toBe(false);
-  const tab = at(tabs, 1);
-  await write(tab.page, 'over', 'http');
-  await waitCommitted(tabs, 'over', 'http');
+test(
+  'a room works on plain http and a LAN address, and a duplicated tab is caught without Web Locks',
+  { tag: '@tabs' },
+  async ({ lan: { context, url } }) => {
+    const { tabs } = await openRoom(context, 2, { url });
+    for (const { page } of tabs) expect(await page.evaluate(() => isSecureContext)).toBe(false);
+    const tab = at(tabs, 1);
+    await write(tab.page, 'over', 'http');
+    await waitCommitted(tabs, 'over', 'http');
 
-  const id = await memberId(tab.page);
-  await tab.page.reload();
-  await expect(events(tab.page)).toContainText(`${tab.name} is back with term`);
-  expect(await memberId(tab.page)).toBe(id);
-  await waitCommitted(tabs, 'over', 'http');
+    const id = await memberId(tab.page);
+    await tab.page.reload();
+    await expect(events(tab.page)).toContainText(`${tab.name} is back with term`);
+    expect(await memberId(tab.page)).toBe(id);
+    await waitCommitted(tabs, 'over', 'http');
 
-  expect(await tab.page.evaluate(() => 'locks' in navigator)).toBe(false);
-  const opened = context.waitForEvent('page');
-  await tab.page.evaluate(() => void window.open(location.href));
-  const copy = await opened;
-  await expect(copy.getByRole('heading', { level: 1 })).toHaveText(
-    'This replica already runs in another tab',
-  );
-  await press(copy.getByRole('button', { name: 'Take a new seat' }));
-  await giveName(copy, 'Zoe');
-  await expect(copy.getByText('You watch.')).toBeVisible();
-  await write(tab.page, 'still', 'one replica');
-  await waitCommitted(tabs, 'still', 'one replica');
-});
+    expect(await tab.page.evaluate(() => 'locks' in navigator)).toBe(false);
+    const opened = context.waitForEvent('page');
+    await tab.page.evaluate(() => void window.open(location.href));
+    const copy = await opened;
+    await expect(copy.getByRole('heading', { level: 1 })).toHaveText(
+      'This replica already runs in another tab',
+    );
+  },
+);

@@ -1,4 +1,4 @@
-/** Two devices on a conference Wi-Fi that blocks multicast between them, or all traffic. */
+/** The paths that real WebRTC finds on a conference Wi-Fi that blocks multicast between two devices, or all traffic. */
 import { expect, ServerProcess } from '../helpers/fixtures.ts';
 import { noTurn, startTurn } from '../../setup/turn.ts';
 import {
@@ -38,34 +38,37 @@ async function meet({ contexts, url }: WiFi, words: RegExp): Promise<readonly Ta
   return tabs;
 }
 
-test('if the network blocks everything, the server relays; without multicast, the link becomes direct by STUN once it can', async ({
-  wifi,
-}) => {
-  wifi.network.isolate(true);
-  const tabs = await meet(wifi, /connected through the server, because no direct link works/);
-  const [ana, ben] = tabs as [Tab, Tab];
-  wifi.network.isolate(false);
-  await expect(events(ana.page)).toContainText('Linked with Ben directly', { timeout: 60_000 });
-  await expect(events(ben.page)).toContainText('Linked with Ana directly');
-  for (const { page } of tabs) await expect(events(page)).not.toContainText('is gone');
-  await write(ana.page, 'after', 'the move');
-  await waitCommitted(tabs, 'after', 'the move');
-  await press(ana.page.getByRole('button', { name: 'Health' }));
-  const link = ana.page.getByRole('dialog').getByText(/connected directly \(found by STUN\)/);
-  await expect(link).toBeVisible({ timeout: 60_000 });
-});
+test(
+  'if the network blocks everything, the server relays; without multicast, the link becomes direct by STUN once it can',
+  { tag: '@tabs' },
+  async ({ wifi }) => {
+    wifi.network.isolate(true);
+    const tabs = await meet(wifi, /connected through the server, because no direct link works/);
+    const [ana, ben] = tabs as [Tab, Tab];
+    wifi.network.isolate(false);
+    await expect(events(ana.page)).toContainText('Linked with Ben directly', { timeout: 60_000 });
+    await expect(events(ben.page)).toContainText('Linked with Ana directly');
+    for (const { page } of tabs) await expect(events(page)).not.toContainText('is gone');
+    await write(ana.page, 'after', 'the move');
+    await waitCommitted(tabs, 'after', 'the move');
+    await press(ana.page.getByRole('button', { name: 'Health' }));
+    const link = ana.page.getByRole('dialog').getByText(/connected directly \(found by STUN\)/);
+    await expect(link).toBeVisible({ timeout: 60_000 });
+  },
+);
 
-test('if only the TURN server of ICE_SERVERS connects the devices, the link uses it and says so', async ({
-  wifi,
-  atEnd,
-}) => {
-  test.skip(noTurn !== '', `needs ${noTurn}`);
-  wifi.network.isolate(true);
-  // The recipe denies all private addresses. Here the TURN server itself has one.
-  const turn = await startTurn(wifi.network.hostAddress, [wifi.network.hostAddress]);
-  atEnd(() => turn.stop());
-  const server = await ServerProcess.start(turn.settings);
-  atEnd(() => server.kill());
-  const url = `http://${wifi.network.hostAddress}:${server.port}`;
-  await meet({ ...wifi, url }, /connected through a TURN server/);
-});
+test(
+  'if only the TURN server of ICE_SERVERS connects the devices, the link uses it and says so',
+  { tag: '@tabs' },
+  async ({ wifi, atEnd }) => {
+    test.skip(noTurn !== '', `needs ${noTurn}`);
+    wifi.network.isolate(true);
+    // The recipe denies all private addresses. Here the TURN server itself has one.
+    const turn = await startTurn(wifi.network.hostAddress, [wifi.network.hostAddress]);
+    atEnd(() => turn.stop());
+    const server = await ServerProcess.start(turn.settings);
+    atEnd(() => server.kill());
+    const url = `http://${wifi.network.hostAddress}:${server.port}`;
+    await meet({ ...wifi, url }, /connected through a TURN server/);
+  },
+);

@@ -1,4 +1,7 @@
-/** Rooms without a server of ours: the page is on a static host, under a path, and uses a PeerServer elsewhere. */
+/**
+ * Rooms without a server of ours: the page is on a static host, under a path, and uses a PeerServer elsewhere. Simulated
+ * rooms have no PeerServer.
+ */
 import { expect, ServerProcess, test } from '../helpers/fixtures.ts';
 import {
   expectEpoch,
@@ -15,59 +18,61 @@ import {
 import { memberId } from '../helpers/screen.ts';
 import { hostBuild } from '../helpers/static-host.ts';
 
-test('a room of Raft meets through a PeerServer, and outlives the tab that hosted signaling', async ({
-  context,
-  complaints,
-  atEnd,
-}) => {
-  // A static host cannot tell its address on the network.
-  complaints.expect(/404.*\/addresses/);
-  const host = await hostBuild('/some/sub/path/');
-  atEnd(host.close);
-  const peers = await ServerProcess.start({ PEERJS: '1', ORIGINS: host.origin });
-  atEnd(() => peers.kill());
-  // Signaling passes through a tab here, and must carry every valid name (T6).
-  const ana = { name: 'Ana', page: await context.newPage() };
-  const ben = { name: joinedNames[0], page: await context.newPage() };
-  const tabs = [ana, ben];
+test(
+  'a room of Raft meets through a PeerServer, and outlives the tab that hosted signaling',
+  { tag: '@tabs' },
+  async ({ context, complaints, atEnd }) => {
+    // A static host cannot tell its address on the network.
+    complaints.expect(/404.*\/addresses/);
+    const host = await hostBuild('/some/sub/path/');
+    atEnd(host.close);
+    const peers = await ServerProcess.start({ PEERJS: '1', ORIGINS: host.origin });
+    atEnd(() => peers.kill());
+    // Signaling passes through a tab here, and must carry every valid name (T6).
+    const ana = { name: 'Ana', page: await context.newPage() };
+    const ben = { name: joinedNames[0], page: await context.newPage() };
+    const tabs = [ana, ben];
 
-  await ana.page.goto(`${host.url}/#/rooms`);
-  await expect(ana.page.getByText('No Synod server answers here')).toBeVisible();
-  await ana.page.getByLabel('PeerServer', { exact: true }).fill(`${peers.url}/peerjs`);
-  await ana.page.getByLabel('STUN').fill('');
-  const start = ana.page.locator('form', { has: ana.page.getByRole('button', { name: 'Start' }) });
-  await start.getByLabel('Your name').fill(ana.name);
-  await press(start.getByRole('button'));
-  await expect(ana.page).toHaveURL(/#\/r\/[0-9A-Z]{6}\?peers=/);
-  await ben.page.goto(ana.page.url());
-  await giveName(ben.page, ben.name);
-  for (const { page } of tabs) await expectLinked(page, 2);
-  await startEpoch({ tabs });
-  await waitForLeader(tabs);
-  await write(ben.page, 'by', 'PeerJS');
-  await waitCommitted(tabs, 'by', 'PeerJS');
+    await ana.page.goto(`${host.url}/#/rooms`);
+    await expect(ana.page.getByText('No Synod server answers here')).toBeVisible();
+    await ana.page.getByLabel('PeerServer', { exact: true }).fill(`${peers.url}/peerjs`);
+    await ana.page.getByLabel('STUN').fill('');
+    const start = ana.page.locator('form', {
+      has: ana.page.getByRole('button', { name: 'Start' }),
+    });
+    await start.getByLabel('Your name').fill(ana.name);
+    await press(start.getByRole('button'));
+    await expect(ana.page).toHaveURL(/#\/r\/[0-9A-Z]{6}\?peers=/);
+    await ben.page.goto(ana.page.url());
+    await giveName(ben.page, ben.name);
+    for (const { page } of tabs) await expectLinked(page, 2);
+    await startEpoch({ tabs });
+    await waitForLeader(tabs);
+    await write(ben.page, 'by', 'PeerJS');
+    await waitCommitted(tabs, 'by', 'PeerJS');
 
-  // The first tab opened the room, so it hosts signaling. It gets its place back when it returns.
-  const id = await memberId(ana.page);
-  const places: string[] = [];
-  ana.page.on('websocket', (socket) => {
-    places.push(new URL(socket.url()).searchParams.get('id') ?? '');
-  });
-  await ana.page.reload();
-  await expectEpoch(ana.page, 1);
-  expect(await memberId(ana.page)).toBe(id);
-  await expect(ana.page.getByText('server connected')).toBeVisible();
-  await waitForLeader(tabs);
-  await write(ana.page, 'after', 'the reload');
-  await waitCommitted(tabs, 'after', 'the reload');
-  expect(places[0]).toMatch(/^synod-[0-9A-Z]{6}-1$/);
+    // The first tab opened the room, so it hosts signaling. It gets its place back when it returns.
+    const id = await memberId(ana.page);
+    const places: string[] = [];
+    ana.page.on('websocket', (socket) => {
+      places.push(new URL(socket.url()).searchParams.get('id') ?? '');
+    });
+    await ana.page.reload();
+    await expectEpoch(ana.page, 1);
+    expect(await memberId(ana.page)).toBe(id);
+    await expect(ana.page.getByText('server connected')).toBeVisible();
+    await waitForLeader(tabs);
+    await write(ana.page, 'after', 'the reload');
+    await waitCommitted(tabs, 'after', 'the reload');
+    expect(places[0]).toMatch(/^synod-[0-9A-Z]{6}-1$/);
 
-  const late = await context.newPage();
-  // A typed code does not name the PeerServer, so the guest chooses it.
-  await late.goto(`${host.url}/#/rooms`);
-  await late.getByLabel('PeerServer', { exact: true }).fill(`${peers.url}/peerjs`);
-  await late.getByLabel('STUN').fill('');
-  await giveCode(late, /#\/r\/(\w+)/.exec(ben.page.url())?.[1] ?? '');
-  await giveName(late, joinedNames[1]);
-  await expect(late.getByText('You watch.')).toBeVisible();
-});
+    const late = await context.newPage();
+    // A typed code does not name the PeerServer, so the guest chooses it.
+    await late.goto(`${host.url}/#/rooms`);
+    await late.getByLabel('PeerServer', { exact: true }).fill(`${peers.url}/peerjs`);
+    await late.getByLabel('STUN').fill('');
+    await giveCode(late, /#\/r\/(\w+)/.exec(ben.page.url())?.[1] ?? '');
+    await giveName(late, joinedNames[1]);
+    await expect(late.getByText('You watch.')).toBeVisible();
+  },
+);

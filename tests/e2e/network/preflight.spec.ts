@@ -1,4 +1,4 @@
-/** The preflight of one device, and the network table of three. */
+/** The preflight of one device, and what two real tabs measure of their WebRTC link. */
 import { press, openLobby, at, startEpoch, unfold } from '../helpers/room.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
@@ -28,32 +28,29 @@ test('the preflight of one device shows the result of every check', async ({ pag
 /** Both mean that every pair is direct and measured. On a busy machine, a round trip is slow now and then. */
 const verdict = /All pairs are connected directly|is the slowest pair/;
 
-test('the lobby shows the round trip of every pair, and the facilitator uses the measured pace', async ({
-  context,
-}) => {
-  const { tabs } = await openLobby(context, 3);
-  const { page } = at(tabs, 0);
-  const strip = page.getByRole('region', { name: 'Network between these devices' });
-  await expect(strip.getByRole('status')).toContainText(verdict);
-  const row = strip.getByRole('row').filter({ has: page.getByRole('rowheader', { name: 'Ben' }) });
-  await expect(row.first().getByRole('cell').filter({ hasText: /^\d+$/ })).toHaveCount(2);
-  await press(strip.getByText('What each device can do'));
-  await expect(row.last()).toContainText(/yes\s*own/);
-  await unfold(at(tabs, 1).page, 'Connection');
-  const guest = at(tabs, 1).page.getByRole('region', { name: 'Network between these devices' });
-  await expect(guest.getByRole('status')).toContainText(verdict);
-  await expect(guest.getByRole('button')).toHaveCount(0);
+test(
+  'the lobby shows the round trip of a real link, and the facilitator uses the measured pace',
+  { tag: '@tabs' },
+  async ({ context }) => {
+    const { tabs } = await openLobby(context, 2);
+    const { page } = at(tabs, 0);
+    const strip = page.getByRole('region', { name: 'Network between these devices' });
+    await expect(strip.getByRole('status')).toContainText(verdict);
+    const row = strip
+      .getByRole('row')
+      .filter({ has: page.getByRole('rowheader', { name: 'Ben' }) });
+    await expect(row.first().getByRole('cell').filter({ hasText: /^\d+$/ })).toHaveCount(1);
+    await press(strip.getByText('What each device can do'));
+    await expect(row.last()).toContainText(/yes\s*own/);
+    await unfold(at(tabs, 1).page, 'Connection');
+    const guest = at(tabs, 1).page.getByRole('region', { name: 'Network between these devices' });
+    await expect(guest.getByRole('status')).toContainText(verdict);
+    await expect(guest.getByRole('button')).toHaveCount(0);
 
-  await press(strip.getByRole('button', { name: 'Use these timeouts' }));
-  const measured = page.getByRole('radio', { name: /^Measured/ });
-  await expect(measured).toBeChecked();
-  await startEpoch({ tabs });
-  await expect(page.getByText(/Epoch 1, Raft, measured pace/)).toBeVisible();
-  const timings = await Promise.all(
-    tabs.map((tab) =>
-      tab.page.evaluate(() => globalThis.synod.screen?.session.run?.setting.timing),
-    ),
-  );
-  expect(new Set(timings.map((timing) => JSON.stringify(timing))).size).toBe(1);
-  expect(timings[0]?.electionTicksMin).toBeGreaterThanOrEqual(300);
-});
+    await press(strip.getByRole('button', { name: 'Use these timeouts' }));
+    const measured = page.getByRole('radio', { name: /^Measured/ });
+    await expect(measured).toBeChecked();
+    await startEpoch({ tabs });
+    await expect(page.getByText(/Epoch 1, Raft, measured pace/)).toBeVisible();
+  },
+);

@@ -1,4 +1,4 @@
-/** The server is upgraded while a room is open. */
+/** The server is upgraded while a room is open. Only real tabs load two versions of the code, and have a service worker. */
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test as base } from '../helpers/fixtures.ts';
@@ -61,86 +61,87 @@ const conditionOf = (page: Page) =>
 test.describe('with a service worker', () => {
   test.use({ serviceWorkers: 'allow' });
 
-  test('old tabs keep their lies and workers, also after another tab has got the new version', async ({
-    context,
-    site,
-  }) => {
-    const { tabs } = await openRoom(context, 2, { url: site.url });
-    const ben = at(tabs, 1).page;
-    await expectCopy(ben, builtVersion());
+  test(
+    'old tabs keep their lies and workers, also after another tab has got the new version',
+    { tag: '@tabs' },
+    async ({ context, site }) => {
+      const { tabs } = await openRoom(context, 2, { url: site.url });
+      const ben = at(tabs, 1).page;
+      await expectCopy(ben, builtVersion());
+      await upgrade(site, ben);
+      const fresh = await context.newPage();
+      await fresh.goto(`${site.url}/#/about`);
+      await expectCopy(fresh, nextVersion);
+      await expectCopy(ben, nextVersion);
+
+      await lie(ben, 'G1');
+      // A follower lies when it would answer a heartbeat, and a leader when it would send one.
+      await ben.waitForFunction(() => globalThis.synod.screen?.session.forensics.lies.length);
+      await press(lever(ben, 'Crash'));
+      const started = ben.waitForResponse(/replica\.worker/);
+      await press(lever(ben, 'Restart from its disk'));
+      expect((await started).headers()['content-security-policy']).toContain("default-src 'none'");
+      await expect.poll(() => conditionOf(ben)).toBe('running');
+      await expect(note(ben)).toBeHidden();
+      expect(await copiesOf(fresh)).toEqual([builtVersion(), nextVersion]);
+
+      for (const { page } of tabs) await page.close();
+      await fresh.reload();
+      await expect.poll(() => copiesOf(fresh)).toEqual([nextVersion]);
+      await press(lever(fresh, 'Forget me'));
+      await press(lever(fresh, 'Delete all of it?'));
+      await expect.poll(() => copiesOf(fresh)).toEqual([]);
+    },
+  );
+});
+
+test(
+  'without a service worker, each tab learns who must reload, and the room goes on after that',
+  { tag: '@tabs' },
+  async ({ context, site, complaints }) => {
+    complaints.expect(
+      /404|Failed to fetch dynamically imported module|Unable to preload|Refused to apply style/,
+    );
+    const room = await openLobby(context, 2, { url: site.url });
+    const [ana, ben] = [at(room.tabs, 0).page, at(room.tabs, 1).page] as const;
+    await startEpoch(room);
+    await write(ana, 'before', 'old');
+    const stale = await context.newPage();
+    await openLink(stale, room);
+    await stale.waitForFunction(() => globalThis.synod?.place.at === 'name');
+    const reader = await context.newPage();
+    await reader.goto(`${site.url}/#/about`);
+    await reader.waitForFunction(() => 'synod' in globalThis);
     await upgrade(site, ben);
-    const fresh = await context.newPage();
-    await fresh.goto(`${site.url}/#/about`);
-    await expectCopy(fresh, nextVersion);
-    await expectCopy(ben, nextVersion);
 
-    await lie(ben, 'G1');
-    // A follower lies when it would answer a heartbeat, and a leader when it would send one.
-    await ben.waitForFunction(() => globalThis.synod.screen?.session.forensics.lies.length);
-    await press(lever(ben, 'Crash'));
-    const started = ben.waitForResponse(/replica\.worker/);
-    await press(lever(ben, 'Restart from its disk'));
-    expect((await started).headers()['content-security-policy']).toContain("default-src 'none'");
-    await expect.poll(() => conditionOf(ben)).toBe('running');
+    // The code of a page that is gone comes with a reload.
+    await follow(reader, '#/generals');
+    await expect(reader.locator('meta[name=version]')).toHaveAttribute('content', nextVersion);
+    await expect(reader).toHaveURL(/#\/generals$/);
+
+    await expectNote(ana, 'cannot enter until you reload');
+    await expectAccessible(ana);
+    await ben.evaluate(() =>
+      globalThis.synod.screen?.session.forensics.behave([
+        { what: 'G1', to: null, with: [], when: null },
+      ]),
+    );
+    await expectNote(ben, 'The facilitator must reload first');
+    await expect.poll(() => declared(ben)).toEqual([]);
+
+    await joinRoom(reader, room, 'Cleo');
+    await expectHeading(reader, 'The room runs another version of Synod');
+
+    await reload(ana);
+    await expectNote(ana, 'Ask everybody who is still in the room to reload');
+    await expectNote(ben, 'Reload the page. You keep your seat.');
+    await giveName(stale, 'Dan');
+    await expectHeading(stale, 'Reload this page to enter');
+
+    await reload(ben);
+    await expectEpoch(ben, 1);
+    await write(ben, 'after', 'new');
+    await waitCommitted(room.tabs, 'before', 'old');
     await expect(note(ben)).toBeHidden();
-    expect(await copiesOf(fresh)).toEqual([builtVersion(), nextVersion]);
-
-    for (const { page } of tabs) await page.close();
-    await fresh.reload();
-    await expect.poll(() => copiesOf(fresh)).toEqual([nextVersion]);
-    await press(lever(fresh, 'Forget me'));
-    await press(lever(fresh, 'Delete all of it?'));
-    await expect.poll(() => copiesOf(fresh)).toEqual([]);
-  });
-});
-
-test('without a service worker, each tab learns who must reload, and the room goes on after that', async ({
-  context,
-  site,
-  complaints,
-}) => {
-  complaints.expect(
-    /404|Failed to fetch dynamically imported module|Unable to preload|Refused to apply style/,
-  );
-  const room = await openLobby(context, 2, { url: site.url });
-  const [ana, ben] = [at(room.tabs, 0).page, at(room.tabs, 1).page] as const;
-  await startEpoch(room);
-  await write(ana, 'before', 'old');
-  const stale = await context.newPage();
-  await openLink(stale, room);
-  await stale.waitForFunction(() => globalThis.synod?.place.at === 'name');
-  const reader = await context.newPage();
-  await reader.goto(`${site.url}/#/about`);
-  await reader.waitForFunction(() => 'synod' in globalThis);
-  await upgrade(site, ben);
-
-  // The code of a page that is gone comes with a reload.
-  await follow(reader, '#/generals');
-  await expect(reader.locator('meta[name=version]')).toHaveAttribute('content', nextVersion);
-  await expect(reader).toHaveURL(/#\/generals$/);
-
-  await expectNote(ana, 'cannot enter until you reload');
-  await expectAccessible(ana);
-  await ben.evaluate(() =>
-    globalThis.synod.screen?.session.forensics.behave([
-      { what: 'G1', to: null, with: [], when: null },
-    ]),
-  );
-  await expectNote(ben, 'The facilitator must reload first');
-  await expect.poll(() => declared(ben)).toEqual([]);
-
-  await joinRoom(reader, room, 'Cleo');
-  await expectHeading(reader, 'The room runs another version of Synod');
-
-  await reload(ana);
-  await expectNote(ana, 'Ask everybody who is still in the room to reload');
-  await expectNote(ben, 'Reload the page. You keep your seat.');
-  await giveName(stale, 'Dan');
-  await expectHeading(stale, 'Reload this page to enter');
-
-  await reload(ben);
-  await expectEpoch(ben, 1);
-  await write(ben, 'after', 'new');
-  await waitCommitted(room.tabs, 'before', 'old');
-  await expect(note(ben)).toBeHidden();
-});
+  },
+);

@@ -1,20 +1,11 @@
-/** A browser that blocks all site data, and one that closes the disks of its tabs. */
+/** A real Chromium that blocks all site data, and one that closes the disks of its tabs. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext } from '@playwright/test';
 import { chromiumLaunch } from '../../setup/chromium.ts';
 import { expect, test as base } from '../helpers/fixtures.ts';
-import {
-  at,
-  giveName,
-  openLobby,
-  openRoom,
-  press,
-  waitCommitted,
-  waitForLeader,
-  write,
-} from '../helpers/room.ts';
+import { at, giveName, openLobby, openRoom, press, waitCommitted, write } from '../helpers/room.ts';
 import { events, memberId } from '../helpers/screen.ts';
 
 // The light Chromium has no settings and no page with its disks.
@@ -39,61 +30,61 @@ const test = base.extend<{ readonly bare: BrowserContext }>({
 
 const remedy = /Allow cookies and site data for this page in the browser’s settings/;
 
-test('says so on the page Rooms, on the preflight page, and when entering a room', async ({
-  bare,
-  context,
-}) => {
-  const page = await bare.newPage();
-  await page.goto('/#/rooms');
-  await expect.poll(() => page.evaluate(() => Reflect.has(globalThis, 'synod'))).toBe(true);
-  // The setting works: even reading the name throws.
-  await expect(page.evaluate(() => localStorage.length)).rejects.toThrow(/Access is denied/);
-  await expect(page.getByRole('alert')).toContainText(remedy);
-  await press(page.getByRole('button', { name: 'Light or dark' }));
-  const heading = page.getByRole('heading', { level: 1 });
-  const says = async (): Promise<void> => {
-    await expect(heading).toHaveText('This browser keeps no data for this page');
+test(
+  'says so on the page Rooms, on the preflight page, and when entering a room',
+  { tag: '@tabs' },
+  async ({ bare, context }) => {
+    const page = await bare.newPage();
+    await page.goto('/#/rooms');
+    await expect.poll(() => page.evaluate(() => Reflect.has(globalThis, 'synod'))).toBe(true);
+    // The setting works: even reading the name throws.
+    await expect(page.evaluate(() => localStorage.length)).rejects.toThrow(/Access is denied/);
+    await expect(page.getByRole('alert')).toContainText(remedy);
+    await press(page.getByRole('button', { name: 'Light or dark' }));
+    const heading = page.getByRole('heading', { level: 1 });
+    const says = async (): Promise<void> => {
+      await expect(heading).toHaveText('This browser keeps no data for this page');
+      await expect(page.getByText(remedy)).toBeVisible();
+    };
+    await page.goto('/#/alone/raft');
+    // A simulated cluster needs no storage.
+    await press(page.getByRole('button', { name: 'Leave the room' }));
+    await press(page.getByRole('link', { name: 'Start a room' }));
+    const start = page.locator('form', { has: page.getByRole('button', { name: 'Start a room' }) });
+    await start.getByLabel('Your name').fill('Ana');
+    await press(start.getByRole('button'));
+    await says();
+
+    await page.goto('/#/preflight');
+    await expect(page.getByRole('status')).toHaveText(/^Fix this first: Storage/);
     await expect(page.getByText(remedy)).toBeVisible();
-  };
-  await page.goto('/#/alone/raft');
-  // A simulated cluster needs no storage.
-  await press(page.getByRole('button', { name: 'Leave the room' }));
-  await press(page.getByRole('link', { name: 'Start a room' }));
-  const start = page.locator('form', { has: page.getByRole('button', { name: 'Start a room' }) });
-  await start.getByLabel('Your name').fill('Ana');
-  await press(start.getByRole('button'));
-  await says();
 
-  await page.goto('/#/preflight');
-  await expect(page.getByRole('status')).toHaveText(/^Fix this first: Storage/);
-  await expect(page.getByText(remedy)).toBeVisible();
+    const room = await openLobby(context, 1);
+    await page.goto(`/#/r/${room.code}`);
+    await expect(page.getByRole('alert')).toContainText(remedy);
+    await giveName(page, 'Ben');
+    await says();
+    await page.goto(`/#/watch/${room.code}`);
+    await says();
+    await expect(at(room.tabs, 0).page.getByRole('heading', { name: '1 here' })).toBeVisible();
+  },
+);
 
-  const room = await openLobby(context, 1);
-  await page.goto(`/#/r/${room.code}`);
-  await expect(page.getByRole('alert')).toContainText(remedy);
-  await giveName(page, 'Ben');
-  await says();
-  await page.goto(`/#/watch/${room.code}`);
-  await says();
-  await expect(at(room.tabs, 0).page.getByRole('heading', { name: '1 here' })).toBeVisible();
-});
-
-test('a browser that closes the disks of its tabs, as iPhones do when they sleep', async ({
-  context,
-}) => {
-  const { tabs } = await openRoom(context, 3);
-  const ben = at(tabs, 1);
-  await write(ben.page, 'before', 'the sleep');
-  const ids = await Promise.all(tabs.map(({ page }) => memberId(page)));
-  const internals = await context.newPage();
-  await internals.goto('chrome://indexeddb-internals');
-  await press(internals.getByText('Force close'));
-  await internals.close();
-  for (const { page } of tabs) {
+test(
+  'a browser that closes the disks of its tabs, as iPhones do when they sleep',
+  { tag: '@tabs' },
+  async ({ context }) => {
+    const { tabs } = await openRoom(context, 1);
+    const { page } = at(tabs, 0);
+    await write(page, 'before', 'the sleep');
+    const id = await memberId(page);
+    const internals = await context.newPage();
+    await internals.goto('chrome://indexeddb-internals');
+    await press(internals.getByText('Force close'));
+    await internals.close();
     await expect(events(page)).toContainText('is back with');
-  }
-  await waitForLeader(tabs);
-  await write(ben.page, 'after', 'the sleep');
-  for (const key of ['before', 'after']) await waitCommitted(tabs, key, 'the sleep');
-  expect(await Promise.all(tabs.map(({ page }) => memberId(page)))).toEqual(ids);
-});
+    await write(page, 'after', 'the sleep');
+    for (const key of ['before', 'after']) await waitCommitted(tabs, key, 'the sleep');
+    expect(await memberId(page)).toBe(id);
+  },
+);

@@ -1,4 +1,4 @@
-/** *Open three tabs*, and a room that begins with the protocol of a link. */
+/** *Open three tabs*, which needs the pop-ups of a real browser, and a room that begins with the protocol of a link. */
 import { chromium, type BrowserContext, type Page } from '@playwright/test';
 import { chromiumLaunch } from '../../setup/chromium.ts';
 import { expect, test } from '../helpers/fixtures.ts';
@@ -25,24 +25,32 @@ async function openThreeTabs(page: Page, url: string): Promise<void> {
   await press(lever(page, 'Open three tabs'));
 }
 
-test('one press is enough where pop-ups are allowed', async ({ context, page }) => {
-  await openThreeTabs(page, '');
-  await expectThreeReplicas(context);
-});
+test(
+  'one press is enough where pop-ups are allowed',
+  { tag: '@tabs' },
+  async ({ context, page }) => {
+    await openThreeTabs(page, '');
+    await expectThreeReplicas(context);
+  },
+);
 
-test('two presses are enough with the pop-up blocker', async ({ baseURL, complaints }) => {
-  // Only the whole browser has the blocker, and Playwright turns it off.
-  const ignoreDefaultArgs = ['--disable-popup-blocking'];
-  const browser = await chromium.launch({ ...chromiumLaunch, ignoreDefaultArgs });
-  const context = await browser.newContext({ reducedMotion: 'reduce' });
-  complaints.watch(context);
-  const page = await context.newPage();
-  const second = context.waitForEvent('page');
-  await openThreeTabs(page, baseURL ?? '');
-  await press((await second).getByRole('link', { name: 'Open tab 3' }));
-  await expectThreeReplicas(context);
-  await browser.close();
-});
+test(
+  'two presses are enough with the pop-up blocker',
+  { tag: '@tabs' },
+  async ({ baseURL, complaints }) => {
+    // Only the whole browser has the blocker, and Playwright turns it off.
+    const ignoreDefaultArgs = ['--disable-popup-blocking'];
+    const browser = await chromium.launch({ ...chromiumLaunch, ignoreDefaultArgs });
+    const context = await browser.newContext({ reducedMotion: 'reduce' });
+    complaints.watch(context);
+    const page = await context.newPage();
+    const second = context.waitForEvent('page');
+    await openThreeTabs(page, baseURL ?? '');
+    await press((await second).getByRole('link', { name: 'Open tab 3' }));
+    await expectThreeReplicas(context);
+    await browser.close();
+  },
+);
 
 test('a link from the page of a protocol starts a room with that protocol', async ({ page }) => {
   await page.goto('/#/rooms?protocol=pbft');

@@ -48,77 +48,77 @@ async function handOver(tabs: readonly Tab[]): Promise<Page> {
   return next;
 }
 
-test('a phone scans, joins while the room loads, waits, leads, writes and asks why', async ({
-  context,
-  browser,
-  complaints,
-}) => {
-  const ana = at((await openLobby(context, 1)).tabs, 0);
-  const page = await (
-    await browser.newContext({
-      viewport: { width: 390, height: 700 },
-      isMobile: true,
-      hasTouch: true,
-    })
-  ).newPage();
-  complaints.watch(page.context());
-  // On localhost, the room waits for this answer.
-  const held = new Promise<() => Promise<void>>((resolve) => {
-    void page.route('**/addresses', (route) => resolve(() => route.continue()));
-  });
-  await page.goto(`/${new URL(await ana.page.getByLabel('Invite link').inputValue()).hash}`);
-  await expect(page.locator('main')).toHaveText('Ana’s room Your name Join');
-  await expect(page.getByLabel('Your name')).toBeFocused();
-  await expectAccessible(page);
-  await giveName(page, 'Ben');
-  await expect(lever(page, 'Joining…')).toBeVisible();
-  await (
-    await held
-  )();
-  await expectLinked(page, 2);
-  await expect(page.locator('h1')).toHaveText(/^Ben, .* one of two computers that must agree/);
-  await expect(page.getByRole('table')).toHaveCount(0);
-  for (const title of ['Connection', 'More'] as const) await unfold(page, title);
-  for (const one of [page, ana.page]) await expectAccessible(one);
+test(
+  'a phone scans, joins while the room loads, waits, leads, writes and asks why',
+  { tag: '@layout' },
+  async ({ context, browser, complaints }) => {
+    const ana = at((await openLobby(context, 1)).tabs, 0);
+    const page = await (
+      await browser.newContext({
+        viewport: { width: 390, height: 700 },
+        isMobile: true,
+        hasTouch: true,
+      })
+    ).newPage();
+    complaints.watch(page.context());
+    // On localhost, the room waits for this answer.
+    const held = new Promise<() => Promise<void>>((resolve) => {
+      void page.route('**/addresses', (route) => resolve(() => route.continue()));
+    });
+    await page.goto(`/${new URL(await ana.page.getByLabel('Invite link').inputValue()).hash}`);
+    await expect(page.locator('main')).toHaveText('Ana’s room Your name Join');
+    await expect(page.getByLabel('Your name')).toBeFocused();
+    await expectAccessible(page);
+    await giveName(page, 'Ben');
+    await expect(lever(page, 'Joining…')).toBeVisible();
+    await (
+      await held
+    )();
+    await expectLinked(page, 2);
+    await expect(page.locator('h1')).toHaveText(/^Ben, .* one of two computers that must agree/);
+    await expect(page.getByRole('table')).toHaveCount(0);
+    for (const title of ['Connection', 'More'] as const) await unfold(page, title);
+    for (const one of [page, ana.page]) await expectAccessible(one);
 
-  await checkSheet(lever(page, 'Show the QR code on the whole screen'));
+    await checkSheet(lever(page, 'Show the QR code on the whole screen'));
 
-  const tabs = [ana, { name: 'Ben', page }];
-  await startEpoch({ tabs });
-  const next = await handOver(tabs);
-  await expectAccessible(next);
+    const tabs = [ana, { name: 'Ben', page }];
+    await startEpoch({ tabs });
+    const next = await handOver(tabs);
+    await expectAccessible(next);
 
-  await panel(page, 'Write');
-  await press(lever(page, 'put colour = teal'));
-  await expect(page.getByLabel(/^Command,/)).toHaveValue('put colour = teal');
-  await press(control(ana.page, 'Cut'));
-  await press(lever(page, 'Send'));
-  const line = commandLine(page, 'put colour');
-  await expect(line).toBeInViewport({ ratio: 1 });
-  await expectAccessible(page);
-  const why = line.getByRole('button', { name: 'Why?' });
-  await checkSheet(why, /A decision needs 2 replicas|hears no leader/);
-  await expect(why).toBeFocused();
-  await expect(events(ana.page)).toContainText('no longer leads');
-  await expectAccessible(ana.page);
-  await press(control(ana.page, 'Heal'));
-  await expectDone(page, 'put colour');
-  await checkSheet(lever(page, 'Find out'), /Check what clients saw/);
-  // A press on a reason does not go back to the moment of its line.
-  await press(events(ana.page).getByRole('button', { name: 'Why?' }).last());
-  await press(lever(ana.page, 'Close'));
-  await expect(events(ana.page)).not.toContainText('You are here');
-  for (const name of [/^Measured$/, /^Health$/, /show code and QR/, /^Ben, /]) {
-    await checkSheet(ana.page.getByRole('button', { name }));
-  }
-  const newEpoch = await inMenu(ana.page, 'Room', 'New epoch');
-  await expectAccessible(ana.page);
-  await checkSheet(newEpoch);
-  await expect(menu(ana.page, 'Room')).toBeFocused();
-  await ana.page.keyboard.press('ArrowLeft');
-  await expectAccessible(ana.page);
-  await page.context().close();
-});
+    await panel(page, 'Write');
+    await press(lever(page, 'put colour = teal'));
+    await expect(page.getByLabel(/^Command,/)).toHaveValue('put colour = teal');
+    await press(control(ana.page, 'Cut'));
+    await press(lever(page, 'Send'));
+    const line = commandLine(page, 'put colour');
+    await expect(line).toBeInViewport({ ratio: 1 });
+    await expectAccessible(page);
+    const why = line.getByRole('button', { name: 'Why?' });
+    await checkSheet(why, /A decision needs 2 replicas|hears no leader/);
+    await expect(why).toBeFocused();
+    await expect(events(ana.page)).toContainText('no longer leads');
+    await expectAccessible(ana.page);
+    await press(control(ana.page, 'Heal'));
+    await expectDone(page, 'put colour');
+    await checkSheet(lever(page, 'Find out'), /Check what clients saw/);
+    // A press on a reason does not go back to the moment of its line.
+    await press(events(ana.page).getByRole('button', { name: 'Why?' }).last());
+    await press(lever(ana.page, 'Close'));
+    await expect(events(ana.page)).not.toContainText('You are here');
+    for (const name of [/^Measured$/, /^Health$/, /show code and QR/, /^Ben, /]) {
+      await checkSheet(ana.page.getByRole('button', { name }));
+    }
+    const newEpoch = await inMenu(ana.page, 'Room', 'New epoch');
+    await expectAccessible(ana.page);
+    await checkSheet(newEpoch);
+    await expect(menu(ana.page, 'Room')).toBeFocused();
+    await ana.page.keyboard.press('ArrowLeft');
+    await expectAccessible(ana.page);
+    await page.context().close();
+  },
+);
 
 test('words explain themselves once per screen; the pictures of all protocols are accessible', async ({
   page,

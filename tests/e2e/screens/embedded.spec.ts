@@ -1,4 +1,4 @@
-/** Synod in the frames of a foreign page. */
+/** Synod in the frames of a foreign page. A link in a frame's sandbox opens a second real tab. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -32,44 +32,44 @@ async function sharedIframe(page: Page, address: string): Promise<string> {
   return page.getByLabel('This HTML shows it').inputValue();
 }
 
-test('the iframe of Share plays a scenario in a sandbox, and can reach no room and no seat', async ({
-  context,
-  page,
-  complaints,
-}) => {
-  const html = await sharedIframe(page, '/#/scenarios/raft/lost-write');
-  await expectAccessible(page);
-  const sandbox = 'sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"';
-  const frame = present((await foreignPage(page, html.replace('<iframe', `$& ${sandbox}`)))[0]);
-  await frame.getByRole('radio', { name: 'Healed' }).click();
-  await expect(frame.getByRole('radio', { name: 'Healed' })).toBeChecked();
+test(
+  'the iframe of Share plays a scenario in a sandbox, and can reach no room and no seat',
+  { tag: '@tabs' },
+  async ({ context, page, complaints }) => {
+    const html = await sharedIframe(page, '/#/scenarios/raft/lost-write');
+    await expectAccessible(page);
+    const sandbox = 'sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"';
+    const frame = present((await foreignPage(page, html.replace('<iframe', `$& ${sandbox}`)))[0]);
+    await frame.getByRole('radio', { name: 'Healed' }).click();
+    await expect(frame.getByRole('radio', { name: 'Healed' })).toBeChecked();
 
-  // This check runs in a worker.
-  await frame.getByRole('button', { name: 'Menu' }).click();
-  await frame.getByRole('button', { name: 'Measured' }).click();
-  await frame.getByRole('button', { name: /^Check/ }).click();
-  await expect(frame.getByRole('dialog')).toContainText('One order explains');
-  await frame.getByRole('button', { name: 'Close' }).click();
+    // This check runs in a worker.
+    await frame.getByRole('button', { name: 'Menu' }).click();
+    await frame.getByRole('button', { name: 'Measured' }).click();
+    await frame.getByRole('button', { name: /^Check/ }).click();
+    await expect(frame.getByRole('dialog')).toContainText('One order explains');
+    await frame.getByRole('button', { name: 'Close' }).click();
 
-  const opened = context.waitForEvent('page');
-  await frame.getByRole('link', { name: 'Open in Synod' }).click();
-  await expect((await opened).getByRole('radio', { name: 'Healed' })).toBeVisible();
-  await expect(await opened).toHaveURL(/\/#\/scenarios\/raft\/lost-write$/);
+    const opened = context.waitForEvent('page');
+    await frame.getByRole('link', { name: 'Open in Synod' }).click();
+    await expect((await opened).getByRole('radio', { name: 'Healed' })).toBeVisible();
+    await expect(await opened).toHaveURL(/\/#\/scenarios\/raft\/lost-write$/);
 
-  await frame.evaluate(() => (location.hash = '#/r/K7PQ2X'));
-  await expect(frame.getByText('Only a scenario, a lesson or a run')).toBeVisible();
-  complaints.expect(/Content Security Policy/);
-  const blocked = await frame.evaluate(
-    () =>
-      new Promise((resolve) => {
-        document.addEventListener('securitypolicyviolation', (event) =>
-          resolve(event.effectiveDirective),
-        );
-        void new WebSocket(`ws://${location.host}/signal`);
-      }),
-  );
-  expect(blocked).toBe('connect-src');
-});
+    await frame.evaluate(() => (location.hash = '#/r/K7PQ2X'));
+    await expect(frame.getByText('Only a scenario, a lesson or a run')).toBeVisible();
+    complaints.expect(/Content Security Policy/);
+    const blocked = await frame.evaluate(
+      () =>
+        new Promise((resolve) => {
+          document.addEventListener('securitypolicyviolation', (event) =>
+            resolve(event.effectiveDirective),
+          );
+          void new WebSocket(`ws://${location.host}/signal`);
+        }),
+    );
+    expect(blocked).toBe('connect-src');
+  },
+);
 
 test('on a static host, a lesson plays in a frame without taking the focus, and the main page refuses frames', async ({
   page,

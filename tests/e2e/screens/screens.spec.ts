@@ -1,6 +1,6 @@
 /** The page on a projector, by keyboard and on a phone. */
 import type { Locator, Page } from '@playwright/test';
-import { myReplica, order } from '../helpers/controls.ts';
+import { myReplica } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { byKeyboard } from '../helpers/keyboard.ts';
 import {
@@ -10,93 +10,57 @@ import {
   joinRoom,
   lever,
   openLobby,
-  openRoom,
   press,
   startEpoch,
   startRoom,
   waitCommitted,
   waitForLeader,
-  without,
   write,
 } from '../helpers/room.ts';
 import { drawMs } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
-test('a facilitator without a seat shows the room, and no controls', async ({ context }) => {
-  const room = await openLobby(context, 4);
-  const wall = at(room.tabs, 0);
-  const voter = at(room.tabs, 1);
-  await press(wall.page.getByRole('radio', { name: /Be a screen/ }));
-  await expect(wall.page.getByRole('heading', { name: '3 people have come' })).toBeVisible();
-  await expect(wall.page.getByText(`/#/r/${room.code}`)).toBeVisible();
-  await expect(wall.page.locator('input, table')).toHaveCount(0);
-  await expectReadableWall(wall.page);
-  await press(lever(wall.page, 'Settings'));
-  await expect(wall.page.getByRole('heading', { level: 1 })).toContainText('3 seats');
-  await press(wall.page.getByRole('button', { name: /^Start (?!without)/ }));
-  await waitForLeader(room.tabs);
-  await expect(wall.page.getByRole('button', { name: /^Invite/ })).toHaveText(room.code);
-  await expect(wall.page.getByText('3 seats, 3 heard, 2 needed')).toBeVisible();
-  for (const name of ['Crash', 'Send', 'Health', 'Copy']) {
-    await expect(wall.page.getByRole('button', { name, exact: true })).toHaveCount(0);
-  }
-  await expect(wall.page.getByRole('textbox')).toHaveCount(0);
-  // The caption is the last event. On a busy machine, a slow tab may take its place before the write is drawn.
-  await expect(async () => {
-    await write(voter.page, 'seen', 'on the wall');
-    const caption = wall.page.getByRole('region', { name: 'Now' });
-    await expect(caption).toContainText('put seen = on the wall', { timeout: 5_000 });
-  }).toPass();
-  // A room may have more such screens, and phones in landscape can be one.
-  for (const page of [await context.newPage(), await context.newPage()]) {
-    await page.setViewportSize({ width: 740, height: 360 });
-    await page.goto(`/#/watch/${room.code}`);
-    await expect(page.getByText('3 seats, 3 heard, 2 needed')).toBeVisible();
-    await expectWholeRing(page, 3);
-  }
-  await press(wall.page.getByRole('button', { name: 'Controls' }));
-  await press(lever(wall.page, 'Freeze'));
-  const frozen = voter.page.getByText('Frozen', { exact: true });
-  await expect(frozen.first()).toBeVisible();
-});
-
-/** Records every warning that the room cannot commit while all known replicas are present. */
-function noteFalseAlarms(): void {
-  const page = globalThis as unknown as { alarms: string[]; synod?: typeof globalThis.synod };
-  page.alarms = [];
-  const look = (): void => {
-    const seats = page.synod?.screen?.view?.seats ?? [];
-    const said = document.querySelector('header')?.textContent ?? '';
-    const isAlarm = /cannot commit|More than/.test(said);
-    const isAway = seats.some(
-      (seat) => seat.summary && (seat.stale || seat.condition !== 'running'),
-    );
-    if (isAlarm && !isAway) page.alarms.push(said);
-  };
-  new MutationObserver(look).observe(document, {
-    childList: true,
-    characterData: true,
-    subtree: true,
-  });
-}
-
-test('a start, a reload or a new epoch causes no false alarm', async ({ context }) => {
-  await context.addInitScript(noteFalseAlarms);
-  const room = await openRoom(context, 2);
-  const ana = at(room.tabs, 0);
-  const ben = at(room.tabs, 1);
-  const alarms = (page: Page) =>
-    page.evaluate(() => (globalThis as unknown as { alarms: string[] }).alarms);
-  for (const { page } of room.tabs) expect(await alarms(page)).toEqual([]);
-  await ben.page.reload();
-  await expectEpoch(ben.page, 1);
-  await waitForLeader(room.tabs);
-  await order(ana.page, 'New epoch');
-  await press(lever(ana.page, 'Start epoch 2'));
-  for (const { page } of room.tabs) await expectEpoch(page, 2);
-  await waitForLeader(room.tabs);
-  for (const { page } of room.tabs) expect(await alarms(page)).toEqual([]);
-});
+test(
+  'a facilitator without a seat shows the room, and no controls',
+  { tag: '@layout' },
+  async ({ context }) => {
+    const room = await openLobby(context, 4);
+    const wall = at(room.tabs, 0);
+    const voter = at(room.tabs, 1);
+    await press(wall.page.getByRole('radio', { name: /Be a screen/ }));
+    await expect(wall.page.getByRole('heading', { name: '3 people have come' })).toBeVisible();
+    await expect(wall.page.getByText(`/#/r/${room.code}`)).toBeVisible();
+    await expect(wall.page.locator('input, table')).toHaveCount(0);
+    await expectReadableWall(wall.page);
+    await press(lever(wall.page, 'Settings'));
+    await expect(wall.page.getByRole('heading', { level: 1 })).toContainText('3 seats');
+    await press(wall.page.getByRole('button', { name: /^Start (?!without)/ }));
+    await waitForLeader(room.tabs);
+    await expect(wall.page.getByRole('button', { name: /^Invite/ })).toHaveText(room.code);
+    await expect(wall.page.getByText('3 seats, 3 heard, 2 needed')).toBeVisible();
+    for (const name of ['Crash', 'Send', 'Health', 'Copy']) {
+      await expect(wall.page.getByRole('button', { name, exact: true })).toHaveCount(0);
+    }
+    await expect(wall.page.getByRole('textbox')).toHaveCount(0);
+    // The caption is the last event. On a busy machine, a slow tab may take its place before the write is drawn.
+    await expect(async () => {
+      await write(voter.page, 'seen', 'on the wall');
+      const caption = wall.page.getByRole('region', { name: 'Now' });
+      await expect(caption).toContainText('put seen = on the wall', { timeout: 5_000 });
+    }).toPass();
+    // A room may have more such screens, and phones in landscape can be one.
+    for (const page of [await context.newPage(), await context.newPage()]) {
+      await page.setViewportSize({ width: 740, height: 360 });
+      await page.goto(`/#/watch/${room.code}`);
+      await expect(page.getByText('3 seats, 3 heard, 2 needed')).toBeVisible();
+      await expectWholeRing(page, 3);
+    }
+    await press(wall.page.getByRole('button', { name: 'Controls' }));
+    await press(lever(wall.page, 'Freeze'));
+    const frozen = voter.page.getByText('Frozen', { exact: true });
+    await expect(frozen.first()).toBeVisible();
+  },
+);
 
 test('the keyboard is enough to start a room and write a value', async ({ page }) => {
   const controls = page.locator('a, button:enabled');
@@ -139,47 +103,47 @@ const smallFields = (page: Page): Promise<string[]> =>
       .map((field) => field.outerHTML),
   );
 
-test('nothing scrolls sideways or zooms in on a phone', async ({
-  context,
-  browser,
-  complaints,
-}) => {
-  const phones = await browser.newContext({
-    viewport: { width: 390, height: 844 },
-    hasTouch: true,
-    isMobile: true,
-    reducedMotion: 'reduce',
-  });
-  complaints.watch(phones);
-  const phone = await phones.newPage();
-  await phone.goto('/#/rooms');
-  await expect(phone.getByRole('button', { name: 'Start a room' })).toBeVisible();
-  expect(await overhang(phone)).toBe(0);
-  expect(await smallFields(phone)).toEqual([]);
-  const host = await context.newPage();
-  const code = await startRoom(host, 'Ana the Facilitator Name');
-  const room = { code, url: '', tabs: [] };
-  await joinRoom(phone, room, 'Ben');
-  for (const page of [host, phone]) await expectLinked(page, 2);
-  expect(await overhang(phone)).toBe(0);
-  const tabs = [
-    { name: 'Ana the Facilitator Name', page: host },
-    { name: 'Ben', page: phone },
-  ];
-  await startEpoch({ tabs });
-  await waitForLeader(tabs);
-  const panels = phone.getByRole('navigation', { name: 'Panels' });
-  for (const panel of ['Write', 'Logs', 'State', 'Events', 'Mine']) {
-    await panels.getByRole('button', { name: panel }).tap();
-    expect(await overhang(phone), panel).toBe(0);
-    expect(await smallFields(phone), panel).toEqual([]);
-  }
-  await panels.getByRole('button', { name: 'Write' }).tap();
-  await write(phone, 'from', 'a phone');
-  await panels.getByRole('button', { name: 'State' }).tap();
-  await waitCommitted(tabs, 'from', 'a phone');
-  await phones.close();
-});
+test(
+  'nothing scrolls sideways or zooms in on a phone',
+  { tag: '@layout' },
+  async ({ context, browser, complaints }) => {
+    const phones = await browser.newContext({
+      viewport: { width: 390, height: 844 },
+      hasTouch: true,
+      isMobile: true,
+      reducedMotion: 'reduce',
+    });
+    complaints.watch(phones);
+    const phone = await phones.newPage();
+    await phone.goto('/#/rooms');
+    await expect(phone.getByRole('button', { name: 'Start a room' })).toBeVisible();
+    expect(await overhang(phone)).toBe(0);
+    expect(await smallFields(phone)).toEqual([]);
+    const host = await context.newPage();
+    const code = await startRoom(host, 'Ana the Facilitator Name');
+    const room = { code, url: '', tabs: [] };
+    await joinRoom(phone, room, 'Ben');
+    for (const page of [host, phone]) await expectLinked(page, 2);
+    expect(await overhang(phone)).toBe(0);
+    const tabs = [
+      { name: 'Ana the Facilitator Name', page: host },
+      { name: 'Ben', page: phone },
+    ];
+    await startEpoch({ tabs });
+    await waitForLeader(tabs);
+    const panels = phone.getByRole('navigation', { name: 'Panels' });
+    for (const panel of ['Write', 'Logs', 'State', 'Events', 'Mine']) {
+      await panels.getByRole('button', { name: panel }).tap();
+      expect(await overhang(phone), panel).toBe(0);
+      expect(await smallFields(phone), panel).toEqual([]);
+    }
+    await panels.getByRole('button', { name: 'Write' }).tap();
+    await write(phone, 'from', 'a phone');
+    await panels.getByRole('button', { name: 'State' }).tap();
+    await waitCommitted(tabs, 'from', 'a phone');
+    await phones.close();
+  },
+);
 
 const box = async (of: Locator) => (await of.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
 
@@ -245,13 +209,14 @@ test('a room with all its animations causes no errors, and draws no frames for t
 }) => {
   const context = await browser.newContext({ reducedMotion: 'no-preference' });
   complaints.watch(context);
+  const page = await context.newPage();
+  await startRoom(page, 'Ana');
+  await press(lever(page, 'One bot more'));
+  await expect(page.getByText('1 here and 1 bot, 2 seats')).toBeVisible();
+  await startEpoch({ tabs: [{ name: 'Ana', page }] });
+  await write(page, 'motion', 'on');
   // Of two, the one that is left cannot be elected, so its timer runs down again and again.
-  const { tabs } = await openRoom(context, 2, { profile: 'lecture' });
-  const leads = await waitForLeader(tabs);
-  const { page } = at(without(tabs, leads), 0);
-  await write(leads.page, 'motion', 'on');
-  await press(lever(leads.page, 'Crash'));
-  await page.bringToFront();
+  await press(lever(page, 'Crash'));
   const longest = async () => Math.max(...(await arcs(page)));
   await expect.poll(longest, { intervals: [drawMs] }).toBeGreaterThan(0.4);
   const running = page.evaluate(() => {

@@ -1,9 +1,14 @@
-/** A browser translates the page, and every screen goes on saying what it would say in English. */
+/**
+ * A browser translates the page, and every screen goes on saying what it would say in English. One test compares a
+ * translated tab with an English one beside it.
+ */
 import type { Page } from '@playwright/test';
 import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
+import { present } from '../../setup/present.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { follow } from '../helpers/links.ts';
-import { at, lever, openRoom, press, waitForLeader, without, write } from '../helpers/room.ts';
+import { fillUpWithBots, send, startEpoch, startRoom } from '../helpers/room.ts';
+import { leader } from '../helpers/screen.ts';
 import {
   expectMeaning,
   expectTranslated,
@@ -50,7 +55,7 @@ const visits: readonly (readonly [string, ...RegExp[]])[] = [
   ['nowhere'],
 ];
 
-test('a translated page says what an English one says', async ({ context }) => {
+test('a translated page says what an English one says', { tag: '@tabs' }, async ({ context }) => {
   const english = await context.newPage();
   const foreign = await context.newPage();
   const both = async (act: (page: Page) => Promise<unknown>): Promise<void> => {
@@ -82,23 +87,29 @@ test('a translated page says what an English one says', async ({ context }) => {
   }
 });
 
-test('a translated room shows a crashed leader, and keeps names and values', async ({
-  context,
-}) => {
-  const { tabs } = await openRoom(context, 3);
-  const old = await waitForLeader(tabs);
-  const { page } = at(without(tabs, old), 0);
-  const verbatim = /\b(Ana|Ben|Cleo|house|good|morning|Raft)\b/;
+/** Crashes the replica of the person or of a bot, and stays on the person's screen. */
+const crash = (page: Page, name: string): Promise<void> =>
+  page.evaluate((owner) => {
+    for (const { session } of globalThis.synod.screens.all) {
+      if (session.options.seat.name === owner) session.controls.perform({ type: 'crash' });
+    }
+  }, name);
+
+test('a translated room shows a crashed leader, and keeps names and values', async ({ page }) => {
+  await startRoom(page, 'Ana');
+  await fillUpWithBots(page, 3);
+  await startEpoch({ tabs: [{ name: 'Ana', page }] });
+  let old = '';
+  await expect(async () => (old = present(await leader(page)).name)).toPass();
+  const verbatim = /\b(Ana|Bot \d|house|good|morning|Raft)\b/;
   await translate(page, 'Chrome');
-  await write(old.page, 'house', 'good morning');
-  await page.bringToFront();
+  await send(page, 'put house = good morning');
   await expectMeaning(page.getByRole('log'), 'put house = good morning');
   await expectTranslated(page, verbatim);
 
-  await press(lever(old.page, 'Crash'));
-  await page.bringToFront();
+  await crash(page, old);
   const labels = page.locator('.ring .label');
-  await expectMeaning(labels.filter({ hasText: old.name }), new RegExp(`^${old.name} crashed$`));
-  await expectMeaning(labels.filter({ hasNotText: old.name }), /leader/);
+  await expectMeaning(labels.filter({ hasText: old }), new RegExp(`^${old}( · you)? crashed$`));
+  await expectMeaning(labels.filter({ hasNotText: old }), /leader/);
   await expectTranslated(page, verbatim);
 });

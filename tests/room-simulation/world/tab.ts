@@ -1,5 +1,6 @@
 /** A tab of a simulated browser, with the real {@link App} in its page. It does what the routes and components would do. */
 import { founderIn } from '#lib/ui/addresses/addresses.ts';
+import { leadsToRemote } from '#lib/ui/addresses/room-name.ts';
 import { App } from '#lib/ui/app/app.svelte.ts';
 import * as memberCode from '#lib/ui/app/member-code.ts';
 import type { MemberPlatform } from '#lib/platform/platform.ts';
@@ -155,6 +156,7 @@ export class Tab implements PageHost {
     const [, route, code] = roomIn(this.address) ?? [];
     if (!code) return void this.app?.goHome();
     const link = { code, founder: founderIn(this.address) };
+    if (leadsToRemote(this.address)) return void this.app?.watch(link, null, true);
     void (route === 'watch' ? this.app?.watch(link, null) : this.app?.arrive(link, null));
   }
 

@@ -1,0 +1,221 @@
+/** Two banks in a room. Ana's screen is the wall. Ben and Dan are in the first bank; Ben and Cleo have the bots. */
+import { render } from 'svelte/server';
+import { describe, expect, test } from 'vitest';
+import { totalOf } from '#lib/banking/board.ts';
+import { atScene, firstGame, recast, sceneIn, scenes, type SceneName } from '#lib/banking/game.ts';
+import PhonePanel from '#lib/ui/banks/PhonePanel.svelte';
+import { sceneWords } from '#lib/ui/banks/rounds.ts';
+import { presenceOf, transferSentence, troubleOf, type Offered } from '#lib/ui/banks/view.ts';
+import { present } from '../../setup/present.ts';
+import { isFullSize } from '../../setup/size.ts';
+import type { Classroom } from '../classroom.ts';
+import type { Person } from '../person.ts';
+import { roomsAddress } from '../world/tab.ts';
+import { orderEpoch } from './helpers/actions.ts';
+import { pairRemote } from './helpers/lessons.ts';
+import { sessionOf, viewOf } from './helpers/screen.ts';
+import { expectOnScreens, inLobby, people, screensMsMax, waitFor } from './helpers/story.ts';
+
+/** Time for a helper to abort a transfer. */
+const sceneMsMax = 25_000;
+const fourPhones = { people: people(5) };
+
+const tableOf = ({ screen }: Person) => present(screen?.banks.game);
+const banksOn = ({ screen }: Person) => screen?.banks.game?.view;
+const sceneOn = (person: Person) => sceneIn(tableOf(person).view.game).name;
+const balancesOn = (one: Person) => banksOn(one)?.board.accounts.map(({ balance }) => balance);
+const protocolsOn = (one: Person) => banksOn(one)?.board.clusters.map((bank) => bank?.protocol);
+
+/** The words of the scene, and below them its trouble or its result. */
+function captionOn(person: Person): string {
+  const view = banksOn(person);
+  if (!view) return '';
+  const { text, result } = sceneWords(view);
+  return `${text} ${troubleOf(view) || result}`;
+}
+
+function transferOn(person: Person): string {
+  const view = banksOn(person);
+  return view?.phone?.transfer ? transferSentence(view.phone.transfer, view.names) : '';
+}
+
+/** The markup of *Your account*. */
+function accountOn(person: Person): string {
+  const table = tableOf(person);
+  return render(PhonePanel, { props: { table, phone: present(table.view.phone) } }).body;
+}
+
+/** The audited sum, and that of the newest balances. */
+const sumsOn = (one: Person) => [banksOn(one)?.board.audits.sum, totalOf(balancesOn(one) ?? [])];
+
+async function expectWords(room: Classroom, look: () => string, words: string): Promise<void> {
+  await room.until(sceneMsMax, () => look().includes(words));
+  expect(look()).toContain(words);
+}
+
+const expectCaption = (room: Classroom, viewer: Person, words: string) =>
+  expectWords(room, () => captionOn(viewer), words);
+const expectTransfer = (room: Classroom, payer: Person, words: string) =>
+  expectWords(room, () => transferOn(payer), words);
+
+/** Opens the banks at `scene`, and waits until both work. The second has `protocol`, and the first Raft. */
+async function openBanks(room: Classroom, scene: SceneName, protocol: Offered = 'raft') {
+  const placeOf = ({ id }: { id: string }) =>
+    room.people.findIndex((one) => sessionOf(one).id === id);
+  const drawable = viewOf(room.founder).split.drawable.toSorted((a, b) => placeOf(a) - placeOf(b));
+  const place = scenes.findIndex(({ name }) => name === scene);
+  const game = atScene(firstGame, place, Array<boolean>(drawable.length).fill(true));
+  void room.orders.openBanks(drawable, { protocols: ['raft', protocol], game });
+  await expectOnScreens(room, [room.founder], protocolsOn, ['raft', protocol]);
+  await waitFor(room, screensMsMax, () => banksOn(room.founder)?.board.audits.sum);
+}
+
+/** Goes to the next scene, which must be `scene` on all screens. */
+async function turn(room: Classroom, lecturer: Person, scene: SceneName): Promise<void> {
+  tableOf(lecturer).turn('next');
+  await expectOnScreens(room, room.people, sceneOn, scene);
+}
+
+const pressForEverybody = (lecturer: Person): void =>
+  tableOf(lecturer).lead((game) => ({ ...game, isAutomatic: true }));
+
+function recastScene(lecturer: Person): void {
+  const { view, lead } = tableOf(lecturer);
+  lead((game) => recast(game, presenceOf(view.board)));
+}
+
+/** Waits until `payer` may pay, and resolves to the function that presses a button of that phone. */
+async function phoneOf(room: Classroom, payer: Person) {
+  await waitFor(room, screensMsMax, () => banksOn(payer)?.phone?.mayPay);
+  return tableOf(payer).press;
+}
+
+describe('the rounds', () => {
+  test('[SHS1] two groups become banks with their own protocols, and a payment crosses them', () =>
+    inLobby(async (room, [wall, ben, cleo, dan, eva]) => {
+      await openBanks(room, 'sumQuestion', 'zab');
+      expect(banksOn(wall)?.names).toEqual(['Ben', 'Cleo', 'Dan', 'Eva']);
+      const groups = [ben, cleo, dan, eva].map(({ view }) => view?.header.protocol);
+      expect(groups).toEqual(['raft', 'zab', 'raft', 'zab']);
+      tableOf(ben).press((phone) => (phone.votes[0] = 0));
+      await expectOnScreens(room, [wall], (one) => banksOn(one)?.board.votes[0], [1, 0, 0]);
+
+      await turn(room, wall, 'everybodyPays');
+      (await phoneOf(room, ben))((phone) => phone.pay(1, 'nowhere'));
+      await expectTransfer(room, ben, 'You paid Cleo');
+      await expectOnScreens(room, room.people, balancesOn, [90, 110, 100, 100]);
+      await turn(room, wall, 'sumVerdict');
+      expect(banksOn(wall)?.board.votes[0]).toEqual([1, 0, 0]);
+
+      void room.orders.callBack();
+      await expectOnScreens(room, room.people, ({ screen }) => screen?.banks.order, null);
+      await expectOnScreens(room, [wall], ({ view }) => view?.split.disabledBecause, null);
+    }, fourPhones));
+
+  test('a teller who decides alone and walks away blocks the next payer', () =>
+    inLobby(async (room, [wall, , , dan]) => {
+      await openBanks(room, 'tellerAlone');
+      pressForEverybody(wall);
+      await expectCaption(room, wall, 'Held now: Ben and Cleo');
+      await expectTransfer(room, dan, 'another transfer holds an account');
+      await turn(room, wall, 'withRecord');
+      await expectCaption(room, wall, 'No account is held');
+    }, fourPhones));
+
+  test('[SHS7] without commit wait, the later payment gets the earlier timestamp', () =>
+    inLobby(async (room, [wall]) => {
+      await openBanks(room, 'orderQuestion');
+      await turn(room, wall, 'noWait');
+      pressForEverybody(wall);
+      await expectCaption(room, wall, 'Dan paid after Ben, but has a timestamp that is');
+      for (const scene of ['longWait', 'shortWait', 'orderVerdict', 'free'] as const)
+        await turn(room, wall, scene);
+    }, fourPhones));
+});
+
+describe('people who come and go', () => {
+  test('five people have accounts, and a latecomer only watches', () =>
+    inLobby(
+      async (room) => {
+        await openBanks(room, 'everybodyPays');
+        const late = room.invite();
+        await expectOnScreens(room, [late], sumsOn, [500, 500]);
+        const names = ['Ben', 'Cleo', 'Dan', 'Eva', 'Finn'];
+        expect(banksOn(late)).toMatchObject({ names, phone: null, leads: false });
+      },
+      { people: people(6) },
+    ));
+
+  test('a remote leads the game, and connects the banks when the wall is gone', () =>
+    inLobby(async (room, [wall, , , dan]) => {
+      const remote = await pairRemote(room);
+      await openBanks(room, 'walkQuestion');
+      await turn(room, wall, 'tellerAlone');
+      await turn(room, remote, 'withRecord');
+      wall.tab.close();
+      await expectCaption(room, remote, 'The tab of Ana connects the banks, and does not answer.');
+      tableOf(remote).takeOver();
+      await expectCaption(room, remote, 'No account is held');
+      await expectOnScreens(room, [remote], sumsOn, [400, 400]);
+      recastScene(remote);
+      await expectCaption(room, dan, 'Cleo walks away again');
+    }, fourPhones));
+
+  test('a bank waits for the tab with its bots', () =>
+    inLobby(async (room, [, , cleo, dan]) => {
+      await openBanks(room, 'withRecord', 'pbft');
+      const { address } = cleo.tab;
+      cleo.tab.navigate(roomsAddress);
+      await expectCaption(room, dan, 'Hill Bank does not answer. Cleo must come back');
+      cleo.tab.navigate(address);
+      await expectCaption(room, dan, 'No account is held');
+    }, fourPhones));
+});
+
+// A helper waits for 10 s, while both banks are audited all the time.
+if (isFullSize)
+  describe('helpers', () => {
+    test('[SHS4] the hub reloads, and a helper settles the transfer of a closed tab', () =>
+      inLobby(async (room, [wall, , cleo, dan]) => {
+        await openBanks(room, 'free', 'zab');
+        wall.tab.reload();
+        await expectCaption(room, wall, 'No account is held');
+        const press = await phoneOf(room, dan);
+        press((phone) => phone.pay(3, 'after each step'));
+        await expectTransfer(room, dan, 'Next it holds the second account');
+        press((phone) => phone.goOn());
+        await expectTransfer(room, dan, 'Next it takes a timestamp');
+        dan.tab.close();
+        (await phoneOf(room, cleo))((phone) => phone.pay(3, 'nowhere'));
+        await expectTransfer(room, cleo, 'You paid Eva');
+        await expectCaption(room, wall, 'No account is held');
+        const statesOn = (one: Person) => banksOn(one)?.board.transfers.map(({ state }) => state);
+        await expectOnScreens(room, [wall], statesOn, ['left', 'paid']);
+        await expectOnScreens(room, [wall], balancesOn, [100, 90, 100, 110]);
+        await expectOnScreens(room, [wall], sumsOn, [400, 400]);
+      }, fourPhones));
+
+    test('a reload ends a teller after both holds, and a helper in a bank with PBFT aborts its transfer', () =>
+      inLobby(async (room, [wall, ben, cleo]) => {
+        await openBanks(room, 'withRecord', 'pbft');
+        expect(tableOf(cleo).hasBots).toBe(true);
+        (await phoneOf(room, ben))((phone) => phone.payOnCue());
+        await expectTransfer(room, ben, 'Your teller has stopped');
+        ben.tab.reload();
+        await expectCaption(room, wall, 'A helper has aborted the transfer of Ben');
+        expect(accountOn(ben)).toContain('You have had your turn');
+      }, fourPhones));
+
+    test('[SH5] a bank that starts empty is noticed, also after a reload of the hub, and the step starts again', () =>
+      inLobby(async (room, [wall, ben]) => {
+        await openBanks(room, 'withRecord');
+        orderEpoch(ben, { state: 'empty' });
+        await expectCaption(room, wall, 'River Bank has started empty');
+        wall.tab.reload();
+        await expectCaption(room, wall, 'River Bank has started empty');
+        recastScene(wall);
+        await expectCaption(room, wall, 'No account is held');
+        pressForEverybody(wall);
+        await expectCaption(room, wall, 'A helper has aborted');
+      }, fourPhones));
+  });

@@ -1,0 +1,117 @@
+/** A guest or a deputy with a console, during a lesson. */
+import { expect, test } from 'vitest';
+import { deadOrSlow } from '#lib/lessons/content/basics/dead-or-slow.ts';
+import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
+import { answerOf, questionOf } from '../../lessons/words.ts';
+import { present } from '../../setup/present.ts';
+import type { Person } from '../person.ts';
+import {
+  goOn,
+  lessonsOf,
+  skipVote,
+  slideOn,
+  start,
+  turnoutOn,
+  vote,
+  votesOn,
+  waitForResult,
+} from './helpers/lessons.ts';
+import { sessionOf } from './helpers/screen.ts';
+import { expectOnScreens, inLobby, people, screensMsMax, waitFor } from './helpers/story.ts';
+
+const highestVersion = 2 ** 50;
+
+const cardOn = (person: Person) => slideOn(person)?.own?.secrets[0];
+const questionOn = (person: Person) => slideOn(person)?.question?.text;
+
+/** From now on, collects the members that tell this tab about their faults. */
+function listenForFaults(person: Person): ReadonlySet<string> {
+  const told = new Set<string>();
+  const session = sessionOf(person);
+  session.listen((news) => {
+    const isFault =
+      (news.type === 'machine' && ['crashed', 'paused'].includes(news.report.condition)) ||
+      (news.type === 'machine' && news.report.faults.length > 0) ||
+      (news.type === 'faults' && news.faults.length > 0);
+    if (isFault && news.from !== session.id) told.add(news.from);
+  });
+  return told;
+}
+
+/** Sends an order that ends the lesson, and a vote that it has not sealed. */
+function forge(person: Person): void {
+  const { gossip, conductor } = sessionOf(person);
+  const { progress } = present(slideOn(person));
+  const workshop = { ...present(lessonsOf(person).workshop), run: null };
+  gossip.tellAll({ type: 'lesson', version: highestVersion, workshop, progress });
+  gossip.say(present(conductor), { type: 'lessonVote', sealed: 'ab'.repeat(136) });
+}
+
+test('[T6] a console learns no secret role, and its forged orders and votes count for nothing', () =>
+  inLobby(
+    async (room, [ana, ben, cleo, dan]) => {
+      const { text } = questionOf(deadOrSlow, 1);
+      // Dan has no seat, so no card cuts his links.
+      sessionOf(dan).setWantsSeat(false);
+      await room.pass(500);
+      const told = listenForFaults(dan);
+      await start(room, ana, deadOrSlow);
+      const card = await waitFor(room, screensMsMax, () => cardOn(cleo) && cardOn(ben));
+      const cast = present(lessonsOf(cleo).workshop?.run).cast.map(({ id }) => id);
+      const seats = sessionOf(cleo).run?.setting.voters;
+      expect([cast, seats]).toEqual([cast.toSorted(), cast.toSorted()]);
+
+      await goOn(room, ana, 'Let a bot do it');
+      await expectOnScreens(room, room.people, questionOn, text);
+      forge(cleo);
+      await room.pass(1_000);
+      expect([ana, ben, dan].map(questionOn)).toEqual([text, text, text]);
+      for (const { tab } of [ana, ben]) tab.reload();
+      await expectOnScreens(room, [ben], cardOn, card);
+      await vote(room, ben, 'Cleo');
+      await expectOnScreens(room, [ana], turnoutOn, '1 of 3');
+      expect([...told]).toEqual([]);
+
+      await skipVote(room, ana);
+      const { caption, source } = await waitForResult(room, ben, 1);
+      expect(`${caption} ${source}`).toMatch(/has crashed\..*Reported by/);
+      expect(votesOn(ben)).toMatchObject([{ text: 'Cleo', count: 1 }]);
+      await expectOnScreens(room, [dan], () => told.size, 3);
+    },
+    { people: people(4) },
+  ));
+
+/** The tab stops conducting, and sends a false summary with the highest version. */
+function sendFalseSummary(person: Person): void {
+  const { gossip } = sessionOf(person);
+  const lessons = lessonsOf(person);
+  const record = { lesson: '', title: 'RUDE', verdict: '', results: [], polls: [] };
+  const workshop = { ...present(lessons.workshop), run: null, past: [record] };
+  const { progress } = present(lessons.view);
+  const tellAll = gossip.tellAll.bind(gossip);
+  lessons.close();
+  gossip.tellAll = (message) => void (message.type === 'lesson' || tellAll(message));
+  tellAll({ type: 'lesson', version: highestVersion, workshop, progress });
+}
+
+test('[T1] a deputy leads instead of the founder, and nothing that it sent outlasts its withdrawal', () =>
+  inLobby(async (room, [ana, ben, cleo]) => {
+    const summaryOn = (one: Person) =>
+      lessonsOf(one).workshop?.past.map(({ title }) => title) ?? [];
+    const { id } = sessionOf(ben);
+    void room.orders.delegate(id);
+    await start(room, ana, twoAreLeft);
+    await expectOnScreens(room, [ben], (one) => one.view?.header.epoch, 1);
+    void lessonsOf(ben).conducting?.takeOver();
+    await expectOnScreens(room, room.people, (one) => lessonsOf(one).conductorName, 'Ben');
+    await vote(room, cleo, answerOf(twoAreLeft, 0, 'right'));
+    await expectOnScreens(room, [ben], turnoutOn, '1 of 3');
+
+    sendFalseSummary(ben);
+    await expectOnScreens(room, [ana, cleo], summaryOn, ['RUDE']);
+    void room.orders.withdraw(id);
+    await expectOnScreens(room, [ana, cleo], summaryOn, []);
+    await start(room, ana, twoAreLeft);
+    await expectOnScreens(room, [cleo], questionOn, questionOf(twoAreLeft, 0).text);
+    expect(lessonsOf(cleo).workshop?.past).toEqual([]);
+  }));

@@ -1,25 +1,18 @@
-/** Plays lessons. Their words come from their data, so that a lesson can be reworded without its tests. */
+/** Plays lessons through the screen. */
 import type { Page } from '@playwright/test';
-import type { Lesson, LessonQuestion } from '#lib/lessons/lesson.ts';
-import { present } from '../../setup/present.ts';
+import type { Lesson } from '#lib/lessons/lesson.ts';
 import { expect } from './expect.ts';
 
-/** Alone, Ana has the role L. */
-const withLeader = (text: string): string => text.replaceAll('{L}', 'Ana');
+export { actLabel, answerOf, questionOf } from '../../lessons/words.ts';
 
-export const questionOf = ({ steps }: Lesson, step: number): LessonQuestion =>
-  present(steps[step]?.ask);
-
-export function answerOf(lesson: Lesson, step: number, which: 'right' | 'wrong'): string {
-  const question = questionOf(lesson, step);
-  if (!('answers' in question)) throw new Error('the answers of this question are people');
-  const { answers, right } = question;
-  return withLeader(present(answers.find((_, i) => (i === right) === (which === 'right'))));
+/** Nothing of the cluster is in the page, and no key opens it. */
+export async function expectHidden(page: Page): Promise<void> {
+  await page.keyboard.press('w');
+  await expect(
+    page.locator('[aria-label=Cluster], [aria-label="Time bar"], table, dialog'),
+  ).toHaveCount(0);
+  await expect(page.locator('body')).not.toContainText(/Controls|declared|convict|caught|PB1/i);
 }
-
-/** The button of the first act of a step, in a room. */
-export const actLabel = ({ steps }: Lesson, step: number): string =>
-  present(steps[step]?.acts?.[0]).label;
 
 export async function expectStep(page: Page, { steps }: Lesson, step: number): Promise<void> {
   await expect(page.getByText(`step ${step + 1} of ${steps.length}`)).toBeVisible();

@@ -1,4 +1,4 @@
-/** An own agenda: made in the page, passed on, played as homework, and led in a room. */
+/** An own agenda: made in the page, passed on, played as homework, and shown on a wall. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { oneList } from '#lib/lessons/content/basics/one-list.ts';
@@ -8,7 +8,7 @@ import { agendaItems, makeAgenda, startAgenda, startRoomWithAgenda } from '../he
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { answerOf, jumpToResult, questionOf } from '../helpers/lessons.ts';
-import { expectArrived, joinRoom, lever, press } from '../helpers/room.ts';
+import { lever, press } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
 const tap = (page: Page, name: string) => press(lever(page, name));
@@ -111,50 +111,34 @@ test('an agenda is made in the page, and becomes a file, a handout, a link and h
   expect(summary).toContain('&lt;b&gt;quorum');
 });
 
-test('a room plays own items from the lobby, and a guest learns nothing before its time', async ({
-  context,
-  page: wall,
-}) => {
+test('a wall shows each kind of own item', async ({ page: wall }) => {
   await makeAgenda(wall, 'Woche 3', [
     question,
     { sentence },
     { scenario },
     { lesson: threeOfFive.title },
   ]);
-  const code = await startRoomWithAgenda(wall);
-  const ben = await context.newPage();
-  await ben.setViewportSize(phone);
-  await joinRoom(ben, { code, url: '' }, 'Ben');
-  await expectArrived(wall, 2);
+  await startRoomWithAgenda(wall);
   await press(wall.getByRole('radio', { name: /Be a screen/ }));
   await startAgenda(wall, { isScored: true });
-
-  await lever(ben, 'Drei {A}').waitFor();
-  const known = await ben.evaluate(() => JSON.stringify(globalThis.synod.screen?.lessons.workshop));
-  expect(known).toContain('"right":null');
-  expect(known).not.toMatch(/Hälfte|schweigen|quorum/);
-  await tap(ben, 'Drei {A}');
+  await tap(wall, 'Close the vote');
   await tap(wall, 'Go on');
-  await expect(now(ben)).toContainText(/The right answer: Drei \{A\}.*Hälfte/s);
-  await expect(main(wall)).toContainText(/Right answers so far:\s+Ben\s+1/);
+  await expect(now(wall)).toContainText(/The right answer: Drei \{A\}.*Hälfte/s);
+  await expect(main(wall)).toContainText('Right answers so far:');
   await expectReadableWall(wall);
 
   await tap(wall, 'Next: Your sentence');
-  await expect(ben.getByRole('heading', { name: sentence })).toBeVisible();
+  await expect(wall.getByRole('heading', { name: sentence })).toBeVisible();
   await expectReadableWall(wall);
   await tap(wall, `Next: ${scenario}`);
   await expect(main(wall)).toContainText('Simulated in this page');
   await tap(wall, 'Next step');
-  await expect(ben.getByRole('banner')).toContainText('step 2 of 3');
-  await expect(now(ben)).toContainText((await now(wall).textContent()) ?? 'no caption');
+  await expect(wall.getByRole('banner')).toContainText('step 2 of 3');
   await expectReadableWall(wall);
   await tap(wall, 'Next step');
   await tap(wall, `Next: ${threeOfFive.title}`);
-  await expect(ben.getByRole('link', { name: 'Play it in a new tab' })).toHaveAttribute(
-    'href',
-    `#/lessons/${threeOfFive.id}`,
-  );
+  await expect(main(wall)).toContainText(`#/lessons/${threeOfFive.id}`);
   await tap(wall, 'Finish');
-  await expect(main(ben)).toContainText(question.question);
-  expect(await wall.evaluate(() => globalThis.synod.screen?.session.run)).toBeNull();
+  await expect(wall.getByRole('heading', { name: 'What we have seen' })).toBeVisible();
+  await expect(main(wall)).toContainText(question.question);
 });

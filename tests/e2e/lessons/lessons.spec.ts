@@ -1,18 +1,19 @@
-/** Lessons through the screen: alone by keyboard, and three in one room with a wall and three phones. */
+/**
+ * A lesson through the screen: alone by keyboard, and in a room. Only real tabs show a wall beside the phones that it
+ * conducts, and the files with what their workers have recorded. The stories in lessons.test.ts have the behaviour.
+ */
+import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
-import type { Locator, Page } from '@playwright/test';
-import { bothSides } from '#lib/lessons/content/basics/both-sides.ts';
-import { findTheLiar } from '#lib/lessons/content/byzantine/find-the-liar.ts';
+import type { Download, Locator, Page } from '@playwright/test';
 import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
 import { whoTakesOver } from '#lib/lessons/content/crashes/who-takes-over.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { byKeyboard } from '../helpers/keyboard.ts';
-import { actLabel, answerOf, expectStep, jumpToResult, questionOf } from '../helpers/lessons.ts';
-import { at, joinRoom, lever, openLobby, press, type Room, type Tab } from '../helpers/room.ts';
+import { actLabel, answerOf, expectHidden, jumpToResult, questionOf } from '../helpers/lessons.ts';
+import { at, lever, openLobby, press } from '../helpers/room.ts';
 import { expectStanding } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
-import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/size.ts';
 
 const phone = { width: 390, height: 720 };
@@ -60,142 +61,103 @@ test(
   },
 );
 
-async function choose(wall: Page, title: string): Promise<void> {
+const right = answerOf(twoAreLeft, 0, 'right');
+const wrong = answerOf(twoAreLeft, 0, 'wrong');
+
+async function vote(page: Page, answer: string): Promise<void> {
+  await tap(page, answer);
+  await says(page, 'Your answer is counted');
+}
+
+/** The lesson before it makes this one the second epoch of the recording. */
+async function beginByName(wall: Page, ben: Page): Promise<void> {
+  const notice = ben.getByText('The lecturer can save your answer with your name.');
   await tap(wall, 'Lessons');
   await wall.getByLabel('Keep a score').check();
-  await press(wall.getByRole('button', { name: title }));
+  await press(wall.getByRole('button', { name: whoTakesOver.title }));
+  await vote(ben, answerOf(whoTakesOver, 0, 'wrong'));
+  await tap(wall, 'Results');
+  await wall.getByLabel('save answers by name').check();
+  await expect(lever(wall, 'Save by person (CSV)')).toBeDisabled();
+  await expectAccessible(wall);
+  await wall.keyboard.press('Escape');
+  await expect(notice).toHaveCount(0);
+  await tap(wall, 'Lessons');
+  await press(wall.getByRole('button', { name: twoAreLeft.title }));
+  await expect(notice).toBeVisible();
 }
 
-/** Nothing of the cluster is in the page, and no key opens it. */
-async function expectHidden(page: Page): Promise<void> {
-  await page.keyboard.press('w');
-  await expect(
-    page.locator('[aria-label=Cluster], [aria-label="Time bar"], table, dialog'),
-  ).toHaveCount(0);
-  await expect(page.locator('body')).not.toContainText(/Controls|declared|convict|caught|PB1/i);
-}
-
-async function oneActsOneIsLateOneDoesNothing(room: Room, dan: Page): Promise<void> {
-  const wall = at(room.tabs, 0).page;
-  const ben = at(room.tabs, 1).page;
-  const right = answerOf(twoAreLeft, 0, 'right');
-  const crash = actLabel(twoAreLeft, 0);
-  await choose(wall, twoAreLeft.title);
-  await tap(ben, answerOf(twoAreLeft, 0, 'wrong'));
-  await tap(ben, right);
-  await ben.reload();
-  await says(ben, 'Your answer is counted');
+async function voteTwice(wall: Page, ben: Page, cleo: Page): Promise<void> {
+  await vote(ben, wrong);
   await expect(wall.getByText('1 of 2 have answered.')).toBeVisible();
   await expectReadableWall(wall, /answered.*Cleo/);
   await expectHidden(ben);
   await expectAccessible(ben);
+  await vote(cleo, wrong);
+  await tap(wall, 'Ask again');
+  await says(ben, 'The same question again');
+  await vote(ben, right);
   await tap(wall, 'Close the vote');
+  await expect(prediction(wall, wrong)).toContainText(/2 →\s*0 ×/);
   await tap(wall, 'Go on');
-  await tap(ben, crash);
+}
+
+async function crash(wall: Page, ben: Page): Promise<void> {
+  await tap(ben, actLabel(twoAreLeft, 0));
   await expect(ben.getByRole('columnheader', { name: 'Ben crashed' })).toBeVisible();
   await expectStanding(wall, 'Ben', /crashed/);
   await expectReadableWall(wall, /term|no-op/);
   await tap(ben, 'Undo');
   await expectStanding(wall, 'Ben', /follower|candidate|leader/);
-  await tap(ben, crash);
+  await tap(ben, actLabel(twoAreLeft, 0));
   await tap(wall, 'Let a bot do it');
-  await joinRoom(dan, room, 'Dan');
-  for (const page of [dan, wall]) await says(page, /2 of 4.*A bot did it for 1 player\./s);
+  await says(wall, /2 of 4.*A bot did it for 1 player\./s);
   await expect(prediction(wall, right)).toContainText(/1 ×.*✓ right/s);
-  for (const page of [dan, wall]) await expectHeld(page, /Cleo: crashed/);
+  for (const page of [ben, wall]) await expectHeld(page, /Cleo: crashed/);
   await expectReadableWall(wall);
   await expectAccessible(wall);
-  await tap(wall, 'Next step');
-  await tap(wall, 'Let a bot do it');
-  await expect(lever(wall, 'See the verdict')).toBeVisible();
-  await tap(wall, 'Controls');
-  await tap(wall, 'Back to the lesson');
-  // Not earlier: the wall's bots write pizza, and a reload loses a command that no leader has taken yet.
-  await wall.reload();
-  await tap(wall, 'See the verdict');
-  for (const { page } of [...room.tabs, { page: dan }]) await says(page, twoAreLeft.verdict);
-  await expect(wall.getByText('Right answers so far: Ben 1')).toBeVisible();
-  await expectReadableWall(wall);
 }
 
-async function cardOf(page: Page): Promise<string> {
-  // The step of this question covers the card again.
-  await says(page, questionOf(findTheLiar, 1).text);
-  await page.getByText('Your secret card').press('Enter');
-  return page.locator('details').innerText();
-}
-
-async function findingTheLiar(wall: Page, phones: readonly Tab[]): Promise<void> {
-  const liarsCard = present(findTheLiar.steps[0].acts?.find(({ who }) => who === 'L')?.card);
-  await choose(wall, findTheLiar.title);
-  await tap(wall, 'Draw at random');
-  for (const { page } of phones) await tap(page, answerOf(findTheLiar, 0, 'right'));
-  await tap(wall, 'Go on');
-  for (const label of ['Show my card', actLabel(findTheLiar, 0)])
-    for (const { page } of phones) await tap(page, label);
-  await tap(wall, 'Next step');
-  await at(phones, 2).page.reload();
-  const cards = await Promise.all(phones.map(({ page }) => cardOf(page)));
-  const liars = phones.filter((_, i) => cards[i]?.includes(liarsCard));
-  expect(liars).toHaveLength(1);
-  await expect(wall.getByText('Your secret card')).toHaveCount(0);
-  for (const page of [wall, ...phones.map(({ page }) => page)]) await expectHidden(page);
-  const { name, page: liar } = at(liars, 0);
-  await expect(liar.getByText(liarsCard)).toBeVisible();
-  for (const { page } of phones) await tap(page, name);
-  await tap(wall, 'Go on');
-  await says(wall, new RegExp(`3 ×\\s+${name}\\s+✓ right`));
-  await expectHeld(wall, new RegExp(`^${name} told .*${name}: [^.]*caught lying`));
-  await expectReadableWall(wall);
-  await tap(wall, 'See the verdict');
-  await says(wall, findTheLiar.verdict);
-}
-
-/** The smaller side has not heard of soup. Its phone draws the wall's picture, and keeps it while the cluster moves on. */
-async function holdingThePicture(wall: Page, phones: readonly Tab[]): Promise<void> {
-  await expectHeld(wall, /^These sides cannot reach each other.*soup \(committed\)/);
-  const words = present(await held(wall).getByRole('img').getAttribute('aria-label'));
-  const smallerSide = present(words.split(/[:;]/)[1]);
-  const { page: cutOff } = present(phones.find(({ name }) => smallerSide.includes(name)));
-  await expectHeld(cutOff, words);
-  await expectReadableWall(wall);
-  await expectAccessible(cutOff);
-  await tap(cutOff, 'My replica’s view');
-  await expect(held(cutOff)).toContainText('What your replica knew');
-  await expect(held(cutOff)).not.toContainText('soup');
-  await tap(cutOff, 'My replica’s view');
-  await tap(cutOff, 'Controls');
-  await tap(cutOff, 'Crash');
-  await expect(lever(cutOff, 'Restart from its disk')).toBeVisible();
-  await tap(cutOff, 'Back to the lesson');
-  for (const page of [wall, cutOff]) await expectHeld(page, words);
+/** The buttons at a result. */
+async function lookCloser(wall: Page, ben: Page): Promise<void> {
+  await expectHeld(ben, /pizza \(committed\)/);
+  await expectAccessible(ben);
+  await tap(ben, 'My replica’s view');
+  await expectHeld(ben, /Cleo: not known/);
+  await tap(ben, 'My replica’s view');
+  for (const button of ['Controls', 'Crash', 'Back to the lesson']) await tap(ben, button);
   // A replay passes by itself, so the page notes that it has begun.
-  await held(cutOff).evaluate((region: HTMLElement) => {
+  await held(ben).evaluate((region: HTMLElement) => {
     const noteReplay = () => {
       if (region.textContent?.includes('Again, 1 of')) region.dataset['replayed'] = 'yes';
     };
     new MutationObserver(noteReplay).observe(region, { subtree: true, childList: true });
   });
   await tap(wall, 'Show again');
-  await expect(held(cutOff)).toHaveAttribute('data-replayed', 'yes');
-  await tap(cutOff, 'Undo changes from outside the lesson');
-  await expectHeld(cutOff, words);
+  await expect(held(ben)).toHaveAttribute('data-replayed', 'yes');
+  await tap(ben, 'Undo changes from outside the lesson');
 }
 
-/** The reports of the smaller side must reach the conductor. */
-async function splitting(wall: Page, phones: readonly Tab[]): Promise<void> {
-  await choose(wall, bothSides.title);
-  await tap(wall, 'Close the vote');
-  await tap(wall, 'Go on');
-  for (const [step, { result }] of bothSides.steps.entries()) {
-    await expectStep(wall, bothSides, step);
-    await expect(wall.getByText('cut off', { exact: true })).toHaveCount(Math.min(step, 1));
-    await expectReadableWall(wall, /no-op|caught/);
-    await tap(wall, 'Let a bot do it');
-    if (step === 1) await holdingThePicture(wall, phones);
-    if (result) await press(lever(wall, 'Next step').or(lever(wall, 'See the verdict')));
-  }
-  await says(wall, bothSides.verdict);
+async function saved(button: Locator): Promise<Download> {
+  const download = button.page().waitForEvent('download');
+  await press(button);
+  return download;
+}
+
+/** Saves both tables, and the workshop's file as `path`. */
+async function saveResults(wall: Page, path: string): Promise<void> {
+  const table = async (by: string) =>
+    readFile(await (await saved(lever(wall, `Save by ${by} (CSV)`))).path(), 'utf8');
+  await tap(wall, 'Results');
+  expect(await table('question')).toContain(`"${right}","yes",0,1\r\n`);
+  expect(await table('person')).toContain(`"Ben",1,"${wrong}","${right}"\r\n`);
+  const fromSheet = await saved(lever(wall, 'Save the workshop'));
+  expect(await readFile(await fromSheet.path(), 'utf8')).toContain(twoAreLeft.title);
+  await wall.keyboard.press('Escape');
+  await tap(wall, 'Finish');
+  await expect(lever(wall, 'Play freely')).toBeVisible();
+  await expectReadableWall(wall);
+  await (await saved(lever(wall, 'Save the workshop'))).saveAs(path);
 }
 
 /** The names of those whose log has committed `command`. A command that was sent again can be in a log twice. */
@@ -205,45 +167,51 @@ async function committersOf(page: Page, command: string): Promise<string[]> {
   return [...new Set(titles.map((title) => title.replace(/,.*/s, '')))];
 }
 
-test('a wall and three phones play three lessons, and take one file home', async ({ context }, {
-  outputDir,
-}) => {
-  test.slow();
-  const room = await openLobby(context, 3);
-  const wall = at(room.tabs, 0).page;
-  const dan = await context.newPage();
-  const phones = [...room.tabs.slice(1), { name: 'Dan', page: dan }];
-  for (const { page } of phones) await page.setViewportSize(phone);
-  await press(wall.getByRole('radio', { name: /Be a screen/ }));
-  await test.step('one acts, one is late, one does nothing', () =>
-    oneActsOneIsLateOneDoesNothing(room, dan));
-  await test.step('find the liar', () => findingTheLiar(wall, phones));
-  await test.step('a partition', () => splitting(wall, phones));
-
-  await tap(wall, 'Finish');
-  await expectReadableWall(wall);
-  const saved = wall.waitForEvent('download');
-  await tap(wall, 'Save the workshop');
-  await (await saved).saveAs(`${outputDir}/workshop.html`);
-  await tap(wall, 'Play freely');
-  await expect(lever(dan, 'Crash')).toBeVisible();
-  await expectAccessible(wall);
-  await tap(wall, 'Lessons');
-  await expectAccessible(wall);
-  for (const page of context.pages()) await page.close();
-
-  const file = await context.newPage();
-  await file.goto(pathToFileURL(`${outputDir}/workshop.html`).href);
-  const row = `${answerOf(twoAreLeft, 0, 'right')} (right) 1 (100 %)`;
-  await expect(file.getByRole('row', { name: row })).toBeVisible();
+async function readAtHome(file: Page, address: string): Promise<void> {
+  const requests: string[] = [];
+  file.on('request', (request) => requests.push(request.url()));
+  await file.goto(address);
+  await expect(file.getByRole('row', { name: `${right} (right) 0 (0 %) 1 (100 %)` })).toBeVisible();
+  await expect(file.getByRole('img', { name: /Ben: crashed/ })).toBeVisible();
+  expect(requests).toEqual([address]);
+  await expectAccessible(file);
   const opened = file.waitForEvent('popup');
-  await press(
-    file
-      .getByRole('listitem')
-      .filter({ hasText: /have committed soup/ })
-      .getByRole('link'),
-  );
+  const result = file.getByRole('listitem').filter({ hasText: '3 of 4 have pizza' });
+  await press(result.getByRole('link'));
   const moment = await opened;
-  await expect.poll(() => committersOf(moment, 'put lunch = soup')).toHaveLength(3);
-  expect(await committersOf(moment, 'put lunch = pizza')).toEqual([]);
-});
+  await expect.poll(() => committersOf(moment, 'put lunch = pizza')).toHaveLength(3);
+}
+
+test(
+  'a wall and two phones play a lesson, and take its files home',
+  { tag: '@tabs' },
+  async ({ context }, { outputDir }) => {
+    const { tabs } = await openLobby(context, 3);
+    const wall = at(tabs, 0).page;
+    const ben = at(tabs, 1).page;
+    const cleo = at(tabs, 2).page;
+    const path = `${outputDir}/workshop.html`;
+    for (const page of [ben, cleo]) await page.setViewportSize(phone);
+    await press(wall.getByRole('radio', { name: /Be a screen/ }));
+    await beginByName(wall, ben);
+    await voteTwice(wall, ben, cleo);
+    await crash(wall, ben);
+    await tap(wall, 'Next step');
+    await tap(ben, actLabel(twoAreLeft, 1));
+    await lookCloser(wall, ben);
+    await tap(wall, 'See the verdict');
+    await says(cleo, twoAreLeft.verdict);
+    await expect(wall.getByText('Right answers so far: Ben 1')).toBeVisible();
+    await expect(ben.getByText('Your right answers: 1')).toBeVisible();
+    await expectReadableWall(wall);
+
+    await saveResults(wall, path);
+    await tap(wall, 'Play freely');
+    await expect(lever(cleo, 'Crash')).toBeVisible();
+    await expectAccessible(wall);
+    await tap(wall, 'Lessons');
+    await expectAccessible(wall);
+    for (const { page } of tabs) await page.close();
+    await readAtHome(await context.newPage(), pathToFileURL(path).href);
+  },
+);

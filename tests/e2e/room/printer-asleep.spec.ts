@@ -1,51 +1,52 @@
-/** A phone with a seat is really stopped while it prints. It has a browser of its own. */
+/**
+ * A phone is really stopped while it prints: it has a browser of its own, whose processes stand still. Only real tabs
+ * show that its worker and its data channels go on afterwards. A guest in the hall sees the paper.
+ */
 import { lightLaunch } from '../../setup/chromium.ts';
-import { order, setClockRate } from '../helpers/controls.ts';
+import { setClockRate } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { desk, lastPage, now, tap } from '../helpers/printer.ts';
-import { at, expectLinked, joinRoom, openLobby, startEpoch } from '../helpers/room.ts';
+import { enterHall, startHall } from '../helpers/hall.ts';
+import { desk, lastPage, tap } from '../helpers/printer.ts';
 import { stopBrowser } from '../helpers/stalls.ts';
 
-test('[LKS3] a locked phone loses lock and session, and its late line is mixed, or refused', async ({
-  context,
-  playwright,
-  baseURL,
-  atEnd,
-}) => {
-  const room = await openLobby(context, 2, { url: baseURL ?? '' });
-  const ana = at(room.tabs, 0).page;
-  const ben = at(room.tabs, 1).page;
-  const browser = await playwright.chromium.launch(lightLaunch);
-  atEnd(() => browser.close());
-  const eva = { name: 'Eva', page: await browser.newPage() };
-  await joinRoom(eva.page, room, eva.name);
-  await expectLinked(ana, 3);
-  await startEpoch({ tabs: [...room.tabs, eva] });
-  await order(ana, 'Printer');
-  const here = ana.getByRole('region', { name: 'Who is here' });
-
-  const oversleep = async (page: number): Promise<void> => {
+test(
+  '[LKS3] a locked phone loses lock and session, and its late line is refused',
+  { tag: '@tabs' },
+  async ({ context, page: wall, playwright, baseURL, atEnd }) => {
+    const link = `${baseURL}/${await startHall(wall)}`;
+    const browser = await playwright.chromium.launch(lightLaunch);
+    atEnd(() => browser.close());
+    const eva = { name: 'Eva', page: await browser.newPage() };
+    // The start gives Eva a seat.
+    await enterHall(eva.page, link, eva.name);
+    await wall.evaluate(async () => {
+      const orders = globalThis.synod.screen?.orders;
+      await orders?.addBots(2);
+      await orders?.start();
+      await orders?.openPrinter('fencing');
+    });
+    const here = wall.getByRole('region', { name: 'Who is here' });
     await expect(here).toContainText('3 of 3');
+
+    // At half speed, a page takes long enough to be stopped in the middle.
+    await setClockRate([eva], 0.5);
     await tap(eva.page, 'Print my page');
-    await expect(lastPage(ana)).toContainText(new RegExp(`Page ${page}.*Eva`, 's'));
+    await expect(lastPage(wall)).toContainText(/Page 1.*Eva/s);
     const wake = await stopBrowser(browser);
     try {
-      await tap(ben, 'Print my page');
-      await expect(lastPage(ana)).toContainText(new RegExp(`Page ${page + 1}.*line 5`, 's'));
+      await wall.evaluate(() =>
+        globalThis.synod.screens.all[1]?.printer.printing?.desk?.perform({ type: 'print' }),
+      );
+      const guest = await context.newPage();
+      await enterHall(guest, link, 'Cleo');
+      await expect(guest.getByText('so it cannot print')).toBeVisible();
+      await expect(guest.getByRole('img', { name: /2 pages, 0 mixed/ })).toBeVisible();
       await expect(here).toContainText(/2 of 3.*Eva.*away/s);
     } finally {
       wake();
     }
-  };
-  // At half speed, a page takes long enough to be stopped in the middle.
-  await setClockRate([eva], 0.5);
-  await oversleep(1);
-  await expect(lastPage(ana)).toContainText(/mixed.*Ben.*ticket 2.*Eva.*ticket 1/s);
-  await expect(desk(eva.page)).toContainText(/Your lease has ended|Your page is sent/);
-
-  await ana.evaluate(() => globalThis.synod.screen?.orders.switchPrinter({ guard: 'fencing' }));
-  await oversleep(3);
-  await expect(lastPage(ana)).toContainText(/Page 4.*Ben.*Eva.*refused/s);
-  await expect(now(ana)).toContainText('4 pages, 1 mixed');
-  await expect(here).toContainText('3 of 3');
-});
+    await expect(lastPage(wall)).toContainText(/Page 2.*Bot.*ticket 2.*Eva.*refused\s*ticket 1/s);
+    await expect(desk(eva.page)).toContainText(/Your lease has ended|Your page is sent/);
+    await expect(here).toContainText('3 of 3');
+  },
+);

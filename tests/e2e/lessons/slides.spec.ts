@@ -1,0 +1,125 @@
+/** The pictures of lessons in a room, in one tab. Bots play the other roles. */
+import type { Page } from '@playwright/test';
+import { bothSides } from '#lib/lessons/content/basics/both-sides.ts';
+import { findTheLiar } from '#lib/lessons/content/byzantine/find-the-liar.ts';
+import { theDiskThatLied } from '#lib/lessons/content/incidents/the-disk-that-lied.ts';
+import { theStorm } from '#lib/lessons/content/incidents/the-storm.ts';
+import { whoHasThePrinter } from '#lib/lessons/content/practice/who-has-the-printer.ts';
+import { whoIsHere } from '#lib/lessons/content/practice/who-is-here.ts';
+import type { Lesson } from '#lib/lessons/lesson.ts';
+import { present } from '../../setup/present.ts';
+import { expect, test } from '../helpers/fixtures.ts';
+import { actLabel, expectHidden } from '../helpers/lessons.ts';
+import { lever, press, startRoom } from '../helpers/room.ts';
+import { expectReadableWall } from '../helpers/wall.ts';
+
+const tap = (page: Page, name: string) => press(lever(page, name));
+const held = (page: Page) => page.getByRole('region', { name: 'Picture of the result' });
+
+async function choose(page: Page, { title }: Lesson): Promise<void> {
+  await tap(page, 'Lessons');
+  await press(page.getByRole('button', { name: title }));
+}
+
+async function openWall(wall: Page, lesson: Lesson): Promise<void> {
+  await startRoom(wall, 'Ana');
+  await press(wall.getByRole('radio', { name: /Be a screen/ }));
+  await choose(wall, lesson);
+}
+
+/** Ends each phase at once. With the buttons, each page would stand for a while. */
+async function hurryToVerdict(page: Page): Promise<void> {
+  const goOn = (): boolean => {
+    const conducting = globalThis.synod.screen?.lessons.conducting;
+    if (conducting?.run?.phase === 'verdict') return true;
+    conducting?.next();
+    return false;
+  };
+  await page.waitForFunction(goOn, null, { polling: 100 });
+}
+
+/** The same for the two phases of a vote. */
+async function skipVote(page: Page): Promise<void> {
+  await expect(page.getByRole('group', { name: 'Answers' })).toBeVisible();
+  await page.evaluate(() => {
+    const conducting = globalThis.synod.screen?.lessons.conducting;
+    conducting?.next();
+    conducting?.next();
+  });
+}
+
+test('a wall shows a partition, held and live', async ({ page: wall }) => {
+  await openWall(wall, bothSides);
+  await skipVote(wall);
+  await expect(held(wall).getByRole('img')).toHaveAccessibleName(
+    /^These sides cannot reach each other.*soup \(committed\)/,
+  );
+  await expectReadableWall(wall);
+  // In a frozen room, the next step waits.
+  await tap(wall, 'Freeze');
+  await tap(wall, 'Next step');
+  await expect(held(wall)).toHaveCount(0);
+  await expect(wall.getByText('cut off', { exact: true })).toHaveCount(1);
+  await expectReadableWall(wall, /no-op|caught/);
+});
+
+test('a wall hides the liar, and then shows the evidence', async ({ page: wall }) => {
+  await openWall(wall, findTheLiar);
+  await tap(wall, 'Draw at random');
+  await skipVote(wall);
+  await tap(wall, 'Next step');
+  await expect(wall.getByRole('heading', { name: 'Who is the liar?' })).toBeVisible();
+  await expect(wall.getByText('Your secret card')).toHaveCount(0);
+  await expectHidden(wall);
+  await skipVote(wall);
+  await expect(held(wall).getByRole('img')).toHaveAccessibleName(/^Bot \d told .*caught lying/);
+  await expectReadableWall(wall);
+});
+
+test('a player opens the secret card, and the next step covers it again', async ({ page }) => {
+  const card = page.getByText(/^You are (the liar|honest)\./);
+  await startRoom(page, 'Ana');
+  await choose(page, findTheLiar);
+  await tap(page, 'Draw at random');
+  await skipVote(page);
+  await tap(page, 'Show my card');
+  await expect(card).toBeVisible();
+  await tap(page, actLabel(findTheLiar, 0));
+  await tap(page, 'Next step');
+  await expect(page.getByRole('heading', { name: 'Who is the liar?' })).toBeVisible();
+  await expect(card).toBeHidden();
+  await page.getByText('Your secret card').press('Enter');
+  await expect(card).toBeVisible();
+  await expectHidden(page);
+});
+
+test('a wall shows the bars and the slow disks of an incident', async ({ page: wall }) => {
+  await openWall(wall, theStorm);
+  await tap(wall, 'Next step');
+  await expect(held(wall)).toContainText('Entries with soup');
+  await expectReadableWall(wall);
+  await tap(wall, 'Freeze');
+  await tap(wall, 'Next step');
+  await skipVote(wall);
+  await expect(wall.getByText('leads, slow disk')).toBeVisible();
+  await expectReadableWall(wall);
+});
+
+test('a wall shows the real case of an incident', async ({ page: wall }) => {
+  const { text, model } = present(theDiskThatLied.realCase);
+  const realCase = wall.getByRole('group', { name: 'The real case' });
+  await openWall(wall, theDiskThatLied);
+  await hurryToVerdict(wall);
+  for (const words of [text, model]) await expect(realCase.getByText(words)).toBeVisible();
+  await expectReadableWall(wall);
+});
+
+test('a wall shows the paper of the printer, and who is here', async ({ page: wall }) => {
+  await openWall(wall, whoHasThePrinter);
+  await expect(held(wall)).toContainText('mixed');
+  await expectReadableWall(wall);
+  await choose(wall, whoIsHere);
+  await skipVote(wall);
+  await expect(wall.getByRole('region', { name: 'Who is here' })).toContainText('of 5');
+  await expectReadableWall(wall);
+});

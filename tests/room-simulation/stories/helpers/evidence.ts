@@ -1,0 +1,61 @@
+/** Reads what screens say about liars, and checks what they export. */
+import { expect } from 'vitest';
+import { checkTranscript, nameOf } from '#lib/replay/verify/transcript.ts';
+import { present } from '../../../setup/present.ts';
+import type { Classroom } from '../../classroom.ts';
+import type { Person } from '../../person.ts';
+import { convictedOn, sessionOf, viewOf } from './screen.ts';
+import { expectOnScreens, screensMsMax, waitFor } from './story.ts';
+
+export const forensicsOn = (viewer: Person) => present(viewOf(viewer).forensics);
+
+/** The declared faults: `Ben lies (G2)`. */
+export const declaredOn = (viewer: Person): string[] =>
+  forensicsOn(viewer).budget.declared.map(({ name, what }) => `${name} ${what}`);
+
+/** The convictions, sorted: `E1: Ben`. */
+export const evidenceOn = (viewer: Person): string[] =>
+  forensicsOn(viewer)
+    .convictions.map(({ kind, name }) => `${kind}: ${name}`)
+    .sort();
+
+/** Exports what was signed, as *Save what was signed* does, and checks it as `npm run verify` does. All lines must be valid. */
+export async function verifyTranscript(room: Classroom, owner: Person) {
+  const { forensics, gossip } = sessionOf(owner);
+  let text: string | null = null;
+  void forensics.transcript(present(gossip.keeper.newest)).then((saved) => (text = saved));
+  const saved = await waitFor(room, screensMsMax, (): string | null => text);
+  const lines = saved.trimEnd().split('\n');
+  const { opening, problems, convictions, forks } = checkTranscript(lines);
+  expect(problems).toEqual([]);
+  const named = (id: string): string => nameOf(present(opening).genesis, id);
+  return {
+    lines: lines.length,
+    convictions: convictions.map(({ kind, accused }) => `${kind}: ${named(accused)}`).sort(),
+    forks: forks.map(({ what, verdict }) => ({
+      what,
+      liars: verdict.evidence.map(({ accused }) => named(accused)).sort(),
+    })),
+  };
+}
+
+/**
+ * Waits until all `viewers` show the ledgers of two holders, and evidence that names exactly `liars`. The transcript of
+ * the first must prove the same. Resolves to the place that was decided twice: `slot 1`.
+ */
+export async function expectFork(
+  room: Classroom,
+  viewers: readonly Person[],
+  liars: readonly Person[],
+): Promise<string> {
+  const names = liars.map(({ name }) => name).sort();
+  const look = (viewer: Person) => {
+    const { fork } = forensicsOn(viewer);
+    const holders = new Set(fork?.ledgers.map(({ holder }) => holder)).size;
+    return { holders, named: fork?.liars.toSorted(), convicted: convictedOn(viewer) };
+  };
+  await expectOnScreens(room, viewers, look, { holders: 2, named: names, convicted: names });
+  const [fork] = (await verifyTranscript(room, present(viewers[0]))).forks;
+  expect(present(fork).liars).toEqual(names);
+  return present(fork).what;
+}

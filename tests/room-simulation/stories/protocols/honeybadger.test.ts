@@ -1,0 +1,31 @@
+/** HoneyBadger in a room, with real threshold keys. Their arithmetic takes seconds. */
+import { test } from 'vitest';
+import Batches from '#lib/ui/protocols/honeybadger/Batches.svelte';
+import { lie, press } from '../helpers/actions.ts';
+import {
+  closeUpOn,
+  expectSameLogs,
+  expectStored,
+  expectText,
+  load,
+  store,
+} from '../helpers/replicas.ts';
+import { convictedOn } from '../helpers/screen.ts';
+import { inSeats } from '../helpers/seated.ts';
+import { expectOnScreens } from '../helpers/story.ts';
+
+test('[HBS3] four replicas commit under load with one liar, convict it, and take back a replica that restarts', () =>
+  inSeats({ protocol: 'honeybadger' }, async (room, [ana, ben, cleo, dan]) => {
+    const honest = [ana, ben, cleo];
+    await lie(room, dan, { what: 'AL1' });
+    // A slot may end before anybody has seen both batches of the liar.
+    for (let slots = 0; slots < 10 && convictedOn(ana).length === 0; slots++)
+      await load(room, honest, { inFlight: 8, durationMs: 0 });
+    await expectOnScreens(room, honest, convictedOn, ['Dan']);
+    await press(room, ben, 'Crash');
+    await press(room, ben, 'Restart from its disk');
+    await store(room, ben, 'after', 'the restart');
+    await expectStored(room, honest, { after: 'the restart' });
+    await expectSameLogs(room, honest);
+    await expectText(room, () => closeUpOn(ana, Batches), /taken put after/);
+  }));

@@ -1,0 +1,62 @@
+/** Tendermint in a room: one liar, two liars, and a closed tab. */
+import { expect, test } from 'vitest';
+import Rounds from '#lib/ui/protocols/tendermint/Rounds.svelte';
+import { present } from '../../../setup/present.ts';
+import { lie, send } from '../helpers/actions.ts';
+import { evidenceOn, expectFork } from '../helpers/evidence.ts';
+import {
+  closeUpOn,
+  cutOff,
+  expectEvent,
+  expectStored,
+  expectText,
+  healLinks,
+  load,
+  store,
+  summaryOf,
+} from '../helpers/replicas.ts';
+import { convictedOn, seatOn, without } from '../helpers/screen.ts';
+import { inSeats } from '../helpers/seated.ts';
+import { expectOnScreens, expectWithin, screensMsMax } from '../helpers/story.ts';
+
+const tendermint = { protocol: 'tendermint' } as const;
+
+test('[TMS12] four replicas commit under load with one liar, who is named', () =>
+  inSeats(tendermint, async (room, [ana, ben]) => {
+    const honest = without(room.people, ben);
+    await lie(room, ben, { what: 'TL2' });
+    await load(room, room.people);
+    await store(room, ana, 'lunch', 'pizza');
+    await expectStored(room, honest, { lunch: 'pizza' });
+    await expectOnScreens(room, honest, convictedOn, ['Ben']);
+    await expectText(room, () => closeUpOn(ana, Rounds), 'decided pizza');
+  }));
+
+test('[TMS15] two liars forget their locks; the fork names both, and anybody can verify that', () =>
+  inSeats(tendermint, async (room, [ana, ben, cleo, dan]) => {
+    await lie(room, cleo, { what: 'TL4', to: [ben], along: [dan] });
+    await lie(room, dan, { what: 'TL4', to: [ben], along: [cleo] });
+    cutOff(ana, [ben]);
+    // Ben never gets this command, so he proposes an empty batch in round 1.
+    send(ana, 'put lunch = pizza');
+    await expectStored(room, [ana], { lunch: 'pizza' });
+    await expectText(room, () => closeUpOn(ben, Rounds), /of height 1\].*Ben decided empty/);
+    healLinks(ana);
+    expect(await expectFork(room, [ana, ben], [cleo, dan])).toBe('height 1');
+    await expectOnScreens(room, [ana, ben], evidenceOn, ['T1: Cleo', 'T1: Dan']);
+  }));
+
+test('[TMS17] three replicas commit under load, also when it is the turn of a closed tab', () =>
+  inSeats(tendermint, async (room, [ana, ben, cleo, dan]) => {
+    const rest = [ana, ben, cleo];
+    dan.tab.close();
+    // The fourth height is Dan's.
+    while (summaryOf(ana).commitIndex < 3) await load(room, rest);
+    await store(room, ana, 'after', 'the load');
+    await expectStored(room, rest, { after: 'the load' });
+    const histories = () => rest.map((owner) => seatOn(ana, owner)?.summary?.executed?.history);
+    const own = present(summaryOf(ana).executed).history;
+    await expectWithin(room, screensMsMax, histories, [own, own, own]);
+    await expectEvent(room, ana, 'no proposal came from Dan');
+    expect(rest.flatMap(convictedOn)).toEqual([]);
+  }));

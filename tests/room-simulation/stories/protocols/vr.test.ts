@@ -1,0 +1,67 @@
+/** Viewstamped Replication in a room: view changes, a lost StartView, and recovery without a disk. */
+import { expect, test } from 'vitest';
+import { standing } from '#lib/ui/model/seat-words.ts';
+import { screenOf } from '#lib/ui/protocols/registry.ts';
+import LogChoice from '#lib/ui/protocols/vr/LogChoice.svelte';
+import { present } from '../../../setup/present.ts';
+import { perform, press } from '../helpers/actions.ts';
+import {
+  closeUpOn,
+  cutOff,
+  expectEvent,
+  expectSameLogs,
+  expectStored,
+  expectText,
+  healLinks,
+  load,
+  store,
+  summaryOf,
+} from '../helpers/replicas.ts';
+import { seatOn, waitForLeader } from '../helpers/screen.ts';
+import { inSeats } from '../helpers/seated.ts';
+
+test('[VRS2] the primary crashes under load, the next one chooses a log, and the old one catches up', () =>
+  inSeats({ protocol: 'vr', seats: 3 }, async (room, [ana, ben, cleo]) => {
+    await load(room, room.people);
+    room.world.scheduler.after(50, () => perform(ana, { type: 'crash' }));
+    await load(room, [ben, cleo]);
+    expect((await waitForLeader(room, [ben, cleo])).name).toBe('Ben');
+    await expectText(room, () => closeUpOn(ben, LogChoice), /a log for view 1.*Ben chose/);
+    await press(room, ana, 'Restart from its disk');
+    await store(room, ana, 'after', 'the view change');
+    await expectStored(room, room.people, { after: 'the view change' });
+    await expectSameLogs(room, room.people);
+  }));
+
+test('[VR14] a backup that lost the StartView keeps its label until it has fetched the log', () =>
+  inSeats({ protocol: 'vr' }, async (room, [ana, ben, cleo, dan]) => {
+    await store(room, ana, 'before', 'view 1');
+    cutOff(dan, [ben]);
+    await press(room, ana, 'Crash');
+    await press(room, ana, 'Restart from its disk');
+    await expectEvent(room, ana, 'Ben starts view 1');
+    await room.pass(500);
+    for (const backup of [ana, cleo])
+      expect(summaryOf(backup).detail).toMatchObject({ lastNormal: 1 });
+    expect(summaryOf(dan)).toMatchObject({ term: 1, lastIndex: 1, detail: { lastNormal: 0 } });
+    healLinks(dan);
+    const asks = 'Dan asks Ben for the log of view 1: it has missed the start of this view';
+    await expectEvent(room, dan, asks);
+    await room.pass(500);
+    expect(summaryOf(dan)).toMatchObject({ role: 'follower', detail: { lastNormal: 1 } });
+  }));
+
+test('[VR16] in memory only, a crashed replica gets its log back from the others', () =>
+  inSeats({ protocol: 'vr', switches: ['memory-only'], seats: 3 }, async (room, [ana, , cleo]) => {
+    await store(room, cleo, 'kept', 'in memory');
+    await expectStored(room, [cleo], { kept: 'in memory' });
+    cutOff(cleo, [ana]);
+    await press(room, cleo, 'Crash');
+    await press(room, cleo, 'Restart from its disk');
+    await room.pass(2_000);
+    expect(standing(present(seatOn(cleo, cleo)), screenOf('vr').terms)).toBe('recovering');
+    healLinks(cleo);
+    await expectEvent(room, cleo, 'Cleo has recovered');
+    await expectStored(room, room.people, { kept: 'in memory' });
+    await expectSameLogs(room, room.people);
+  }));

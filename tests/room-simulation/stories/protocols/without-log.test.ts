@@ -1,0 +1,193 @@
+/** The protocols that decide one of two values: Ben-Or, the common coin, and the generals. */
+import type { Component } from 'svelte';
+import { describe, expect, test } from 'vitest';
+import { tossSwitch } from '#protocols/benor/setting.ts';
+import { sharesByHand } from '#protocols/commoncoin/setting.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { replay } from '#lib/replay/replay.ts';
+import { savedRun, type SavedRun } from '#lib/room/recording/saved-run.ts';
+import { begunBy } from '#lib/ui/model/instances.ts';
+import MyCoin from '#lib/ui/protocols/benor/MyCoin.svelte';
+import Votes from '#lib/ui/protocols/benor/Votes.svelte';
+import MyShare from '#lib/ui/protocols/commoncoin/MyShare.svelte';
+import Rounds from '#lib/ui/protocols/commoncoin/Rounds.svelte';
+import MyOrders from '#lib/ui/protocols/generals/MyOrders.svelte';
+import Reports from '#lib/ui/protocols/generals/Reports.svelte';
+import type { MineProps } from '#lib/ui/protocols/protocol-screen.ts';
+import { present } from '../../../setup/present.ts';
+import { isFullSize } from '../../../setup/size.ts';
+import type { Classroom } from '../../classroom.ts';
+import type { Person } from '../../person.ts';
+import { lie, nextEpoch, perform, press } from '../helpers/actions.ts';
+import { verifyTranscript } from '../helpers/evidence.ts';
+import {
+  closeUpOn,
+  expectEvent,
+  expectStored,
+  expectText,
+  store,
+  summaryOf,
+  textOf,
+} from '../helpers/replicas.ts';
+import { convictedOn, seatOn, sessionOf, viewOf } from '../helpers/screen.ts';
+import { inSeats } from '../helpers/seated.ts';
+import {
+  expectOnScreens,
+  expectWithin,
+  inLobby,
+  people,
+  screensMsMax,
+  waitFor,
+} from '../helpers/story.ts';
+
+const valuesOn = (viewer: Person) =>
+  present(protocolNamed(viewOf(viewer).header.protocol).instances).values;
+
+/** The open instance of this person's replica; `undefined` while the page loads. */
+const openOn = (person: Person) => seatOn(person, person)?.summary?.instances?.open;
+
+/** What this person's replica has decided, oldest first. */
+const decisionsOn = (person: Person): string[] =>
+  begunBy(summaryOf(person)).flatMap(({ decision }) =>
+    decision === null ? [] : valuesOn(person)[decision],
+  );
+
+/** The text of the picture that a person has of the own replica. */
+function ownPictureOn(viewer: Person, picture: Component<MineProps>): string {
+  const { seats, header } = viewOf(viewer);
+  const seat = present(seatOn(viewer, viewer));
+  return textOf(picture, { seat, seats, switches: header.switches, operate: () => undefined });
+}
+
+/** Waits until the screen asks for an input, and gives it. */
+async function choose(room: Classroom, person: Person, word: string): Promise<void> {
+  await waitFor(room, screensMsMax, () => openOn(person)?.wantsInput);
+  const { instance } = present(openOn(person));
+  const value = valuesOn(person)[0] === word ? 0 : 1;
+  perform(person, { type: 'operate', operation: { type: 'propose', instance, value } });
+}
+
+/** Waits until the screen asks for a flip or a share, and gives it. */
+async function toss(room: Classroom, person: Person): Promise<void> {
+  await waitFor(room, screensMsMax, () => openOn(person)?.wantsToss);
+  perform(person, { type: 'operate', operation: { type: 'toss' } });
+}
+
+/** The `owners` flip or give their shares whenever they are asked, until `witness` has decided. */
+async function tossUntilDecided(room: Classroom, owners: readonly Person[], witness: Person) {
+  for (let looks = 0; looks < 60 && decisionsOn(witness).length === 0; looks++) {
+    for (const owner of owners) if (openOn(owner)?.wantsToss) await toss(room, owner);
+    await room.pass(500);
+  }
+}
+
+test('Ben-Or: three people flip their coins, agree, and go on after a crash', () =>
+  inSeats(
+    { protocol: 'benor', switches: [tossSwitch], seats: 3 },
+    async (room, [ana, ben, cleo]) => {
+      // Only these two have an input, so each hears the other side, and must flip until the coins agree.
+      await choose(room, ana, 'tea');
+      const others = [ben, cleo].map((one) => sessionOf(one).id);
+      await expectWithin<unknown>(room, screensMsMax, () => openOn(ana)?.waitsFor, others);
+      await choose(room, ben, 'soup');
+      await expectText(room, () => ownPictureOn(ana, MyCoin), 'so chance decides what you want');
+      await tossUntilDecided(room, [ana, ben], cleo);
+      const first = present(decisionsOn(cleo)[0]);
+      await expectOnScreens(room, room.people, decisionsOn, [first]);
+      await expectEvent(room, cleo, 'flips a coin in phase');
+
+      await press(room, ben, 'Crash');
+      for (const person of [ana, cleo]) await choose(room, person, 'soup');
+      await expectOnScreens(room, [ana, cleo], decisionsOn, [first, 'soup']);
+      await press(room, ben, 'Restart from its disk');
+      await expectOnScreens(room, [ben], decisionsOn, [first, 'soup']);
+      await expectText(room, () => closeUpOn(ben, Votes), '2 instances ended on average');
+    },
+  ));
+
+/** Saves the run as *Save this run* does, and plays it again. Resolves to the first difference of each life. */
+async function differencesInReplay(room: Classroom) {
+  const options = { anonymous: false, told: () => undefined, signal: new AbortController().signal };
+  let saved: SavedRun | null = null;
+  void savedRun(sessionOf(room.founder), options).then((run) => (saved = run));
+  const { file } = await waitFor(room, screensMsMax, (): SavedRun | null => saved);
+  const outcome = await replay(file, () => undefined);
+  if (!outcome.ok) throw new Error(outcome.error);
+  return outcome.lives.map(({ difference }) => difference);
+}
+
+if (isFullSize) {
+  test('[CC7] [CL3] two true shares open the coin, also after a reload; a false one convicts; the run plays again', () =>
+    inSeats(
+      { protocol: 'commoncoin', switches: [sharesByHand.name] },
+      async (room, [ana, ben, cleo, dan]) => {
+        await lie(room, dan, { what: 'CL3' });
+        for (const person of room.people) await choose(room, person, 'soup');
+        await toss(room, ana);
+        await toss(room, dan);
+        await expectOnScreens(room, [ana, cleo], convictedOn, ['Dan']);
+        await expectText(room, () => ownPictureOn(cleo, MyShare), /Dan ?: false share/);
+        expect(ownPictureOn(cleo, MyShare)).toContain('Round 1: One more share opens the coin.');
+        expect(closeUpOn(cleo, Rounds)).toContain(
+          'The votes are final: only soup can still be decided',
+        );
+
+        // Ben opens his part of the key again, and hears the lost votes again.
+        ben.tab.reload();
+        await toss(room, ben);
+        await expectEvent(room, cleo, 'The coin of round 1 is open');
+        await tossUntilDecided(room, [ben, cleo], cleo);
+        await expectOnScreens(room, [ana, ben, cleo], decisionsOn, ['soup']);
+        expect((await verifyTranscript(room, ana)).convictions.join()).toMatch(/^\w+: Dan$/);
+        expect(await differencesInReplay(room)).toEqual([null, null, null, null]);
+      },
+    ));
+}
+
+describe('the generals', () => {
+  test('four outvote an oral lie, and the store waits for them', () =>
+    inSeats({ protocol: 'raft' }, async (room, [ana, ben, cleo, dan]) => {
+      await store(room, ana, 'lunch', 'soup');
+      await nextEpoch(room, { protocol: 'generals' });
+      // The generals never repeat a message, so all must run before the order.
+      const heard = (viewer: Person) => [viewOf(viewer).header.epoch, viewOf(viewer).header.alive];
+      await expectOnScreens(room, room.people, heard, [2, 4]);
+      await lie(room, ben, { what: 'GL2' });
+      await choose(room, ana, 'attack');
+      await expectOnScreens(room, [cleo, dan], decisionsOn, ['attack']);
+      expect(ownPictureOn(cleo, MyOrders).match(/“.*?”/g)).toEqual([
+        '“Attack.”',
+        '“Ana said: retreat.”',
+        '“Ana said: attack.”',
+      ]);
+      expect(closeUpOn(cleo, Reports)).toContain('Assumption: every honest message arrives within');
+      expect(convictedOn(cleo)).toEqual([]);
+
+      await nextEpoch(room, { protocol: 'raft' });
+      await expectOnScreens(room, room.people, heard, [3, 4]);
+      await expectStored(room, room.people, { lunch: 'soup' });
+    }));
+
+  test('in the lesson, a commander who lies and orders with one press gives two orders', () =>
+    inLobby(
+      async (room, [ana]) => {
+        const { lessons } = present(ana.screen);
+        const choice = { lesson: 'whom-do-you-believe' };
+        const start = { choice, isScored: false, isByName: false, holder: null };
+        void lessons.lead.give({ type: 'start', ...start });
+        const isAtThirdResult = (): boolean => {
+          const run = lessons.conducting?.workshop.run;
+          if (!run) return false;
+          const { step, phase, isLate } = run;
+          const waitsForPeople = phase === 'voted' || (phase === 'act' && !isLate);
+          const isEarlierEnd = step < 2 && (phase === 'watch' || phase === 'result');
+          if (phase === 'ask') void lessons.lead.give({ type: 'closeVote' });
+          else if (waitsForPeople || isEarlierEnd) void lessons.lead.give({ type: 'next' });
+          return step === 2 && phase === 'result';
+        };
+        await waitFor(room, 60_000, isAtThirdResult);
+        await expectText(room, () => present(lessons.view).caption, 'The two signatures convict');
+      },
+      { people: people(1) },
+    ));
+});

@@ -101,6 +101,7 @@ test('Figure 8 (d) by hand: the checker objects only without the rule, and a lin
   await expect(alert).toBeHidden();
   await expect(logCell(page, 'S2', /.*soup$/)).toBeVisible();
   const state = await stateOf(page);
+  await page.close();
   const stranger = await browser.newContext();
   const other = await stranger.newPage();
   await other.goto(state.link);

@@ -6,7 +6,7 @@ import { control } from './controls.ts';
 import { expect } from './expect.ts';
 import type { TranscriptLine } from '#protocols/kit/evidence/transcript.ts';
 import type { ForensicsView } from '#lib/ui/lies/forensics.ts';
-import { at, press, type Tab } from './room.ts';
+import { press, type Tab } from './room.ts';
 import { drawMs, view } from './screen.ts';
 
 export interface Primary extends Tab {
@@ -146,34 +146,4 @@ export async function verifyTranscript(page: Page): Promise<Verified> {
     encoding: 'utf8',
   });
   return { status, report: stdout, lines };
-}
-
-/** Two names in any order. */
-export const bothOf = ([one, other]: readonly [Tab, Tab], between = ' and '): string =>
-  `(${one.name}${between}${other.name}|${other.name}${between}${one.name})`;
-
-/**
- * Waits until each screen of `honest` shows two ledgers, and evidence that names exactly `liars`. The transcript of the
- * first must prove the same.
- */
-export async function expectFork(
-  honest: readonly Tab[],
-  liars: readonly [Tab, Tab],
-): Promise<void> {
-  for (const { page } of honest) {
-    const verdict = new RegExp(`^\\s*The evidence names ${bothOf(liars)}:`);
-    await expect(page.getByText(/^The evidence names/)).toContainText(verdict);
-    const ledgers = page.getByRole('region', { name: /^Ledger of / });
-    await expect(ledgers).toHaveCount(2);
-    const holders = await ledgers.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel));
-    expect(new Set(holders).size).toBe(2);
-  }
-  await expectConvicted(
-    honest,
-    liars.map(({ name }) => name),
-  );
-  const { status, report } = await verifyTranscript(at(honest, 0).page);
-  expect(report).toMatch(/FORK: .* decide (slot|view) \d+ differently/);
-  expect(report).toMatch(new RegExp(`the evidence names ${bothOf(liars, ', ')}:`));
-  expect(status).toBe(0);
 }

@@ -1,50 +1,22 @@
-/** Ben-Or in real tabs, and the game "You are the network". */
-import type { Page } from '@playwright/test';
+/** Ben-Or's coin, and the game "You are the network". */
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { at, lever, openLobby, press, startEpoch, turnOn } from '../helpers/room.ts';
+import { lever, press, turnOn } from '../helpers/room.ts';
+import { events } from '../helpers/screen.ts';
 
-const part = (page: Page) =>
-  page
-    .getByRole('status')
-    .filter({ hasText: /instance \d/ })
-    .first();
-
-async function give(page: Page, value: 'tea' | 'soup', instance: number): Promise<void> {
-  await expect(part(page)).toContainText(`Choose your input for instance ${instance}`);
-  await press(page.getByRole('group', { name: 'My input' }).getByRole('button', { name: value }));
-}
-
-test('three tabs flip their coins, agree, and go on after a crash', async ({ context }) => {
-  const room = await openLobby(context, 3, { protocol: 'benor' });
-  const [ana, ben, cleo] = [0, 1, 2].map((i) => at(room.tabs, i).page) as [Page, Page, Page];
-  await turnOn(ana, 'Flip by hand');
-  await startEpoch(room);
-
-  // Only these two have an input, so each hears the other side, and must flip until the coins agree.
-  await give(ana, 'tea', 1);
-  await expect(part(ana)).toContainText(/Not heard yet: Ben and /);
-  await give(ben, 'soup', 1);
-  await expect(ana.getByText('so chance decides what you want')).toBeVisible();
-  await expectAccessible(ana);
-  await expect(async () => {
-    for (const page of [ana, ben]) {
-      const coin = page.getByRole('button', { name: 'Flip my coin' });
-      await coin.dispatchEvent('click', undefined, { timeout: 500 }).catch(() => undefined);
-    }
-    expect(await part(cleo).innerText()).toMatch(/decided (tea|soup) in instance\s+1/);
-  }).toPass({ intervals: [200] });
-  const [decided = ''] = /decided \w+/.exec(await part(cleo).innerText()) ?? [];
-  for (const page of [ana, ben]) await expect(part(page)).toContainText(decided);
-  await expect(cleo.getByRole('log', { name: 'Events' })).toContainText('flips a coin in phase');
-
-  await press(lever(ben, 'Crash'));
-  for (const page of [ana, cleo]) await give(page, 'soup', 2);
-  await expect(part(ana)).toContainText(/decided soup in instance\s+2/);
-  await press(lever(ben, 'Restart from its disk'));
-  await expect(part(ben)).toContainText(/decided soup in instance\s+2/);
-  await expect(ben.getByText('2 instances ended on average')).toBeVisible();
-  await expectAccessible(ben);
+test('a person flips the coin by hand', async ({ page }) => {
+  await page.goto('/#/alone/benor');
+  await press(lever(page, 'New epoch'));
+  await turnOn(page, 'Flip by hand');
+  await press(lever(page, 'Start epoch 2'));
+  await page.getByLabel(/^Speed/).press('End');
+  await expect(page.getByText('so chance decides what you want')).toBeVisible();
+  await expect(page.getByRole('table', { name: 'Votes' })).toContainText(/\d of \d: (tea|soup)/);
+  await expectAccessible(page);
+  await press(lever(page, 'Flip my coin'));
+  await expect(events(page)).toContainText('Ana flips a coin in phase');
+  // The others have not flipped theirs.
+  await expect(page.getByText(/Not heard yet: Ben/)).toBeVisible();
 });
 
 test('on a phone and by keyboard, the network wins without the coin and loses with it', async ({

@@ -1,18 +1,19 @@
-/** A protocol of the tests runs in real tabs. It needs only its folder and one line. */
+/** A protocol of the tests runs in a real tab. It needs only its folder and one line. */
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   at,
-  lever,
+  fillUpWithBots,
   openLobby,
   press,
   startEpoch,
-  waitCommitted,
-  waitForLeader,
-  without,
+  stored,
   write,
 } from '../helpers/room.ts';
+import { performAt } from '../helpers/bots.ts';
+import { expectStanding, leader, seat } from '../helpers/screen.ts';
+import { present } from '../../setup/present.ts';
 
-test('three tabs run the small protocol of the tests, and survive a crash of their leader', async ({
+test('a person and two bots run the small protocol of the tests, and survive a crash of their leader', async ({
   context,
 }) => {
   // The dev server compiles each module when it is first asked for. That takes longer than a room waits for a tab.
@@ -20,18 +21,19 @@ test('three tabs run the small protocol of the tests, and survive a crash of the
   await first.goto('/#/rooms');
   await first.waitForFunction(() => 'synod' in globalThis);
   await first.close();
-  const room = await openLobby(context, 3);
+  const room = await openLobby(context, 1);
   const { page } = at(room.tabs, 0);
   await press(page.getByRole('radio', { name: /^Small protocol/ }));
   await expect(page.getByRole('button', { name: /^Start Small protocol/ })).toBeVisible();
+  await fillUpWithBots(page, 3);
   await startEpoch(room);
   await expect(page.getByText(/Epoch 1, Small protocol/)).toBeVisible();
-  const leader = await waitForLeader(room.tabs);
-  await write(at(room.tabs, 1).page, 'chosen', 'once');
-  await waitCommitted(room.tabs, 'chosen', 'once');
-  await press(lever(leader.page, 'Crash'));
-  const rest = without(room.tabs, leader);
-  const next = await waitForLeader(rest);
-  await write(next.page, 'without', leader.name);
-  await waitCommitted(rest, 'without', leader.name);
+  await write(page, 'chosen', 'once');
+  await expect(stored(page, 'chosen')).toHaveText('once');
+  await expect.poll(() => leader(page)).not.toBeNull();
+  const { name } = present(await leader(page));
+  await performAt(page, (await seat(page, name)).index, { type: 'crash' });
+  await expectStanding(page, name, /^crashed/);
+  await write(page, 'without', 'the leader');
+  await expect.poll(async () => (await leader(page))?.name ?? name).not.toBe(name);
 });

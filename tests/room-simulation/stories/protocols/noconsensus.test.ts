@@ -7,7 +7,7 @@ import { equalitySentence, keyRows, lostWrites } from '#lib/ui/protocols/noconse
 import { present } from '../../../setup/present.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';
-import { lie, nextEpoch, press, send, write } from '../helpers/actions.ts';
+import { lie, nextEpoch, press, send } from '../helpers/actions.ts';
 import { cutOff, expectStored, expectText, healLinks, store, textOf } from '../helpers/replicas.ts';
 import { lineOn, storeOn, viewOf } from '../helpers/screen.ts';
 import { inSeats } from '../helpers/seated.ts';

@@ -47,7 +47,7 @@ async function expectAgreement(page: Page, protocol: ProtocolName): Promise<void
   const inputs = page.getByRole('group', { name: 'My input' });
   await press(inputs.getByRole('button', { name: instances.values[1] }));
   // Bots choose inputs of their own, and coins may decide how many rounds it takes.
-  await expect(page.getByText(/^Your replica decided \w+ in instance 1/)).toBeVisible({
+  await expect(page.getByText(/Your replica decided \w+ in instance\s+1\./)).toBeVisible({
     timeout: 3 * patienceMs,
   });
 }

@@ -1,7 +1,7 @@
 /** What screens show of PBFT, and how its messages are counted. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/contract/client.ts';
-import type { MessageCounts, Counts, CountSorter } from '#protocols/contract/counts.ts';
+import type { MessageCounts, Counts, CountSorter, Received } from '#protocols/contract/counts.ts';
 import { shortDigest } from '#protocols/kit/encoding/digest.ts';
 import { Deduplicator } from '#protocols/kit/collections/deduplicator.ts';
 import type { ReplicaId } from '#protocols/contract/ids.ts';
@@ -237,13 +237,16 @@ const rememberedSlots = 2 * limits.slotsInWindowMax;
 
 class Sorter implements CountSorter<PbftMessage> {
   readonly #sent = new Map<string, Deduplicator>();
+  #answersStatus = false;
 
-  begin(): void {
-    // The type of a message is enough to sort it.
+  begin(cause: Received<PbftMessage> | null): void {
+    this.#answersStatus = cause?.message.type === 'STATUS';
   }
 
   sort(to: ReplicaId, message: PbftMessage): string {
     const { type } = message;
+    // A backup that passes on the primary's proposal sends it for the first time, but the slot has had it already.
+    if (type === 'PRE-PREPARE' && this.#answersStatus) return 'again';
     switch (type) {
       case 'PRE-PREPARE':
       case 'PREPARE':

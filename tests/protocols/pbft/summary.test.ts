@@ -259,3 +259,12 @@ test('a vote counts once for each kind, receiver and slot, and then as repeated'
   expect(sorted).toEqual(['PREPARE', 'PREPARE', 'COMMIT', 'PREPARE', 'again']);
   expect(counts.apart.map(({ id }) => id)).toContain('again');
 });
+
+test('a proposal that is passed on in answer to a STATUS counts as repeated', () => {
+  const sorter = counts.sorter();
+  const proposal = { type: 'PRE-PREPARE', statement: prePrepare(0, 1, []), batch: [] } as const;
+  sorter.begin({ from: r(1), message: status({ view: 0 }) });
+  expect(sorter.sort(r(1), proposal)).toBe('again');
+  sorter.begin(null);
+  expect(sorter.sort(r(2), proposal)).toBe('PRE-PREPARE');
+});

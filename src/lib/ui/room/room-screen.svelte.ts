@@ -71,10 +71,7 @@ export class RoomScreen {
   readonly #filter: () => Untagged;
   readonly #tagging: Tagging;
   readonly #history = new PictureHistory();
-  readonly lookBack = new LookBack({
-    run: () => this.shown(this.#history.run),
-    tell: (order) => this.session.gossip.tellAll(order),
-  });
+  readonly lookBack: LookBack;
   readonly session: RoomSession;
   /** The facilitator's buttons. */
   readonly orders: Orders;
@@ -104,6 +101,11 @@ export class RoomScreen {
     this.session = visit.session;
     this.#platform = visit.session.options.platform;
     this.#inviteUrl = inviteUrl;
+    this.lookBack = new LookBack({
+      run: () => this.shown(this.#history.run),
+      tell: (order) => this.session.gossip.tellAll(order),
+      pageClock: this.#platform.clock,
+    });
     const { moderation } = this.session;
     this.#filter = filterOf(moderation);
     this.#tagging = new Tagging(moderation);

@@ -11,6 +11,6 @@ export interface StageClock {
 
 export const liveClock: StageClock = { at: 0, since: 0, rate: 1 };
 
-/** What `clock` shows now. */
-export const timeOn = ({ at, since, rate }: StageClock): number =>
-  at + (performance.now() - since) * rate;
+/** What `clock` shows when the page's clock shows `now`. */
+export const timeOn = ({ at, since, rate }: StageClock, now = performance.now()): number =>
+  at + (now - since) * rate;

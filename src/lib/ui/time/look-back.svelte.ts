@@ -3,6 +3,7 @@
  * can show the same moment on all screens.
  */
 import type { LookBackOrder } from '#lib/room/messages.ts';
+import { PlainClock, repeat, type Clock, type TimerHandle } from '#lib/tab/clock.ts';
 import { liveClock, timeOn, type StageClock } from './clock.ts';
 import { indexAt, pictureAt, type Moment, type PastPicture, type RunOfPictures } from './run.ts';
 
@@ -35,6 +36,8 @@ export interface LookBackOptions {
   /** Sends this screen's position to all screens of the room; `null` for a saved run, which has an end. */
   readonly tell: ((order: LookBackOrder) => void) | null;
   readonly simulated?: SimulatedTime;
+  /** A room gives that of its platform. By default, the ordinary timers. */
+  readonly pageClock?: Clock;
 }
 
 export class LookBack {
@@ -52,16 +55,18 @@ export class LookBack {
   /** Whether this screen follows the facilitator's. */
   isFollowing = $state(false);
   readonly #options: LookBackOptions;
+  readonly #pageClock: Clock;
   /** The moment on the stage. */
   #moment: Moment | undefined;
-  #playing: ReturnType<typeof setInterval> | undefined;
-  #telling: ReturnType<typeof setTimeout> | undefined;
+  #stopPlaying: (() => void) | undefined;
+  #telling: TimerHandle | undefined;
   /** The number of the tour that the person at this screen has left. */
   #left = 0;
   #tour = 0;
 
   constructor(options: LookBackOptions) {
     this.#options = options;
+    this.#pageClock = options.pageClock ?? new PlainClock();
     this.publish();
     if (!this.isOpen) this.#go(-Infinity);
   }
@@ -81,7 +86,12 @@ export class LookBack {
   /** The newest moment that can be shown. */
   get #end(): number {
     const { end, moments } = this.#options.run();
-    return this.isOpen ? performance.now() : (end ?? moments.at(-1)?.at ?? 0);
+    return this.isOpen ? this.#pageClock.now() : (end ?? moments.at(-1)?.at ?? 0);
+  }
+
+  /** What the stage's clock shows now. */
+  get #shownTime(): number {
+    return timeOn(this.clock, this.#pageClock.now());
   }
 
   /** Shows the moment `to`; the newest one is live. */
@@ -130,7 +140,7 @@ export class LookBack {
     this.#own();
     this.isPlaying = !this.isPlaying;
     const { simulated } = this.#options;
-    const at = timeOn(this.clock);
+    const at = this.#shownTime;
     const isAtEnd = this.isPlaying && at >= this.#end;
     if (isAtEnd) simulated?.resume();
     // A saved run that has ended begins again.
@@ -141,7 +151,7 @@ export class LookBack {
     this.rate = rate;
     if (!this.picture) return;
     this.#own();
-    this.#go(timeOn(this.clock));
+    this.#go(this.#shownTime);
   }
 
   /** Back to the room as it is now, or to the end of a saved run. */
@@ -155,7 +165,7 @@ export class LookBack {
 
   /** Shows this moment on all screens. From now on they follow this one. */
   share(): void {
-    this.#tour = Date.now();
+    this.#tour = this.#pageClock.wallClock();
     this.isShared = true;
     this.#tellSoon();
   }
@@ -172,12 +182,12 @@ export class LookBack {
     this.isFollowing = true;
     this.isPlaying = percent > 0;
     this.rate = playbackRates.find((rate) => rate * 100 === percent) ?? this.rate;
-    this.#go(performance.now() - agoMs);
+    this.#go(this.#pageClock.now() - agoMs);
   }
 
   close(): void {
-    clearInterval(this.#playing);
-    clearTimeout(this.#telling);
+    this.#stopPlaying?.();
+    if (this.#telling !== undefined) this.#pageClock.clear(this.#telling);
   }
 
   /** Stops following the facilitator's screen, because the person here has chosen a position. */
@@ -187,7 +197,7 @@ export class LookBack {
   }
 
   #leave(): void {
-    clearInterval(this.#playing);
+    this.#stopPlaying?.();
     this.picture = null;
     this.clock = liveClock;
     this.#moment = undefined;
@@ -199,17 +209,17 @@ export class LookBack {
     const { moments } = this.#options.run();
     const [first] = moments;
     if (!first) return;
-    clearInterval(this.#playing);
+    this.#stopPlaying?.();
     const at = Math.min(Math.max(to, first.at), this.#end);
     const rate = this.isPlaying ? this.rate : 0;
-    this.clock = { at, since: performance.now(), rate };
+    this.clock = { at, since: this.#pageClock.now(), rate };
     this.#draw(at);
-    if (this.isPlaying) this.#playing = setInterval(() => this.#move(), stepMs);
+    if (this.isPlaying) this.#stopPlaying = repeat(this.#pageClock, stepMs, () => this.#move());
     this.#tellSoon();
   }
 
   #move(): void {
-    const at = timeOn(this.clock);
+    const at = this.#shownTime;
     const { simulated } = this.#options;
     const goesOn = at >= this.#end && simulated?.goOn(at);
     const stop = simulated?.stops().find((stop) => stop > this.position && stop <= at);
@@ -235,9 +245,9 @@ export class LookBack {
 
   #tellSoon(): void {
     if (!this.isShared || this.#telling !== undefined) return;
-    this.#telling = setTimeout(() => {
+    this.#telling = this.#pageClock.setTimeout(() => {
       this.#telling = undefined;
-      const agoMs = this.picture && Math.round(performance.now() - timeOn(this.clock));
+      const agoMs = this.picture && Math.round(this.#pageClock.now() - this.#shownTime);
       this.#options.tell?.({
         type: 'lookBack',
         tour: this.#tour,

@@ -1,4 +1,4 @@
-/** A student writes a Raft in the page. */
+/** A student writes a Raft in the page. One test has two tabs, because only another tab causes a storage event. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { codeLink } from '#lib/judge/link.ts';
@@ -180,17 +180,18 @@ test('a file loses no text, and does not run in the run that is open', async ({ 
   expect(await downloaded(page, 'Download the file')).toBe(withoutHeartbeats);
 });
 
-test('a second tab follows, full storage loses nothing, and “Forget me” deletes it all', async ({
-  context,
-  page,
-}) => {
+test('a second tab follows', { tag: '@tabs' }, async ({ context, page }) => {
   const second = await context.newPage();
   await page.goto('/#/code');
   await second.goto('/#/code');
   await setText(second, '// From the second tab');
   await expect(editorOf(page)).toHaveText('// From the second tab');
-  await second.close();
+});
 
+test('full storage loses nothing, and “Forget me” deletes it all', async ({ page }) => {
+  await page.goto('/#/code');
+  await setText(page, '// Short');
+  await expect.poll(() => page.evaluate(() => JSON.stringify(localStorage))).toContain('// Short');
   await page.evaluate(() => {
     for (let size = 2 ** 23, key = 0; size >= 1;) {
       try {

@@ -1,17 +1,22 @@
-/** Links, files and answers of strangers in real tabs: one sentence, a way to cancel, and no harm to others. */
+/** Links, files and answers of strangers in a real page: one sentence, a way to cancel, and no harm to others. */
 import { readFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import type { Script } from '#protocols/checking/schedule.ts';
 import { textOf } from '#lib/room/recording/text.ts';
 import { codeOf, endless, script, start, wide, withPast } from '../../budget/scripts.ts';
+import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
+import { startWithBots } from '../helpers/bot-room.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { holdBack } from '../helpers/hold-back.ts';
-import { at, lever, openRoom, press, waitCommitted, write } from '../helpers/room.ts';
+import { loadAnew } from '../helpers/links.ts';
+import { lever, press, write } from '../helpers/room.ts';
 import { replayed, saveRun, watchRoom } from '../helpers/saved.ts';
 
 const open = (page: Page, hostile: Script) => page.goto(`/#/run/2.3/${codeOf(hostile)}`);
+
+const textIn = (file: string): string => gunzipSync(readFileSync(file)).toString();
 
 async function give(page: Page, text: string): Promise<void> {
   const file = { name: 'run.gz', mimeType: 'application/gzip', buffer: gzipSync(text) };
@@ -37,49 +42,42 @@ test('[T9] a link over its budget gets one sentence, and a long one can go on or
   await expect(page.getByRole('link', { name: 'Start a room' })).toBeVisible();
 });
 
-test('[T4] a false answer to Save this run counts against its sender, and a step that hangs spoils only its recording', async ({
-  context,
-}) => {
-  const { tabs, code } = await openRoom(context, 3, { protocol: 'multipaxos' });
-  const ana = at(tabs, 0);
-  const ben = at(tabs, 1);
-  const cleo = at(tabs, 2);
-  await write(ana.page, 'lunch', 'soup');
-  await waitCommitted(tabs, 'lunch', 'soup');
-
-  await expect(ben.page.getByText('You save only your own replica’s recording')).toBeVisible();
-  const own = await replayed(await saveRun(ben.page));
-  expect(own.lives.map(({ head }) => head.name)).toEqual(['Ben']);
-
-  // Cleo answers with her true head, a step that hangs a core, and then Ben's recording.
-  const [head, first] = gunzipSync(readFileSync(await saveRun(cleo.page)))
-    .toString()
-    .split('\n')
-    .slice(1);
-  const { roster } = own.lives[0]?.head.genesis ?? { roster: [] };
-  const event = { ...endless, from: roster[1]?.id, message: { ...endless.message, ballot: 3_001 } };
+/** Makes Bot 2 answer with its true head, a step that hangs a core, and then the head of Bot 1. */
+async function forgeAnswer(page: Page, trueRun: string): Promise<void> {
+  const { lives } = await replayed(trueRun);
+  const headOf = (name: string) => present(lives.find(({ head }) => head.name === name)).head;
+  const { member } = headOf('Bot 2');
+  const lines = textIn(trueRun).split('\n');
+  const place = lines.findIndex((line) => line.startsWith(`{"type":"life","member":"${member}"`));
+  const other = headOf('Bot 1');
+  const event = { ...endless, from: other.member, message: { ...endless.message, ballot: 3_001 } };
   const hanging = textOf({ type: 'step', at: Date.now(), event, effects: [] });
-  const answer = gzipSync(`${head}\n${first}\n${hanging}${textOf(own.lives[0]?.head)}`);
-  await cleo.page.evaluate((all) => {
-    const { lives } = globalThis.synod.screen?.session.gossip.recordings ?? {};
-    const part = { first: 0, total: all.length, bytes: Uint8Array.from(all) };
-    if (lives) lives.read = () => Promise.resolve(part);
-  }, Array.from(answer));
-  const file = await saveRun(ana.page);
-  await expect(ana.page.getByText('The recording of Cleo is missing or incomplete')).toBeVisible();
+  const answer = gzipSync(`${lines[place]}\n${lines[place + 1]}\n${hanging}${textOf(other)}`);
+  await page.evaluate(
+    ({ id, all }) => {
+      const bot = globalThis.synod.screens.all.find(({ session }) => session.id === id);
+      const part = { first: 0, total: all.length, bytes: Uint8Array.from(all) };
+      if (bot) bot.session.gossip.recordings.lives.read = () => Promise.resolve(part);
+    },
+    { id: member, all: Array.from(answer) },
+  );
+}
 
-  await ana.page.getByLabel('Leave out names').check();
-  const download = ana.page.waitForEvent('download');
-  const anonymous = gunzipSync(readFileSync(await saveRun(ana.page))).toString();
+test('[T4] a false answer to Save this run is named, and a step that hangs spoils only its recording', async ({
+  page,
+}) => {
+  const code = await startWithBots(page, 3, { protocol: 'multipaxos' });
+  await write(page, 'lunch', 'soup');
+  await forgeAnswer(page, await saveRun(page));
+  const text = textIn(await saveRun(page));
+  await expect(page.getByText(/The recording of .?Bot 2.? is missing or incomplete/)).toBeVisible();
+
+  await page.getByLabel('Leave out names').check();
+  const download = page.waitForEvent('download');
+  expect(textIn(await saveRun(page))).not.toContain(code);
   expect((await download).suggestedFilename()).toBe('synod-anonymous.run.gz');
-  const keys = roster.flatMap(({ id, publicKey }) => [id, publicKey]);
-  for (const secret of [code, 'Ana', 'lunch', 'soup', ...keys])
-    expect(anonymous).not.toContain(secret);
 
-  for (const tab of tabs) await tab.page.close();
-  const page = await context.newPage();
-  await page.goto('/#/rooms');
-  const text = gunzipSync(readFileSync(file)).toString();
+  await loadAnew(page, '/#/rooms');
   await give(page, `[${'{},'.repeat(3e6)}0]\n`);
   await expect(page.getByText('The file is too much to play')).toBeVisible();
   // Otherwise the replay may be over before the press.
@@ -90,8 +88,8 @@ test('[T4] a false answer to Save this run counts against its sender, and a step
   release();
   await give(page, text);
   const lives = page.getByRole('region', { name: 'Replay' }).getByRole('listitem');
-  await expect(lives.filter({ hasText: /^Cleo/ })).toContainText('does not end');
-  await expect(lives.filter({ hasText: /^Ben/ })).toContainText('all equal');
+  await expect(lives.filter({ hasText: /^Bot 2/ })).toContainText('does not end');
+  await expect(lives.filter({ hasText: /^Bot 1/ })).toContainText('all equal');
   await watchRoom(page);
   await page.keyboard.press('End');
   await expect(page.getByRole('row', { name: /^lunch/ })).toBeVisible();

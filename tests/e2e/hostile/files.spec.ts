@@ -1,6 +1,6 @@
 /**
- * Sixteen hostile files, each by its link, in three engines. A server of the test's own sees every request.
- * `room/own-files.spec.ts` runs them in a seat's worker, beside its real key.
+ * Sixteen hostile files, each by its link, in three engines: the limits of the sandbox depend on the engine. A server
+ * of the test's own sees every request. `room/own-files.spec.ts` runs them in a seat's worker, beside its real key.
  */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -39,9 +39,9 @@ async function openChromium(url: string, page: Page): Promise<EnginePage> {
 }
 
 const engines = [
-  { name: 'Chromium', open: openChromium, lacks: '' },
-  { name: 'Firefox', open: openFirefox, lacks: lacking(['firefox']) },
-  { name: 'WebKit', open: (url: string) => WebKit.open(url), lacks: noWebKit },
+  { name: 'Chromium', open: openChromium, lacks: '', tag: [] },
+  { name: 'Firefox', open: openFirefox, lacks: lacking(['firefox']), tag: ['@tabs'] },
+  { name: 'WebKit', open: (url: string) => WebKit.open(url), lacks: noWebKit, tag: ['@tabs'] },
 ];
 
 async function serveSite() {
@@ -124,60 +124,61 @@ const countJudges = (page: EnginePage) =>
     });
   });
 
-for (const { name, open, lacks } of engines) {
-  test(`sixteen hostile files by link leave ${name} answering, and the key unread`, async ({
-    page: chromium,
-    atEnd,
-  }) => {
-    test.skip(lacks !== '', `needs ${lacks}`);
-    test.slow();
-    const site = await serveSite();
-    atEnd(site.close);
-    const page: EnginePage = await open(`${site.url}#/code`, chromium);
-    atEnd(() => page.close());
-    await settleIn(page);
+for (const { name, open, lacks, tag } of engines) {
+  test(
+    `sixteen hostile files by link leave ${name} answering, and the key unread`,
+    { tag },
+    async ({ page: chromium, atEnd }) => {
+      test.skip(lacks !== '', `needs ${lacks}`);
+      test.slow();
+      const site = await serveSite();
+      atEnd(site.close);
+      const page: EnginePage = await open(`${site.url}#/code`, chromium);
+      atEnd(() => page.close());
+      await settleIn(page);
 
-    // A link that nobody presses does not even fetch the sandbox.
-    await go(page, linkTo('// First\nfor (;;);'));
-    await editorShows(page, '// First');
-    await go(page, '#/code');
-    await editorShows(page, ownWord);
-    expect(site.requests.filter((path) => /judge\.worker|\.wasm/.test(path))).toEqual([]);
+      // A link that nobody presses does not even fetch the sandbox.
+      await go(page, linkTo('// First\nfor (;;);'));
+      await editorShows(page, '// First');
+      await go(page, '#/code');
+      await editorShows(page, ownWord);
+      expect(site.requests.filter((path) => /judge\.worker|\.wasm/.test(path))).toEqual([]);
 
-    for (const file of nonEmpty(hostileFiles)) {
-      await go(page, linkTo(file.source));
-      await countJudges(page);
-      await editorShows(page, `// Hostile: ${file.name}`);
-      await resultShows(page, 'Not checked yet');
-      expect(await page.evaluate(() => window.judges), file.name).toBe(0);
+      for (const file of nonEmpty(hostileFiles)) {
+        await go(page, linkTo(file.source));
+        await countJudges(page);
+        await editorShows(page, `// Hostile: ${file.name}`);
+        await resultShows(page, 'Not checked yet');
+        expect(await page.evaluate(() => window.judges), file.name).toBe(0);
+        await press(page, 'Check');
+        await resultShows(page, file.says);
+        await resultShows(page, `Line ${file.line}:`);
+        expect(await page.evaluate(() => window.judges), file.name).toBe(1);
+        await editorShows(page, `// Hostile: ${file.name}`);
+        expect(await textOf(page, 'body')).not.toContain(secret);
+      }
+
+      // This file works so hard at each start that the check would take minutes. The page answers meanwhile.
+      await go(page, linkTo(`// Slow\n${sampleSource}\nfor (let i = 0; i < 2e6; i++);`));
+      await editorShows(page, '// Slow');
       await press(page, 'Check');
-      await resultShows(page, file.says);
-      await resultShows(page, `Line ${file.line}:`);
-      expect(await page.evaluate(() => window.judges), file.name).toBe(1);
-      await editorShows(page, `// Hostile: ${file.name}`);
-      expect(await textOf(page, 'body')).not.toContain(secret);
-    }
+      await resultShows(page, 'Checking stage 1');
+      await press(page, 'Cancel');
+      await resultShows(page, 'Cancelled');
 
-    // This file works so hard at each start that the check would take minutes. The page answers meanwhile.
-    await go(page, linkTo(`// Slow\n${sampleSource}\nfor (let i = 0; i < 2e6; i++);`));
-    await editorShows(page, '// Slow');
-    await press(page, 'Check');
-    await resultShows(page, 'Checking stage 1');
-    await press(page, 'Cancel');
-    await resultShows(page, 'Cancelled');
+      await go(page, linkTo(sampleSource));
+      await editorShows(page, 'after Figure 2');
+      await press(page, 'Check');
+      await resultShows(page, 'Stage 1 passed');
 
-    await go(page, linkTo(sampleSource));
-    await editorShows(page, 'after Figure 2');
-    await press(page, 'Check');
-    await resultShows(page, 'Stage 1 passed');
-
-    await go(page, '#/code');
-    await editorShows(page, ownWord);
-    expect(site.requests).toContainEqual(expect.stringMatching(/\.wasm$/));
-    expect(
-      site.requests.filter((path) => path.includes(leakPath) || path.includes(secret)),
-    ).toEqual([]);
-  });
+      await go(page, '#/code');
+      await editorShows(page, ownWord);
+      expect(site.requests).toContainEqual(expect.stringMatching(/\.wasm$/));
+      expect(
+        site.requests.filter((path) => path.includes(leakPath) || path.includes(secret)),
+      ).toEqual([]);
+    },
+  );
 }
 
 test('the site serves the API for a student’s own editor', async ({ request }) => {

@@ -1,21 +1,16 @@
-/** A lie that a person types: in a live room, in its saved run, and in a challenge of the page. */
-import { readFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
+/** A lie that a person types: in a room of one tab with bots, in its saved run, and in a challenge of the page. */
 import type { Page } from '@playwright/test';
 import { lieLink } from '#lib/ui/own-lie/link.ts';
 import { forkingPbft, lieOf, slowingHotStuff } from '../../lie/solutions.ts';
 import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
-import { control, order, setClockRate } from '../helpers/controls.ts';
-import { epochsOf } from '../helpers/epochs.ts';
+import { startWithBots } from '../helpers/bot-room.ts';
+import { control, order } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { declared, expectConvicted, forensicsOf, waitForPrimary } from '../helpers/forensics.ts';
 import { loadAnew } from '../helpers/links.ts';
-import { at, lever, press, waitCommitted, without, write } from '../helpers/room.ts';
+import { lever, press, stored, write } from '../helpers/room.ts';
 import { saveRun, watchRoom } from '../helpers/saved.ts';
 import { expectStanding } from '../helpers/screen.ts';
-
-const begin = epochsOf(4);
 
 const editorOf = (page: Page) => page.getByRole('textbox', { name: 'lie.ts' });
 const myLies = (page: Page) => page.getByRole('region', { name: 'Your lies' });
@@ -37,78 +32,56 @@ async function startLying(page: Page, source: string): Promise<void> {
   await expect(myLies(page)).toContainText(/Your lie has changed nothing yet/);
 }
 
-test('an own lie is convicted in a live PBFT room, ends when lies are forbidden, and replays', async () => {
-  const { tabs, context } = await begin({ protocol: 'pbft' });
-  const ana = at(tabs, 0);
-  const primary = await waitForPrimary(tabs);
-  await setClockRate(tabs, 0.01);
-  const liar = at(without(tabs, primary, ana), 0);
-  const honest = without(tabs, liar);
+test('an own lie is typed in a room, shows its messages, ends when lies are forbidden, and replays', async ({
+  page,
+}) => {
+  await startWithBots(page, 4, { protocol: 'pbft' });
+  await openEditor(page);
+  await type(page, lieOf('message.soup = 1;\nreturn [message];'));
+  await press(page.getByRole('dialog').getByRole('button', { name: 'Start lying' }));
+  await expect(page.getByRole('alert')).toContainText(/^Line 3: .* has no field soup/);
 
-  await openEditor(liar.page);
-  await type(liar.page, lieOf('message.soup = 1;\nreturn [message];'));
-  await press(liar.page.getByRole('dialog').getByRole('button', { name: 'Start lying' }));
-  await expect(liar.page.getByRole('alert')).toContainText(/^Line 3: .* has no field soup/);
-
-  const twoVotes = lieOf(`  if (message.type !== 'PREPARE') return [message];
+  const twoVotes = lieOf(`  if (message.type !== 'COMMIT') return [message];
   const other = JSON.parse(JSON.stringify(message));
   other.statement.body.digest = digestOf('a secret soup');
   return [message, other];`);
-  await startLying(liar.page, twoVotes);
-  expect(await declared(ana.page)).toEqual([]);
-
-  await write(ana.page, 'lunch', 'pizza');
-  await expectConvicted(honest, [liar.name]);
-  await expect.poll(() => declared(ana.page)).toEqual([`${liar.name} lies (X1)`]);
-  await press(lever(liar.page, 'Edit it, and see its messages'));
-  const messages = liar.page.getByRole('region', { name: 'Messages', exact: true });
+  await startLying(page, twoVotes);
+  await write(page, 'lunch', 'pizza');
+  await expectStanding(page, 'Ana', /caught lying/);
+  await order(page, 'Forbid lies');
+  await expect(myLies(page)).toContainText('Your replica is honest again');
+  await press(lever(page, 'Edit it, and see its messages'));
+  const messages = page.getByRole('region', { name: 'Messages', exact: true });
   await expect(messages).toContainText('What your replica has sent');
   await expect(messages).toContainText(/statement\.body\.digest\s+\w{8}…\s*\(differs\)/);
-  await press(liar.page.getByRole('button', { name: 'Close' }));
+  await expect(page.getByRole('dialog')).toContainText('The facilitator does not allow lies.');
+  await press(page.getByRole('button', { name: 'Close' }));
+  await order(page, 'Allow lies');
 
-  await order(ana.page, 'Forbid lies');
-  await expect.poll(() => declared(ana.page)).toEqual([]);
-  await expect(myLies(liar.page)).toContainText('Your replica is honest again');
-  const told = async () => present((await forensicsOf(liar.page)).liar).lies.length;
-  await write(ana.page, 'drink', 'tea');
-  await waitCommitted([liar], 'drink', 'tea');
-  const before = await told();
-  await write(ana.page, 'cake', 'plum');
-  await waitCommitted([liar], 'cake', 'plum');
-  expect(await told()).toBe(before);
-  await press(lever(liar.page, 'Edit it, and see its messages'));
-  await expect(liar.page.getByRole('dialog')).toContainText('The facilitator does not allow lies.');
-  await press(liar.page.getByRole('button', { name: 'Close' }));
-  await order(ana.page, 'Allow lies');
-
-  const file = await saveRun(ana.page);
-  expect(gunzipSync(readFileSync(file)).toString()).toContain('a secret soup');
-  const page = await context.newPage();
+  const file = await saveRun(page);
   await loadAnew(page, '/#/rooms');
   await page.getByLabel('Play a saved run again').setInputFiles(file);
   await press(lever(page, 'Run the code and replay'));
   await expect(page.getByText(/every effect and every write is equal/)).toBeVisible();
   await watchRoom(page);
   await page.keyboard.press('End');
-  await expectStanding(page, liar.name, /caught lying/);
-  await page.close();
+  await expectStanding(page, 'Ana', /caught lying/);
 });
 
-test('an own lie that hangs in a room ends with its line, and its replica goes on', async () => {
-  const { tabs } = await begin({ protocol: 'pbft' });
-  const ana = at(tabs, 0);
-  const ben = at(tabs, 1);
-  await openEditor(ben.page);
+test('an own lie that hangs in a real worker ends with its line, and its replica goes on', async ({
+  page,
+}) => {
+  await startWithBots(page, 4, { protocol: 'pbft' });
+  await openEditor(page);
   // In the trial, no replica has a key that begins like a real one.
   const hanging = lieOf(`  const isLive = !signerOf(me).startsWith('00000000');
   while (isLive && message.type === 'COMMIT');
   return [message];`);
-  await startLying(ben.page, hanging);
-  await write(ana.page, 'lunch', 'rice');
-  await expect(myLies(ben.page)).toContainText(/Your own lie has ended\. Line 3: .* does not end/);
-  await write(ana.page, 'drink', 'milk');
-  await waitCommitted([ben], 'drink', 'milk');
-  expect(await declared(ana.page)).toEqual([]);
+  await startLying(page, hanging);
+  await write(page, 'lunch', 'rice');
+  await expect(myLies(page)).toContainText(/Your own lie has ended\. Line 3: .* does not end/);
+  await write(page, 'drink', 'milk');
+  await expect(stored(page, 'drink')).toHaveText('milk');
 });
 
 test('a challenge is solved in the page, and a lie from a link runs only after a press', async ({

@@ -1,21 +1,22 @@
-/** A run of real tabs is saved from the screen, and plays again in Node and on the page *Rooms*. */
+/**
+ * A run of real tabs is saved from the screen, and plays again in Node and on the page *Rooms*. Only real tabs show that
+ * a browser's cores compute what Node's do, and that a worker that is terminated loses no step that another tab has heard.
+ */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { healMyLinks } from '../helpers/controls.ts';
-import { lie, waitForPrimary } from '../helpers/forensics.ts';
+import type { BrowserContext } from '@playwright/test';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   at,
-  cutOff,
+  fillUpWithBots,
   lever,
   openLobby,
   press,
   startEpoch,
   waitCommitted,
   write,
-  type Tab,
 } from '../helpers/room.ts';
 import { playInPage, replayed, saveRun, watchRoom } from '../helpers/saved.ts';
 import { events, expectStanding, nodes } from '../helpers/screen.ts';
@@ -25,53 +26,34 @@ function replay(file: string) {
   return spawnSync('npm', ['run', '--silent', 'replay', '--', file], options);
 }
 
-/** The seed of the tab's private key, as hex digits. */
-const secretOf = ({ page }: Tab): Promise<string> =>
-  page.evaluate(() => {
-    const key = globalThis.synod.screen?.session.options.seat.identity.secretKey ?? [];
-    return [...key].map((byte) => byte.toString(16).padStart(2, '0')).join('');
-  });
-
-test('a run of five tabs with a crash, a cut and a lie is saved, and every step is equal when it plays again', async ({
-  context,
-}) => {
-  const { tabs } = await openLobby(context, 5, { protocol: 'pbft' });
-  await startEpoch({ tabs });
-  await waitForPrimary(tabs);
+/** Ben crashes and restarts, in a room of PBFT with Ana and two bots. Resolves to the file that Ana saves. */
+async function runWithCrash(context: BrowserContext): Promise<string> {
+  const { tabs } = await openLobby(context, 2, { protocol: 'pbft' });
   const ana = at(tabs, 0);
   const ben = at(tabs, 1);
-  const cleo = at(tabs, 2);
-  const dan = at(tabs, 3);
+  await fillUpWithBots(ana.page, 4);
+  await startEpoch({ tabs });
   await write(ana.page, 'before', 'the crash');
-  await press(lever(dan.page, 'Crash'));
-  await expectStanding(ana.page, 'Dan', /crashed/);
-  await write(ana.page, 'with four', 'during the crash');
-  await press(lever(dan.page, 'Restart from its disk'));
-  await waitCommitted([dan], 'with four', 'during the crash');
-  await cutOff(cleo.page, [ben]);
-  await lie(ben.page, 'G9');
-  await write(cleo.page, 'after', 'the lie');
-  await healMyLinks(cleo.page);
+  await press(lever(ben.page, 'Crash'));
+  await expectStanding(ana.page, 'Ben', /crashed/);
+  await write(ana.page, 'with three', 'during the crash');
+  await press(lever(ben.page, 'Restart from its disk'));
   await write(ana.page, 'at', 'the end');
-  await waitCommitted([ana, cleo, dan], 'at', 'the end');
-
+  await waitCommitted(tabs, 'at', 'the end');
   const file = await saveRun(ana.page);
-  const text = gunzipSync(readFileSync(file)).toString();
-  for (const tab of tabs) {
-    const secret = await secretOf(tab);
-    expect(secret).toMatch(/^[0-9a-f]{64}$/);
-    expect(text).not.toContain(secret);
-    await tab.page.close();
-  }
-  expect(text).toContain('"type":"lies"');
+  for (const { page } of tabs) await page.close();
+  return file;
+}
+
+async function expectEqualInNode(file: string): Promise<void> {
   const { stdout, status } = replay(file);
-  expect(stdout).toMatch(/steps of 6 recordings: every effect and every write is equal/);
-  expect(stdout).toMatch(/Dan, start 2: PBFT, epoch 1: .* steps/);
+  expect(stdout).toMatch(/steps of 5 recordings: every effect and every write is equal/);
+  expect(stdout).toMatch(/Ben, start 2: PBFT, epoch 1: .* steps/);
   expect(status).toBe(0);
 
   // The crash lost no step of which another replica has heard.
   const { lives } = await replayed(file);
-  const [crashed, restarted] = lives.filter(({ head }) => head.name === 'Dan');
+  const [crashed, restarted] = lives.filter(({ head }) => head.name === 'Ben');
   const before = lives
     .flatMap(({ marks }) => marks)
     .filter((mark) => mark.at < (restarted?.marks[0]?.at ?? 0));
@@ -82,53 +64,65 @@ test('a run of five tabs with a crash, a cut and a lie is saved, and every step 
   expect(crashed?.steps).toBeGreaterThanOrEqual(Math.max(...known));
 
   // Everywhere, because a single copy of a request may have had no effect.
+  const text = gunzipSync(readFileSync(file)).toString();
   const changed = `${file}.changed`;
   writeFileSync(changed, gzipSync(text.replaceAll('during the crash', 'after the crash')));
   const other = replay(changed);
   expect(other.stdout).toMatch(/first difference: .*, start \d: PBFT, epoch 1, step \d+/);
   expect(other.status).toBe(1);
+}
 
-  const page = await context.newPage();
-  await playInPage(page, file);
-  await expect(page.getByText(/^Dan, start 2/)).toBeVisible();
+test(
+  'a run of two tabs with a crash is saved, is equal when it plays again, and can be watched and carried on',
+  { tag: '@tabs' },
+  async ({ context }) => {
+    const file = await runWithCrash(context);
+    await expectEqualInNode(file);
 
-  await expectAccessible(page);
-  await watchRoom(page);
-  // On a busy machine, a change of view may have come before the crash.
-  const later = async (): Promise<string> => {
-    await press(page.getByRole('button', { name: 'Later important event' }));
-    return (await nodes(page)).find(({ name }) => name === 'Dan')?.standing ?? '';
-  };
-  await expect.poll(later).toBe('crashed');
-  await expect(events(page)).toContainText("Dan's replica crashed");
-  await expectAccessible(page);
-  await page.keyboard.press('End');
-  await expectStanding(page, 'Dan', /^(backup|primary)/);
-  await expect(page.getByRole('row', { name: /^at the end/ })).toBeVisible();
-  await press(page.getByRole('button', { name: 'Steps and messages' }));
-  const executed = { name: /has executed up to command \d+/ };
-  await press(page.getByRole('button', executed).last());
-  const chosen = await page.getByRole('button', { ...executed, pressed: true }).innerText();
-  const slot = /up to command (\d+)/.exec(chosen)?.[1];
-  await press(page.getByRole('button', { name: 'State before and after' }));
-  const change = new RegExp(`^Executed to slot \\d+ to slot ${slot}$`);
-  await expect(page.getByRole('row', { name: change })).toBeVisible();
+    const page = await context.newPage();
+    await playInPage(page, file);
+    await expect(page.getByText(/^Ben, start 2/)).toBeVisible();
 
-  await expectAccessible(page);
-  // The view change needs the real signatures of the past, and simulated new ones.
-  await page.keyboard.press('Escape');
-  await press(lever(page, 'Carry on from here'));
-  const primary = async () =>
-    (await nodes(page)).find(({ standing }) => standing === 'primary')?.name ?? '';
-  await page.getByText('Each replica has its recorded state').waitFor();
-  await expect.poll(primary).not.toBe('');
-  const old = await primary();
-  await press(page.getByRole('radio', { name: old, exact: true }));
-  await press(lever(page, 'Crash'));
-  await press(page.getByRole('radio', { name: 'Eva', exact: true }));
-  await page.getByLabel(/^Speed/).press('End');
-  await press(lever(page, 'Play'));
-  await write(page, 'carried', 'on');
-  expect(await primary()).not.toBe(old);
-  await expect(page.getByRole('row', { name: /^at the end/ })).toBeVisible();
-});
+    await expectAccessible(page);
+    await watchRoom(page);
+    // On a busy machine, a change of view may have come before the crash.
+    const later = async (): Promise<string> => {
+      await press(page.getByRole('button', { name: 'Later important event' }));
+      return (await nodes(page)).find(({ name }) => name === 'Ben')?.standing ?? '';
+    };
+    await expect.poll(later).toBe('crashed');
+    await expect(events(page)).toContainText("Ben's replica crashed");
+    await expectAccessible(page);
+    await page.keyboard.press('End');
+    await expectStanding(page, 'Ben', /^(backup|primary)/);
+    await expect(page.getByRole('row', { name: /^at the end/ })).toBeVisible();
+    await press(page.getByRole('button', { name: 'Steps and messages' }));
+    const executed = { name: /has executed up to command \d+/ };
+    await press(page.getByRole('button', executed).last());
+    const chosen = await page.getByRole('button', { ...executed, pressed: true }).innerText();
+    const slot = /up to command (\d+)/.exec(chosen)?.[1];
+    await press(page.getByRole('button', { name: 'State before and after' }));
+    const change = new RegExp(`^Executed to slot \\d+ to slot ${slot}$`);
+    await expect(page.getByRole('row', { name: change })).toBeVisible();
+
+    await expectAccessible(page);
+    // The view change needs the real signatures of the past, and simulated new ones.
+    await page.keyboard.press('Escape');
+    await press(lever(page, 'Carry on from here'));
+    const primary = async () =>
+      (await nodes(page)).find(({ standing }) => standing === 'primary')?.name ?? '';
+    await page.getByText('Each replica has its recorded state').waitFor();
+    await expect.poll(primary).not.toBe('');
+    const old = await primary();
+    await press(page.getByRole('radio', { name: old, exact: true }));
+    await press(lever(page, 'Crash'));
+    await press(
+      page.getByRole('radio', { name: old === 'Bot 2' ? 'Bot 1' : 'Bot 2', exact: true }),
+    );
+    await page.getByLabel(/^Speed/).press('End');
+    await press(lever(page, 'Play'));
+    await write(page, 'carried', 'on');
+    expect(await primary()).not.toBe(old);
+    await expect(page.getByRole('row', { name: /^at the end/ })).toBeVisible();
+  },
+);

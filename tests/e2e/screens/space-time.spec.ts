@@ -1,11 +1,14 @@
 /** The diagram of all steps and messages, with the recordings behind it. */
+import { startWithBots } from '../helpers/bot-room.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { at, openRoom, press } from '../helpers/room.ts';
+import { press } from '../helpers/room.ts';
+import { events } from '../helpers/screen.ts';
 
 test('steps and messages: an election is found, explained by its recording, and shown again', async ({
-  context,
+  page,
 }) => {
-  const { page } = at((await openRoom(context, 2)).tabs, 0);
+  await startWithBots(page, 3);
+  await expect(events(page)).toContainText('leads term');
   await page.keyboard.press('w');
   const diagram = page.getByRole('dialog', { name: 'Steps and messages' });
   const elected = diagram.getByRole('button', { name: /leads term \d+, elected by/ });

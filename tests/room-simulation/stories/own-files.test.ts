@@ -1,0 +1,120 @@
+/** Students' files in a room: each seat runs its own, and a bad one harms only itself. */
+import { expect, test } from 'vitest';
+import { sampleSource } from '#protocols/own/sample.ts';
+import type { ChosenFile } from '#lib/room/files/seat-file.ts';
+import { breachesOf } from '#lib/ui/protocols/own/breaches.ts';
+import { rightFiles, wrongFiles } from '../../judge/files/index.ts';
+import { present } from '../../setup/present.ts';
+import { isFullSize } from '../../setup/size.ts';
+import type { Person } from '../person.ts';
+import { press, write } from './helpers/actions.ts';
+import { replayWordsOf, saveRun } from './helpers/saved.ts';
+import { keysOn, seatOn, sessionOf, viewOf, waitForLeader, without } from './helpers/screen.ts';
+import { expectOnScreens, inLobby, inRoom, people, screensMsMax } from './helpers/story.ts';
+
+const sourceOf = (name: string): string =>
+  present([...rightFiles, ...wrongFiles].find((one) => one.name === name)).source;
+
+const greeting = (name: string): string => `${sourceOf(name)}\nconsole.log('hello from ${name}');`;
+
+function choose(person: Person, source: string, origin: ChosenFile['origin'] = 'opened'): void {
+  sessionOf(person).files.choose({ origin, source, passed: [] });
+}
+
+const printsOn = ({ view }: Person) => view?.files.prints ?? [];
+const greetingsOn = (viewer: Person) => printsOn(viewer).filter((line) => line.startsWith('hello'));
+const breachesOn = (viewer: Person) => breachesOf(viewOf(viewer).seats).map((one) => one.sentence);
+
+/** The kind of file that `owner` runs, in the facilitator's table. */
+const originOn = (facilitator: Person, owner: Person) =>
+  viewOf(facilitator).files.claims.get(sessionOf(owner).id)?.runs;
+
+if (isFullSize)
+  test('three seats with three different files commit, survive a crash and a reload, and replay', () =>
+    inLobby(async (room, [ana, ben, cleo]) => {
+      void room.orders.chooseProtocol('own');
+      void room.orders.chooseProfile('wifi');
+      choose(ana, greeting('textbook'));
+      choose(ben, greeting('class'));
+      choose(cleo, greeting('ticking'));
+      await expectOnScreens(room, [ana], (one) => originOn(one, cleo), 'opened');
+      void room.orders.start();
+      const first = await waitForLeader(room, room.people);
+      expect(room.people.map(greetingsOn)).toEqual([
+        ['hello from textbook'],
+        ['hello from class'],
+        ['hello from ticking'],
+      ]);
+      await write(room, ben, 'lunch');
+      await expectOnScreens(room, room.people, keysOn, ['lunch']);
+
+      await press(room, first, 'Crash');
+      await write(room, await waitForLeader(room, without(room.people, first)), 'drink');
+      await press(room, first, 'Restart from its disk');
+      await expectOnScreens(room, room.people, keysOn, ['drink', 'lunch']);
+      expect(breachesOn(ana)).toEqual([]);
+
+      const { title } = await replayWordsOf((await saveRun(room, ana)).file, 'run');
+      expect(title).toMatch(/4 recordings: every effect and every write is equal/);
+      cleo.tab.reload();
+      await expectOnScreens(room, [cleo], greetingsOn, ['hello from ticking']);
+    }));
+
+test('an offered file runs only when a guest accepts it, and all screens name the replica that breaks a rule', () =>
+  inRoom(
+    async (room, [ana, ben]) => {
+      const textbook = sourceOf('textbook');
+      choose(ben, textbook);
+      await write(room, ben, 'lunch', screensMsMax);
+      const source = sourceOf('leads-at-once');
+      sessionOf(ana).files.offer(source);
+      const offer = { from: sessionOf(ana).id, source };
+      await expectOnScreens(room, [ben], (one) => viewOf(one).files.offer, offer);
+      expect(viewOf(ben).files.file).toMatchObject({ origin: 'opened', source: textbook });
+
+      await press(room, ben, 'Cut');
+      choose(ben, source, 'offered');
+      await expectOnScreens(room, [ana], (one) => originOn(one, ben), 'offered');
+      const sentence = /^Ben.?’s replica led term \d+ without the votes of a majority/;
+      const namesBen = (viewer: Person) => breachesOn(viewer).map((one) => sentence.test(one));
+      await expectOnScreens(room, [ben], namesBen, [true]);
+      await press(room, ben, 'Heal');
+      await expectOnScreens(room, [ana], namesBen, [true]);
+    },
+    { protocol: 'own', people: people(2), bots: 1 },
+  ));
+
+test('a file that does not end stops only its replica, which catches up when it is mended', () =>
+  inRoom(
+    async (room, [ana, ben, cleo]) => {
+      const looping = `console.log('before');\nfor (;;);\n${sampleSource}`;
+      choose(cleo, looping);
+      await expectOnScreens(room, room.people, (one) => seatOn(one, cleo)?.condition, 'halted');
+      expect(printsOn(cleo)).toEqual(['before']);
+      await waitForLeader(room, [ana, ben]);
+      await write(room, cleo, 'lunch');
+      await write(room, ben, 'drink');
+      choose(cleo, looping.replace('for (;;);', ''));
+      await expectOnScreens(room, room.people, keysOn, ['drink', 'lunch']);
+    },
+    { protocol: 'own' },
+  ));
+
+test('a file puts no word on another screen', () =>
+  inRoom(
+    async (room, [ana, ben, cleo]) => {
+      // The names of timers travel in traces. This one makes its replica stand, which the other screens tell.
+      const word = 'rudeword';
+      const rude = sampleSource.replaceAll("'election'", `'${word}'`);
+      choose(cleo, `${rude}\nsetTimer('${word}', 1);\nconsole.log('${word}');`);
+      await expectOnScreens(room, [cleo], printsOn, [word]);
+      await write(room, ben, 'lunch', screensMsMax);
+      await expectOnScreens(room, room.people, keysOn, ['lunch']);
+      for (const viewer of [ana, ben]) {
+        const shown = JSON.stringify(viewOf(viewer));
+        expect(shown).toMatch(/Cleo.? stands/);
+        expect(shown).not.toContain(word);
+      }
+    },
+    { protocol: 'own' },
+  ));

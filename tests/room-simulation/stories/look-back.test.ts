@@ -70,6 +70,8 @@ test('an old leader and its dropped entry are seen again, also on a screen that 
 
 test('the room goes on while one screen stands in the past and another plays it', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
+    await waitForLeader(room, room.people);
+    await room.pass(1_000);
     await write(room, ana, 'first');
     await crash(room, cleo);
     for (const viewer of [ana, ben]) goTo(viewer, 'leads term');

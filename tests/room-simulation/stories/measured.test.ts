@@ -1,5 +1,6 @@
 /** What a room measures: its messages beside theory, and its clients' histories. */
 import { describe, expect, test } from 'vitest';
+import { trueClock } from '#protocols/contract/device-clock.ts';
 import { comparedSentence, measuredSentence } from '#lib/ui/measure/meter.ts';
 import { screenOf } from '#lib/ui/protocols/registry.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
@@ -74,6 +75,10 @@ describe('messages beside theory', () => {
   test('[PS1] 24 messages for each slot of four replicas of PBFT, by kind, on every screen', () =>
     inRoom(
       async (room) => {
+        // Theory counts a run without timers. A STATUS that crosses a slot's messages makes others repeat them.
+        await room.pass(1_000);
+        const device = { clock: { ...trueClock, rate: 0.01 } } as const;
+        for (const person of room.people) perform(person, { type: 'setDevice', device });
         // The sixteenth slot ends with a checkpoint.
         await writeInTurn(room, 16);
         for (const viewer of nonEmpty(room.people)) {
@@ -100,7 +105,7 @@ describe('messages beside theory', () => {
     inRoom(
       async (room) => {
         delayAllLinks(room);
-        // A replica that starts asks the others whether it has missed anything.
+        // A few SYNC messages follow the start. The writes must add none.
         await room.pass(3_000);
         const helpAtStart = present(countsOn(room.founder).apart['help to catch up']);
         await writeInTurn(room, 4);

@@ -1,0 +1,143 @@
+/** Authority comes only from the founder: what guests, deputies, a second device and the server can do. */
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { expect, test } from 'vitest';
+import { orderText, type SignedOrder } from '#signaling/rules/authority.ts';
+import type { ToTab } from '#signaling/rules/messages.ts';
+import { abandonedAfterMs } from '#lib/room/charter/attendance.ts';
+import { absenceSentence, thawSentence } from '#lib/ui/status/words.ts';
+import { present } from '../../setup/present.ts';
+import type { Classroom } from '../classroom.ts';
+import type { Person } from '../person.ts';
+import { write } from './helpers/actions.ts';
+import { namesOn, sessionOf, viewOf } from './helpers/screen.ts';
+import { epochOn } from './helpers/status.ts';
+import { expectOnScreens, inLobby, inRoom, waitFor } from './helpers/story.ts';
+
+const facilitatorsOn = ({ view }: Person) =>
+  view?.header.facilitation.facilitators.map(({ name }) => name);
+const pairingOn = (person: Person) => viewOf(person).header.facilitation.pairing;
+const ordersOf = ({ screen }: Person) => present(screen).orders;
+const isFrozenOn = ({ view }: Person) => view?.header.frozen;
+
+test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', () =>
+  inLobby(async (room, [ana, ben, cleo]) => {
+    const session = sessionOf(cleo);
+    const linksOn = ({ view }: Person) =>
+      view?.members.filter(({ link }) => link?.state === 'up').length;
+    await expectOnScreens(room, room.people, linksOn, 2);
+    const real = await waitFor(room, 1_000, () => session.gossip.keeper.newest);
+    void ordersOf(cleo).delegate(session.id);
+    void ordersOf(cleo).remove(session.founder);
+    const door = { ...real.order.door, removed: [session.founder] };
+    const delegation = { ...real.order.delegation, edition: 9, deputies: [session.id] };
+    for (const order of [
+      { ...real.order, number: 999, door },
+      { ...real.order, delegation },
+    ]) {
+      session.gossip.tellAll({ type: 'charter', signed: { ...real, order } });
+    }
+    const refusedOn = (person: Person) => sessionOf(person).guard.budgets.refused.get(session.id);
+    await expectOnScreens(room, [ana, ben], refusedOn, 2);
+    session.leave('a facilitator removed this member');
+    cleo.tab.close();
+    await expectOnScreens(room, [ana, ben], namesOn, ['Ana', 'Ben']);
+    await expectOnScreens(room, [ana, ben], facilitatorsOn, ['Ana']);
+  }));
+
+/** The room's next order, signed by `signer`. It opens the hall, and only facilitators stay members. */
+async function hallOrderBy(room: Classroom, signer: Person): Promise<SignedOrder> {
+  const { order, options } = sessionOf(signer);
+  const { delegation, number, door, charter } = present(order);
+  const unsigned = {
+    delegation,
+    number: number + 1,
+    door: { ...door, hall: { members: [] } },
+    charter,
+    signerKey: bytesToHex(options.seat.signer.publicKey),
+  };
+  const signing = options.seat.signer.sign(utf8ToBytes(orderText(unsigned)));
+  await room.pass(10);
+  return { ...unsigned, signature: bytesToHex(await signing) };
+}
+
+test('[T1] a member follows the server into the hall only for an order that a facilitator has signed', () =>
+  inRoom(async (room, [ana, ben, cleo]) => {
+    const session = sessionOf(ben);
+    const sendToHall = async (order: SignedOrder): Promise<void> => {
+      const { founder, options } = session;
+      const message: ToTab = { type: 'inHall', code: options.code, founder, order };
+      const socket = present(present(ben.tab.page).sockets.findLast(({ isOpen }) => isOpen));
+      socket.far.send(JSON.stringify(message));
+      await room.pass(2_000);
+    };
+    const forged = await hallOrderBy(room, cleo);
+    const real = await hallOrderBy(room, ana);
+    for (const order of [forged, { ...forged, signerKey: real.signerKey }]) {
+      await sendToHall(order);
+      expect(ben.sessions.includes(session)).toBe(true);
+    }
+    await write(room, ben, 'stayed');
+    await sendToHall(real);
+    expect(ben.sessions.includes(session)).toBe(false);
+  }));
+
+test('[T1] a second device and a deputy lead at once, until the founder withdraws them', () =>
+  inLobby(async (room, [ana, ben, phone]) => {
+    room.orders.offerPairing();
+    const code = await waitFor(room, 1_000, () => {
+      const pairing = pairingOn(ana);
+      return pairing.step === 'offering' && pairing.code;
+    });
+    ordersOf(phone).askPairing(code);
+    const number = await waitFor(room, 3_000, () => {
+      const pairing = pairingOn(phone);
+      return pairing.step === 'comparing' && pairing.number;
+    });
+    await expectOnScreens(room, [ana], pairingOn, { step: 'confirming', name: phone.name, number });
+    void room.orders.confirmPairing();
+    await expectOnScreens(room, [ana, phone], pairingOn, { step: 'idle' });
+    void ordersOf(phone).start();
+    await expectOnScreens(room, room.people, epochOn, 1);
+
+    void room.orders.delegate(sessionOf(ben).id);
+    await expectOnScreens(room, room.people, ({ view }) => view?.header.facilitator, true);
+    void ordersOf(ben).freeze(true);
+    await expectOnScreens(room, room.people, isFrozenOn, true);
+
+    for (const deputy of [ben, phone]) void room.orders.withdraw(sessionOf(deputy).id);
+    await expectOnScreens(room, room.people, facilitatorsOn, ['Ana']);
+    await expectOnScreens(room, [ben, phone], ({ view }) => view?.header.facilitator, false);
+    void ordersOf(ben).freeze(false);
+    await room.pass(1_000);
+    expect(room.people.map(isFrozenOn)).toEqual([true, true, true]);
+  }));
+
+test('[T1] without facilitators the cluster runs on, nobody leads it, and people move together', () =>
+  inRoom(async (room, [ana, ben, cleo]) => {
+    const { code } = viewOf(ana).header;
+    void room.orders.freeze(true);
+    await expectOnScreens(room, [ben, cleo], isFrozenOn, true);
+    expect(thawSentence(viewOf(cleo).header)).toMatch(/^The room is frozen: .* Ana unfreezes it/);
+    ana.tab.close();
+    await room.pass(abandonedAfterMs);
+    const mayMove = ({ view }: Person) => view?.header.facilitation.mayMove;
+    await expectOnScreens(room, [ben, cleo], mayMove, true);
+    for (const { header } of [viewOf(ben), viewOf(cleo)]) {
+      expect(absenceSentence(present(header.facilitation.absences[0]), header)).toMatch(
+        /^Ana, who runs this room, has been gone for .* The freeze has ended. The cluster runs on/,
+      );
+    }
+    await write(room, cleo, 'without', 15_000);
+    expect([ben, cleo].map(facilitatorsOn)).toEqual([['Ana'], ['Ana']]);
+
+    void ben.tab.app?.openNewRoom();
+    const invitation = await waitFor(room, 5_000, () =>
+      cleo.view?.header.facilitation.invitations.at(0),
+    );
+    expect(invitation.name).toBe('Ben');
+    expect(invitation.code).not.toBe(code);
+    void cleo.tab.app?.acceptInvitation(invitation);
+    await expectOnScreens(room, [ben, cleo], ({ tab }) => tab.address, `#/r/${invitation.code}`);
+    await expectOnScreens(room, [ben, cleo], namesOn, ['Ben', 'Cleo']);
+    await expectOnScreens(room, [ben, cleo], facilitatorsOn, ['Ben']);
+  }));

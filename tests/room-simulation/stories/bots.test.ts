@@ -1,0 +1,44 @@
+/** Bots in the facilitator's tab hold free seats until people take them over. */
+import { expect, test } from 'vitest';
+import { hereWords } from '#lib/ui/lobby/lobby-words.ts';
+import { present } from '../../setup/present.ts';
+import type { Person } from '../person.ts';
+import { press, write } from './helpers/actions.ts';
+import { keysOn, viewOf } from './helpers/screen.ts';
+import { epochOn, standingOn, vitalsOn } from './helpers/status.ts';
+import { expectOnScreens, inLobby, inRoom, people, waitFor } from './helpers/story.ts';
+
+const twoWithBots = { protocol: 'hotstuff', people: people(2), bots: 2 } as const;
+
+test('the lobby of a guest counts the bots, and says in whose tab they are', () =>
+  inLobby(async (room, [, ben]) => {
+    const hereOn = ({ view }: Person) => view && hereWords(view.members, view.hall);
+    await expectOnScreens(room, room.people, hereOn, '2 here and 2 bots, 4 seats');
+    const bots = viewOf(ben).members.flatMap(({ bot }) => bot || []);
+    expect(bots).toEqual(['a bot in Ana’s tab', 'a bot in Ana’s tab']);
+  }, twoWithBots));
+
+test('bots vote over the link to their tab, also while the replica of its person is down', () =>
+  inRoom(async (room, [ana, ben]) => {
+    await expectOnScreens(room, room.people, vitalsOn, '4 seats, 4 heard, 3 needed');
+    await press(room, ana, 'Crash');
+    await expectOnScreens(room, [ben], (viewer) => standingOn(viewer, ana), 'crashed');
+    await write(room, ben, 'without', 30_000);
+    await press(room, ana, 'Restart from its disk');
+    await expectOnScreens(room, room.people, keysOn, ['without']);
+  }, twoWithBots));
+
+test('a latecomer gets the seat of a bot in the next epoch', () =>
+  inRoom(async (room, [ana, ben]) => {
+    await write(room, ben, 'before');
+    const cleo = room.invite();
+    const isLinked = () => viewOf(ana).members.some((one) => one.name === 'Cleo' && one.hasLinked);
+    await waitFor(room, 5_000, isLinked);
+    void room.orders.giveSeat(present(viewOf(ana).gifts[0]));
+    await expectOnScreens(room, room.people, epochOn, 2);
+    await write(room, cleo, 'after', 15_000);
+    await expectOnScreens(room, room.people, keysOn, ['after', 'before']);
+    const seats = viewOf(cleo).seats.map(({ name, bot }) => (bot ? 'a bot' : name));
+    expect(seats).toEqual(['Ana', 'Ben', 'a bot', 'Cleo']);
+    await expectOnScreens(room, [ana], ({ sessions }) => sessions.length, 2);
+  }, twoWithBots));

@@ -1,0 +1,199 @@
+/** Tabs are a cluster: they elect a leader, commit, and survive what people do to their own replicas and links. */
+import { expect, test } from 'vitest';
+import { timingOf } from '#protocols/contract/timing.ts';
+import { faultWords } from '#lib/ui/model/link-words.ts';
+import type { SeatView } from '#lib/ui/model/seat.ts';
+import { present } from '../../setup/present.ts';
+import type { Classroom } from '../classroom.ts';
+import type { Person } from '../person.ts';
+import { ask, perform, press, send, write } from './helpers/actions.ts';
+import {
+  eventsOn,
+  keysOn,
+  lineOn,
+  seatOn,
+  sessionOf,
+  storeOn,
+  viewOf,
+  waitForLeader,
+  without,
+} from './helpers/screen.ts';
+import { deviceOn, expectSameLogs, outlookOn, standingOn, vitalsOn } from './helpers/status.ts';
+import { expectOnScreens, inRoom, people, screensMsMax, waitFor } from './helpers/story.ts';
+
+const five = { people: people(5) };
+const { electionTicksMax: electionMs } = timingOf('wifi');
+
+const ownSeat = (person: Person): SeatView => present(seatOn(person, person));
+const termOf = (person: Person): number => present(ownSeat(person).summary).term;
+const otherThan = (room: Classroom, ...some: Person[]): Person =>
+  present(without(room.people, ...some)[0]);
+
+const expectStanding = (room: Classroom, viewers: Person[], owner: Person, words: string) =>
+  expectOnScreens(room, viewers, (viewer) => standingOn(viewer, owner), words);
+
+/** Waits until the replica says that it has restarted, with the term and the entries of `before`. */
+async function expectBackWith(room: Classroom, person: Person, before: SeatView): Promise<void> {
+  const { term, lastIndex } = present(before.summary);
+  const back = `${person.name} is back with term ${term} and ${lastIndex} entries on its disk`;
+  await waitFor(room, screensMsMax, () => eventsOn(person).some((text) => text.includes(back)));
+}
+
+test('five tabs elect a leader and commit what any of them writes', () =>
+  inRoom(async (room) => {
+    const names = room.people.map(({ name }) => name);
+    await waitForLeader(room, room.people);
+    for (const person of room.people) await write(room, person, person.name);
+    await expectOnScreens(room, room.people, keysOn, names);
+    const log = await expectSameLogs(room, room.people);
+    expect(log.flatMap((entry) => /put (\w+) = x/.exec(entry)?.[1] ?? [])).toEqual(names);
+    await expectOnScreens(room, room.people, vitalsOn, '5 seats, 5 heard, 3 needed');
+  }, five));
+
+test('the room survives a crash of its leader, which comes back with its disk', () =>
+  inRoom(async (room, [ana]) => {
+    await write(room, ana, 'before', screensMsMax);
+    await expectSameLogs(room, room.people);
+    const old = await waitForLeader(room, room.people);
+    const before = ownSeat(old);
+    await press(room, old, 'Crash');
+    const next = await waitForLeader(room, without(room.people, old));
+    expect(termOf(next)).toBeGreaterThan(present(before.summary).term);
+    await expectStanding(room, room.people, old, 'crashed');
+    await expectOnScreens(room, room.people, vitalsOn, '3 seats, 2 heard, 2 needed');
+    await write(room, otherThan(room, old, next), 'after');
+    await press(room, old, 'Restart from its disk');
+    await expectOnScreens(room, room.people, keysOn, ['after', 'before']);
+    await expectSameLogs(room, room.people);
+    await expectBackWith(room, old, before);
+  }));
+
+test('a 3–2 partition commits on the side of three only, and heals without a loss', () =>
+  inRoom(async (room) => {
+    const old = await waitForLeader(room, room.people);
+    await write(room, old, 'before');
+    await expectOnScreens(room, room.people, keysOn, ['before']);
+    const term = termOf(old);
+    const few = [old, otherThan(room, old)];
+    const many = without(room.people, ...few);
+    for (const person of few) {
+      for (const other of many)
+        perform(person, { type: 'setLink', fault: { peer: sessionOf(other).id, cut: 'both' } });
+    }
+    send(old, 'put few = x');
+    const next = await waitForLeader(room, many);
+    expect(termOf(next)).toBeGreaterThan(term);
+    await write(room, otherThan(room, ...few, next), 'many');
+    await expectOnScreens(room, many, keysOn, ['before', 'many']);
+    await expectOnScreens(room, few, outlookOn, 'cannot commit: 1 more must be heard');
+    // No screen claims to know the other side.
+    for (const other of many) await expectStanding(room, few, other, 'stale');
+    await expectStanding(room, many, old, 'stale');
+    await waitFor(room, screensMsMax, () => standingOn(old, old) !== 'leader');
+    expect(lineOn(old, 'put few = x')).toMatchObject({ state: 'waiting' });
+    expect(few.map(keysOn)).toEqual([['before'], ['before']]);
+
+    for (const person of few) perform(person, { type: 'healLinks' });
+    await expectOnScreens(room, [old], (viewer) => lineOn(viewer, 'put few = x')?.state, 'done');
+    await expectOnScreens(room, room.people, keysOn, ['before', 'few', 'many']);
+    await expectSameLogs(room, room.people);
+  }, five));
+
+test('a leader and a follower that slept past their timeouts disturb nobody when they wake', () =>
+  inRoom(async (room) => {
+    const old = await waitForLeader(room, room.people);
+    const sleepers = [old, otherThan(room, old)];
+    for (const sleeper of sleepers) await press(room, sleeper, 'Pause');
+    await room.pass(electionMs);
+    const next = await waitForLeader(room, without(room.people, ...sleepers));
+    for (const sleeper of sleepers) await expectStanding(room, room.people, sleeper, 'paused');
+    await write(room, next, 'asleep');
+    const term = termOf(next);
+    const newest = sleepers.map((sleeper) => present(viewOf(sleeper).events.at(-1)).id);
+
+    for (const sleeper of sleepers) await press(room, sleeper, 'Wake');
+    await room.pass(electionMs);
+    await expectOnScreens(room, room.people, keysOn, ['asleep']);
+    await expectSameLogs(room, room.people);
+    const news = sleepers.flatMap((sleeper, i) =>
+      viewOf(sleeper).events.flatMap(({ id, text }) => (id > present(newest[i]) ? text : [])),
+    );
+    expect(news.join('\n')).toContain(`${old.name} no longer leads: it slept too long`);
+    expect(news.join('\n')).not.toMatch(
+      new RegExp(`(${old.name}|${sleepers[1]?.name}) heard nothing`),
+    );
+    expect(room.people.map(termOf)).toEqual(Array(5).fill(term));
+  }, five));
+
+test('closing the tab of the leader for good leaves a working room', () =>
+  inRoom(async (room) => {
+    const gone = await waitForLeader(room, room.people);
+    gone.tab.close();
+    const rest = without(room.people, gone);
+    const next = await waitForLeader(room, rest);
+    await expectStanding(room, rest, gone, 'stale');
+    await expectOnScreens(room, rest, vitalsOn, '3 seats, 2 heard, 2 needed');
+    await write(room, otherThan(room, gone, next), 'enough');
+    await expectOnScreens(room, rest, keysOn, ['enough']);
+  }));
+
+/** The longest timer in the replica's worker, in true ms. A worker tells its timers only while it is frozen. */
+async function longestTimerMs(room: Classroom, person: Person): Promise<number> {
+  const run = present(sessionOf(person).run);
+  run.setFrozen(true);
+  const longest = await waitFor(room, 1_000, () => run.waiting?.timers.at(-1)?.ticks);
+  run.setFrozen(false);
+  return longest;
+}
+
+test('[LKS6, CK3] a slow clock makes a read by lease stale; a reload keeps it, with the seat and its log', () =>
+  inRoom(async (room) => {
+    const old = await waitForLeader(room, room.people);
+    const rest = without(room.people, old);
+    const lunchOn = (viewer: Person) => storeOn(viewer)['lunch'];
+    const clockOn = (viewer: Person) => deviceOn(viewer, old);
+    await ask(room, old, 'put lunch = tea');
+    await expectOnScreens(room, room.people, lunchOn, 'tea');
+    // A slow leader alone would be replaced.
+    for (const person of room.people)
+      perform(person, { type: 'setDevice', device: { clock: { rate: 0.01, offsetMs: 0 } } });
+    await expectOnScreens(room, room.people, clockOn, ['slow clock 1/100×']);
+    expect(await ask(room, old, 'get dinner by lease')).toMatchObject({ state: 'done' });
+    await press(room, old, 'Cut');
+    for (const person of rest) await press(room, person, 'Reset clock');
+    const next = await waitForLeader(room, rest);
+    expect(await ask(room, next, 'put lunch = soup')).toMatchObject({ state: 'done' });
+    const stale = await ask(room, old, 'get lunch by lease');
+    expect(stale).toMatchObject({ state: 'done', outcome: '= tea' });
+
+    const before = ownSeat(old);
+    old.tab.reload();
+    await expectBackWith(room, old, before);
+    expect(sessionOf(old).id).toBe(before.id);
+    await expectOnScreens(room, room.people, lunchOn, 'soup');
+    await expectOnScreens(room, room.people, clockOn, ['slow clock 1/100×']);
+    expect(await longestTimerMs(room, old)).toBeGreaterThanOrEqual(25 * electionMs);
+    await press(room, old, 'Reset clock');
+    await expectOnScreens(room, room.people, clockOn, []);
+  }));
+
+test('writes survive links that delay, lose, duplicate and reorder messages', () =>
+  inRoom(async (room) => {
+    const leader = await waitForLeader(room, room.people);
+    const down = otherThan(room, leader);
+    const peer = sessionOf(otherThan(room, leader, down)).id;
+    // Whoever leads from now on, every commit needs the bad link.
+    await press(room, down, 'Crash');
+    const fault = { peer, delayMs: 50, jitterMs: 50, loss: 250, duplicate: 250, reorder: 250 };
+    perform(leader, { type: 'setLink', fault });
+    const shown = await waitFor(room, 1_000, () => viewOf(leader).faults[0]);
+    expect(faultWords(shown)).toContain('loses 25 %');
+    const keys = ['n1', 'n2', 'n3', 'n4', 'n5'];
+    for (const key of keys) send(leader, `put ${key} = x`);
+    const statesOn = (viewer: Person) => viewOf(viewer).commands.map(({ state }) => state);
+    await expectOnScreens(room, [leader], statesOn, Array(5).fill('done'));
+    perform(leader, { type: 'healLinks' });
+    await press(room, down, 'Restart from its disk');
+    await expectOnScreens(room, room.people, keysOn, keys);
+    await expectSameLogs(room, room.people);
+  }));

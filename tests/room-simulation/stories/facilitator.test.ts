@@ -1,0 +1,193 @@
+/** What the facilitator controls: epochs, time and healing. */
+import { describe, expect, test } from 'vitest';
+import { timingOf } from '#protocols/contract/timing.ts';
+import { stepByHand } from '#lib/ui/controls/hand/hand.ts';
+import { nextEpochSentence } from '#lib/ui/status/words.ts';
+import { present } from '../../setup/present.ts';
+import type { Classroom } from '../classroom.ts';
+import type { Person } from '../person.ts';
+import { ask, orderEpoch, perform, press, send, write } from './helpers/actions.ts';
+import {
+  keysOn,
+  lineOn,
+  seatOn,
+  sessionOf,
+  viewOf,
+  waitForLeader,
+  without,
+} from './helpers/screen.ts';
+import { epochOn, expectSameLogs, outlookOn, standingOn, vitalsOn } from './helpers/status.ts';
+import { expectOnScreens, inRoom, screensMsMax, waitFor } from './helpers/story.ts';
+
+const cannotCommit = 'cannot commit: 1 more must be heard';
+
+const expectLine = (room: Classroom, person: Person, typed: string, state: string) =>
+  expectOnScreens<unknown>(room, [person], (viewer) => lineOn(viewer, typed)?.state, state);
+
+describe('epochs', () => {
+  test('a latecomer watches and sends commands; a new epoch has another roster and pace, and keeps the state', () =>
+    inRoom(async (room, [ana, ben, cleo]) => {
+      await write(room, ben, 'carried', screensMsMax);
+      const dan = room.invite();
+      await expectOnScreens(room, [dan], vitalsOn, '3 seats, 3 heard, 2 needed');
+      expect(viewOf(dan).header.unseatedBecause).toMatch(/^This epoch began without you/);
+      expect((await expectSameLogs(room, [dan])).join()).toContain('put carried = x');
+      await write(room, dan, 'guest');
+
+      const voters = [ana, cleo, dan];
+      orderEpoch(ana, { profile: 'fast', seats: voters.map((one) => sessionOf(one).id) });
+      await expectOnScreens(room, room.people, epochOn, 2);
+      await waitForLeader(room, room.people);
+      await expectOnScreens(room, room.people, vitalsOn, '3 seats, 3 heard, 2 needed');
+      expect(room.people.filter(({ view }) => view?.header.seated).map(({ name }) => name)).toEqual(
+        ['Ana', 'Cleo', 'Dan'],
+      );
+      await write(room, dan, 'votes');
+      await expectOnScreens(room, voters, keysOn, ['carried', 'guest', 'votes']);
+      expect(await ask(room, ben, 'get carried')).toMatchObject({ state: 'done', outcome: '= x' });
+      expect(lineOn(ben, 'put carried = x')).toMatchObject({ outcome: 'written' });
+      expect(viewOf(ben).header.profile).toBe('fast');
+    }));
+
+  test('a new epoch may start empty, even when the old one has no majority, and may be a lab with one bug in every replica', () =>
+    inRoom(async (room, [ana, ben, cleo]) => {
+      const labOn = ({ view }: Person) => [view?.header.epoch, view?.header.bug];
+      await write(room, ana, 'old', screensMsMax);
+      for (const person of [ben, cleo]) await press(room, person, 'Crash');
+      await expectOnScreens(room, [ana], outlookOn, cannotCommit);
+      orderEpoch(ana, { state: 'empty', bug: 'no-entry-of-its-own' });
+      await expectOnScreens(room, room.people, labOn, [2, 'no-entry-of-its-own']);
+      await write(room, cleo, 'first', screensMsMax);
+      await expectOnScreens(room, room.people, keysOn, ['first']);
+      // The bug: a new leader appends no entry of its own term (R11), so the first one is a command.
+      const [first] = await expectSameLogs(room, room.people);
+      expect(first).toMatch(/^1\/\d+ .*first/);
+
+      orderEpoch(ana);
+      await expectOnScreens(room, room.people, labOn, [3, null]);
+      await write(room, cleo, 'second', screensMsMax);
+      await expectOnScreens(room, room.people, keysOn, ['first', 'second']);
+    }));
+
+  test('all screens say what a new epoch waits for, also after a reload, until it begins', () =>
+    inRoom(async (room, [ana, ben, cleo]) => {
+      const noteOn = ({ view }: Person) =>
+        view?.header.nextEpoch?.isLate && nextEpochSentence(view.header.nextEpoch, view.header);
+      const waits =
+        'Epoch 2 waits until a quorum of the running cluster commits the end of epoch 1.';
+      await write(room, ana, 'kept', screensMsMax);
+      for (const person of [ben, cleo]) await press(room, person, 'Crash');
+      orderEpoch(ana);
+      await expectOnScreens(room, [ben, cleo], noteOn, waits);
+      ana.tab.reload();
+      await expectOnScreens(
+        room,
+        [ana],
+        noteOn,
+        `${waits} An epoch that starts empty begins at once.`,
+      );
+      await press(room, ben, 'Restart from its disk');
+      await expectOnScreens(room, room.people, epochOn, 2);
+      await expectOnScreens(room, room.people, ({ view }) => view?.header.nextEpoch, null);
+      await expectOnScreens(room, room.people, keysOn, ['kept']);
+    }));
+});
+
+describe('time', () => {
+  /** Freezes the room when all have the leader's log. Resolves to the leader, and then the followers. */
+  async function freeze(room: Classroom) {
+    const leader = await waitForLeader(room, room.people);
+    await expectSameLogs(room, room.people);
+    void room.orders.freeze(true);
+    const conditionsOn = ({ view }: Person) => view?.seats.map(({ condition }) => condition);
+    await expectOnScreens(room, room.people, conditionsOn, ['frozen', 'frozen', 'frozen']);
+    const [first, second] = without(room.people, leader);
+    return [leader, present(first), present(second)] as const;
+  }
+
+  const waitingOn = (person: Person, title: string) =>
+    person.view?.hand?.messages.find((message) => message.title.startsWith(title));
+
+  /** Delivers the oldest message whose title begins so, and waits until the screen no longer offers it. */
+  async function deliver(room: Classroom, person: Person, title: string): Promise<void> {
+    const message = await waitFor(room, 3_000, () => waitingOn(person, title));
+    stepByHand(sessionOf(person), present(message.deliver));
+    await waitFor(room, 3_000, () => waitingOn(person, title)?.id !== message.id);
+  }
+
+  async function expire(room: Classroom, person: Person, does: string): Promise<void> {
+    const offered = () => person.view?.hand?.timers.find((timer) => timer.does === does);
+    stepByHand(sessionOf(person), (await waitFor(room, 3_000, offered)).expire);
+  }
+
+  test('freezing stops every clock, and a replica that is cut off meanwhile thaws with the room on all screens', () =>
+    inRoom(async (room, [ana]) => {
+      const [, guest, away] = await freeze(room);
+      const states = () => viewOf(ana).seats.map(({ summary }) => [summary?.leader, summary?.term]);
+      const before = states();
+      expect(room.people.map(({ view }) => view?.header.frozen)).toEqual([true, true, true]);
+      expect(viewOf(guest).replica?.buttons.find(({ label }) => label === 'Pause')).toMatchObject({
+        press: { why: 'The room is frozen: all clocks stand still already.' },
+      });
+      send(guest, 'put frozen = x');
+      await room.pass(2 * timingOf('wifi').electionTicksMax);
+      expect(lineOn(guest, 'put frozen = x')).toMatchObject({ state: 'waiting' });
+      expect(states()).toEqual(before);
+
+      await press(room, away, 'Cut');
+      void room.orders.freeze(false);
+      await expectOnScreens(room, room.people, (one) => seatOn(one, away)?.condition, 'running');
+      await expectLine(room, guest, 'put frozen = x', 'done');
+      await press(room, away, 'Heal');
+      await expectOnScreens(room, room.people, keysOn, ['frozen']);
+    }));
+
+  test('in a frozen room, each person delivers by hand until something is committed', () =>
+    inRoom(async (room) => {
+      const [old, next, voter] = await freeze(room);
+      void room.orders.playByHand();
+      await expire(room, next, 'Stand for election');
+      await expire(room, voter, 'Allow an election');
+      await deliver(room, voter, `${next.name} asks if you would vote`);
+      await deliver(room, next, `${voter.name} would vote for you`);
+      await deliver(room, voter, `${next.name} asks for your vote`);
+      await deliver(room, next, `${voter.name} votes for you`);
+      // The old leader has let nothing in, and everybody sees that.
+      const leadersOn = (viewer: Person) => [old, next].map((one) => standingOn(viewer, one));
+      await expectOnScreens(room, room.people, leadersOn, ['leader', 'leader']);
+      expect(present(seatOn(voter, old)).waiting).toBeGreaterThan(0);
+
+      send(next, 'put hand = x');
+      await deliver(room, next, `A command of ${next.name}`);
+      // The client's timer stands still, too.
+      const offers = () => room.people.filter((person) => waitingOn(person, 'A command')).length;
+      await room.pass(2 * timingOf('wifi').clientRetryTicks);
+      expect([offers(), lineOn(next, 'put hand = x')?.state]).toEqual([0, 'waiting']);
+      await expire(room, next, 'Send commands again');
+      await waitFor(room, 3_000, offers);
+      // First the no-op of the new term, then the command.
+      for (let round = 0; round < 2; round++) {
+        await deliver(room, old, `${next.name} sends entries`);
+        await deliver(room, next, `${old.name} confirms your log`);
+      }
+      await expectLine(room, next, 'put hand = x', 'done');
+      expect(keysOn(voter)).toEqual([]);
+      void room.orders.freeze(false);
+      await expectOnScreens(room, room.people, keysOn, ['hand']);
+    }));
+});
+
+test('healing all links ends every fault that anybody set', () =>
+  inRoom(async (room, [ana, ben, cleo]) => {
+    const faultsOn = ({ view }: Person) => view?.faults.length;
+    await waitForLeader(room, room.people);
+    await press(room, ben, 'Cut');
+    perform(cleo, { type: 'setLink', fault: { peer: sessionOf(ana).id, cut: 'both' } });
+    await expectOnScreens(room, room.people, outlookOn, cannotCommit);
+    expect(room.people.map(faultsOn)).toEqual([0, 2, 1]);
+    void room.orders.healAll();
+    await write(room, cleo, 'healed', screensMsMax);
+    await expectOnScreens(room, room.people, keysOn, ['healed']);
+    await expectSameLogs(room, room.people);
+    await expectOnScreens(room, room.people, faultsOn, 0);
+  }));

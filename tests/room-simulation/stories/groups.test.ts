@@ -1,0 +1,78 @@
+/** One draw splits a big room into groups. Each is a cluster, and all can be called back. */
+import { expect, test } from 'vitest';
+import { groupWords, hereWords } from '#lib/ui/lobby/lobby-words.ts';
+import { present } from '../../setup/present.ts';
+import type { Classroom } from '../classroom.ts';
+import type { Person } from '../person.ts';
+import { write } from './helpers/actions.ts';
+import { keysOn, namesOn, sessionOf, viewOf } from './helpers/screen.ts';
+import { epochOn } from './helpers/status.ts';
+import { expectOnScreens, inLobby, people, screensMsMax } from './helpers/story.ts';
+
+const five = { people: people(5) };
+
+const hereOn = ({ view }: Person) => view && hereWords(view.members, view.hall);
+const idsOf = (some: readonly Person[]) => some.map((person) => sessionOf(person).id);
+const drawOf = (groups: readonly (readonly Person[])[]) =>
+  groups.map((group) => group.map((one) => ({ id: sessionOf(one).id, name: one.name })));
+
+function expectTogether(room: Classroom, group: readonly Person[]): Promise<void> {
+  const linkedOn = ({ view }: Person) =>
+    view?.members.flatMap(({ name, mine, link }) => (mine || link?.state === 'up' ? name : []));
+  const names = group.map(({ name }) => name);
+  return expectOnScreens(room, group, (viewer) => linkedOn(viewer)?.sort(), names);
+}
+
+test('one draw makes two clusters, and one press calls everybody back', () =>
+  inLobby(async (room, [ana, ben, cleo, dan, eva]) => {
+    const { code } = viewOf(ana).header;
+    const ids = idsOf(room.people);
+    const groups = [
+      [ben, cleo],
+      [dan, eva],
+    ] as const;
+    void room.orders.split(drawOf(groups));
+    for (const group of groups) await expectTogether(room, group);
+    expect(idsOf(room.people)).toEqual(ids);
+    // The address stays that of the big room, which outlives the group.
+    for (const { tab } of [ben, cleo, dan, eva]) expect(tab.address).toMatch(`#/r/${code}`);
+    // The first drawn runs its room.
+    expect(groupWords(viewOf(ben).header)).toMatch(/^Group 1 of 2. You facilitate it/);
+    expect(groupWords(viewOf(eva).header)).toMatch(/^Group 2 of 2. Dan facilitates it/);
+    void present(ben.screen).orders.addBots(1);
+    await expectOnScreens(room, [ben, cleo], hereOn, '2 here and 1 bot, 3 seats');
+
+    for (const [runner] of groups) void present(runner.screen).orders.start();
+    await expectOnScreens(room, groups.flat(), epochOn, 1);
+    for (const [runner, guest] of groups) await write(room, guest, runner.name, screensMsMax);
+    for (const group of groups) await expectOnScreens(room, group, keysOn, [group[0].name]);
+    cleo.tab.reload();
+    await expectOnScreens(room, [cleo], keysOn, ['Ben']);
+
+    void room.orders.callBack();
+    await expectTogether(room, room.people);
+    // Bots belong to the group only: they do not come to the big room.
+    await expectOnScreens(room, room.people, hereOn, '5 here, 5 seats');
+    await expectOnScreens(room, room.people, ({ view }) => view?.header.code, code);
+    expect(idsOf(room.people)).toEqual(ids);
+  }, five));
+
+test("a member who is away during the draw finds its group by the big room's link", () =>
+  inLobby(async (room, [ana, ben, cleo, dan, eva]) => {
+    const { id } = sessionOf(eva);
+    const draw = drawOf([
+      [ben, cleo],
+      [dan, eva],
+    ]);
+    eva.tab.close();
+    await expectOnScreens(room, [ana], namesOn, ['Ana', 'Ben', 'Cleo', 'Dan']);
+    void room.orders.split(draw);
+    const awayOn = ({ view }: Person) =>
+      view?.split.groups?.map(({ members }) =>
+        members.flatMap((one) => (one.here ? [] : one.name)),
+      );
+    await expectOnScreens(room, [ana], awayOn, [[], ['Eva']]);
+    eva.comeBack();
+    await expectTogether(room, [dan, eva]);
+    expect(sessionOf(eva).id).toBe(id);
+  }, five));

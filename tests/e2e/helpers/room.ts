@@ -4,7 +4,7 @@ import { timingOf, type PaceChoice } from '#protocols/contract/timing.ts';
 import { familyOf, type RoomProtocolName } from '#protocols/registry.ts';
 import { expect } from './expect.ts';
 import { patienceMs } from './patience.ts';
-import { drawMs, leader, memberId, view } from './screen.ts';
+import { drawMs, leader, memberId, view, vitals } from './screen.ts';
 
 /** The first opens the room. */
 export const names = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn', 'Gus'] as const;
@@ -169,6 +169,20 @@ export async function turnOn(page: Page, title: string): Promise<void> {
 export async function fillUpWithBots(page: Page, seats: number): Promise<void> {
   await press(lever(page, `Fill up to ${seats} seats`));
   await expect(page.getByText(new RegExp(`bots?, ${seats} seats`))).toBeVisible();
+}
+
+/** Runs Raft in one tab, with the replicas of `name`, Bot 1 and Bot 2. Resolves when all have started. */
+export async function runWithBots(page: Page, name: string): Promise<void> {
+  await startRoom(page, name);
+  await fillUpWithBots(page, 3);
+  await startEpoch({ tabs: [{ name, page }] });
+  await expect(vitals(page)).toContainText('3 seats, 3 heard');
+}
+
+/** In a tab with bots: shows the screen of one of its members. */
+export async function showScreenOf(page: Page, name: string): Promise<void> {
+  await press(page.getByRole('radio', { name, exact: true }));
+  await expect(page).toHaveTitle(new RegExp(`^${name} in room`));
 }
 
 /** Opens a folded line of a guest's lobby. */

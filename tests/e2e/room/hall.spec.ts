@@ -1,13 +1,14 @@
-/** The path of a guest in the hall, in real tabs. */
+/**
+ * The pages of the hall. They need a lecturer's tab beside them, and only a real tab shows that a guest makes no link and
+ * no worker. The rules are in room-simulation/stories/hall.test.ts.
+ */
 import type { Page } from '@playwright/test';
-import { signalingLimits } from '#signaling/rules/messages.ts';
 import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
-import { ScriptedGuest } from '../../bench/live/hall/scripts.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { enterHall, hallSwitch, placeForScripts, startHall } from '../helpers/hall.ts';
+import { enterHall, startHall } from '../helpers/hall.ts';
 import { answerOf } from '../helpers/lessons.ts';
-import { expectEpoch, giveName, lever, press, startRoom, stored } from '../helpers/room.ts';
+import { expectEpoch, lever, press } from '../helpers/room.ts';
 
 const phone = { width: 360, height: 720 };
 const tap = (page: Page, name: string) => press(lever(page, name));
@@ -41,135 +42,69 @@ const costOf = (page: Page) =>
   }));
 const nothing = { made: [], hasMemberCode: false };
 
-async function write(page: Page, key: string, value: string): Promise<void> {
-  await page.getByLabel('Key').fill(key);
-  await page.getByLabel('Value').fill(value);
-  await tap(page, 'Write');
+async function writeAndRaiseHand(guest: Page): Promise<void> {
+  await guest.getByLabel('Key').fill('lunch');
+  await guest.getByLabel('Value').fill('soup');
+  await tap(guest, 'Write');
+  const writes = guest.getByRole('list', { name: 'Your writes' });
+  await expect(writes).toContainText(/lunch = soup\s+Done\./);
+  await expect(guest.getByRole('region', { name: /has agreed on/ })).toContainText('lunch = soup');
+  await tap(guest, 'Raise my hand');
 }
 
-test('a guest enters the hall, gets a seat, goes back and writes; a latecomer votes and sees the result', async ({
-  page: wall,
-}) => {
-  const link = `/${await startHall(wall)}`;
-  const ben = await phoneOf(wall);
-  await enterHall(ben, link, 'Ben');
-  await expect(ben.getByRole('heading', { name: 'Ben, you are in.' })).toBeVisible();
-  await expect(wall.getByRole('list', { name: /^Who has come/ })).toHaveText('Ben');
-  expect(await costOf(ben)).toEqual(nothing);
-  await expectAccessible(ben);
+test(
+  'a guest enters the hall, gets a seat, goes back and writes; a latecomer votes and sees the result',
+  { tag: '@tabs' },
+  async ({ page: wall, server, complaints }) => {
+    const link = `${server.url}/${await startHall(wall, server.url)}`;
+    const ben = await phoneOf(wall);
+    await enterHall(ben, link, 'Ben');
+    await expect(ben.getByRole('heading', { name: 'Ben, you are in.' })).toBeVisible();
+    await expect(wall.getByRole('list', { name: /^Who has come/ })).toHaveText('Ben');
+    expect(await costOf(ben)).toEqual(nothing);
+    await expectAccessible(ben);
+    const screen = await wall.context().newPage();
+    await screen.goto(link.replace('/r/', '/watch/'));
+    await expect(screen.getByRole('heading', { name: '1 person has come' })).toBeVisible();
+    await expect(screen.getByRole('button')).toHaveCount(0);
 
-  await wall.evaluate(() => globalThis.synod.screen?.orders.addBots(3));
-  await wall.evaluate(() => globalThis.synod.screen?.orders.start());
-  await expectEpoch(ben, 1);
-  expect((await costOf(ben)).made).toEqual(['made RTCPeerConnection', 'made Worker']);
-  await openPeople(wall);
-  await tap(wall, 'To the hall: Ben');
-  await expect(ben.getByText('What the cluster has agreed on')).toBeVisible();
-  await expect.poll(() => ben.workers()).toEqual([]);
+    await wall.evaluate(() => globalThis.synod.screen?.orders.addBots(3));
+    await wall.evaluate(() => globalThis.synod.screen?.orders.start());
+    await expectEpoch(ben, 1);
+    expect((await costOf(ben)).made).toEqual(['made RTCPeerConnection', 'made Worker']);
+    await openPeople(wall);
+    await tap(wall, 'To the hall: Ben');
+    await expect(ben.getByText('What the cluster has agreed on')).toBeVisible();
+    await expect.poll(() => ben.workers()).toEqual([]);
+    await writeAndRaiseHand(ben);
+    await expect(wall.getByText('1 here, 1 hand raised')).toBeVisible();
+    await expectAccessible(ben);
+    await expectAccessible(wall);
+    await tap(wall, 'Give a seat to the raised hand');
+    await expectEpoch(ben, 3);
+    await tap(wall, 'Close');
 
-  const writes = ben.getByRole('list', { name: 'Your writes' });
-  await write(ben, 'lunch', 'soup');
-  await expect(writes).toContainText(/lunch = soup\s+Done\./);
-  // A stall may outlast the pause. Then the write counts, and the next one is too early.
-  await expect(async () => {
-    await write(ben, 'tea', 'green');
-    expect(await writes.innerText()).toContain('Not sent. You wrote a moment ago.');
-  }).toPass();
-  await expect(ben.getByRole('region', { name: /has agreed on/ })).toContainText('lunch = soup');
-  await tap(ben, 'Raise my hand');
-  await expect(wall.getByText('1 here, 1 hand raised')).toBeVisible();
-  await expectAccessible(ben);
-  await expectAccessible(wall);
-  await tap(wall, 'Give a seat to the raised hand');
-  await expectEpoch(ben, 3);
-  await ben.setViewportSize({ width: 1280, height: 720 });
-  await expect(stored(ben, 'lunch')).toHaveText('soup');
-  await tap(wall, 'Close');
+    await wall.evaluate((lesson) => {
+      const plan = { isScored: true, isByName: false, holder: null };
+      return globalThis.synod.screen?.lessons.conducting?.start({ lesson }, plan);
+    }, twoAreLeft.id);
+    const cleo = await phoneOf(wall);
+    await enterHall(cleo, link, 'Cleo');
+    const right = answerOf(twoAreLeft, 0, 'right');
+    await tap(cleo, right);
+    await expect(cleo.getByText('Your answer is counted.')).toBeVisible();
+    await expect(lever(cleo, right)).toHaveAttribute('aria-pressed', 'true');
+    await tap(ben, right);
+    await tap(wall, 'Go on');
+    await expect(cleo.getByRole('img', { name: /Ben: / })).toBeVisible();
+    await tap(ben, 'Crash');
+    await expect(cleo.getByRole('region', { name: 'Picture of the result' })).toContainText('Ben');
+    await expect(cleo.getByText(/✓ right\s+your answer/)).toBeVisible();
+    await expectAccessible(cleo);
+    expect(await costOf(cleo)).toEqual(nothing);
 
-  await wall.evaluate((lesson) => {
-    const plan = { isScored: true, isByName: false, holder: null };
-    return globalThis.synod.screen?.lessons.conducting?.start({ lesson }, plan);
-  }, twoAreLeft.id);
-  const cleo = await phoneOf(wall);
-  await enterHall(cleo, link, 'Cleo');
-  const right = answerOf(twoAreLeft, 0, 'right');
-  await tap(cleo, right);
-  await expect(cleo.getByText('Your answer is counted.')).toBeVisible();
-  await cleo.reload();
-  await expect(cleo.getByText('Your answer is counted.')).toBeVisible();
-  await expect(lever(cleo, right)).toHaveAttribute('aria-pressed', 'true');
-  await tap(ben, right);
-  await tap(wall, 'Go on');
-  await expect(cleo.getByRole('img', { name: /Ben: / })).toBeVisible();
-  await tap(ben, 'Crash');
-  await expect(cleo.getByRole('region', { name: 'Picture of the result' })).toContainText('Ben');
-  await expect(cleo.getByText(/✓ right\s+your answer/)).toBeVisible();
-  await expectAccessible(cleo);
-  expect(await costOf(cleo)).toEqual(nothing);
-});
-
-test('a guest outlasts the server, a screen watches, and the door holds for the hall', async ({
-  page: wall,
-  server,
-  complaints,
-}) => {
-  complaints.expect(/WebSocket|net::ERR_/);
-  const hash = await startHall(wall, server.url);
-  const ben = await phoneOf(wall);
-  const screen = await wall.context().newPage();
-  // A typed address does not say that there is a hall.
-  await enterHall(ben, `${server.url}/${hash.replace(/\?.*/, '')}`, 'Ben');
-  await tap(ben, 'Raise my hand');
-  await screen.goto(`${server.url}/${hash.replace('/r/', '/watch/')}`);
-  await expect(screen.getByRole('heading', { name: '1 person has come' })).toBeVisible();
-  await expect(screen.getByRole('button')).toHaveCount(0);
-
-  await server.kill();
-  await expect(ben.getByText('This device is not connected to the room.')).toBeVisible();
-  await server.restart();
-  await expect(ben.getByText(/is not connected/)).toBeHidden();
-  await openPeople(wall);
-  await expect(wall.getByText('1 here, 1 hand raised')).toBeVisible();
-
-  await press(wall.getByText('Locked', { exact: true }));
-  await expect(wall.getByText('Only the people on your list can enter')).toBeVisible();
-  await ben.reload();
-  await expect(ben.getByRole('heading', { name: 'Ben, you are in.' })).toBeVisible();
-  await press(wall.getByText('Approve each', { exact: true }));
-  await expect(wall.getByText('Newcomers wait until you let them in.')).toBeVisible();
-  const cleo = await phoneOf(wall);
-  await cleo.goto(`${server.url}/${hash}`);
-  await giveName(cleo, 'Cleo');
-  await tap(wall, 'Let Cleo in');
-  await expect(cleo.getByRole('heading', { name: 'Cleo, you are in.' })).toBeVisible();
-  await tap(wall, 'Remove Ben');
-  await expect(ben.getByText('The facilitator removed you from this room')).toBeVisible();
-  await expect(wall.getByRole('button', { name: /^Undo the removal/ })).toBeVisible();
-});
-
-test('the hall opens by itself for the 65th person, and those without a seat go there too', async ({
-  page: wall,
-  server,
-  atEnd,
-}) => {
-  await startRoom(wall, 'Ana', server.url);
-  const place = await placeForScripts(wall);
-  const places = signalingLimits.membersPerRoomMax;
-  const scripts = await Promise.all(
-    Array.from({ length: places - 1 }, (_, i) => ScriptedGuest.create(place, `Guest ${i}`)),
-  );
-  atEnd(() => scripts.forEach((script) => script.leave()));
-  for (const script of scripts) script.enter();
-  const members = () =>
-    wall.evaluate(() => globalThis.synod.screen?.session.gossip.members.present().length);
-  await expect.poll(members).toBe(places);
-  await expect(hallSwitch(wall)).not.toBeChecked();
-
-  const zoe = await phoneOf(wall);
-  await enterHall(zoe, `${server.url}/#/r/${place.code}`, 'Zoe');
-  await expect(zoe.getByRole('heading', { name: 'Zoe, you are in.' })).toBeVisible();
-  await expect(hallSwitch(wall)).toBeChecked();
-  await expect(wall.getByLabel('Invite link')).toHaveValue(/&hall/);
-  await expect.poll(() => scripts.filter(({ inAt }) => inAt !== null).length).toBe(places - 1);
-  await expect.poll(members).toBe(1);
-});
+    complaints.expect(/WebSocket|net::ERR_/);
+    await server.kill();
+    await expect(cleo.getByText('This device is not connected to the room.')).toBeVisible();
+  },
+);

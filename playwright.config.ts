@@ -15,13 +15,7 @@ const devPort = Number(process.env['SYNOD_E2E_DEV_PORT'] ?? 4274);
 const deviceScaleFactor = 0.25;
 const chromium = { ...devices['Desktop Chrome'], deviceScaleFactor, launchOptions: lightLaunch };
 const built = { ...chromium, baseURL: `http://localhost:${builtPort}` };
-/** These take minutes each. Started last, they would run with nothing beside them. */
-const longest = ['**/lessons.spec.ts', '**/every-protocol.spec.ts'];
-
-const builtProjects = [
-  { name: 'first', testMatch: longest, use: built },
-  { name: 'built', testIgnore: ['**/*.dev.spec.ts', ...longest], use: built },
-];
+const builtProject = { name: 'built', testIgnore: '**/*.dev.spec.ts', use: built };
 const devProject = {
   name: 'dev',
   testMatch: ['**/smoke.spec.ts', '**/*.dev.spec.ts'],
@@ -59,6 +53,6 @@ export default defineConfig({
   use: { serviceWorkers: 'block' },
   outputDir: 'test-results',
   grep: size({ quick: /@quick/, full: /./ }),
-  projects: size({ quick: builtProjects, full: [...builtProjects, devProject] }),
+  projects: size({ quick: [builtProject], full: [builtProject, devProject] }),
   webServer: size({ quick: [builtServer], full: fullServers }),
 });

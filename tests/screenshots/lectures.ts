@@ -5,7 +5,7 @@ import { ScriptedGuest } from '../bench/live/hall/scripts.ts';
 import { makeAgenda, startRoomWithAgenda } from '../e2e/helpers/agenda.ts';
 import { expect } from '../e2e/helpers/expect.ts';
 import { enterHall, hallSwitch, placeForScripts } from '../e2e/helpers/hall.ts';
-import { answerOf } from '../e2e/helpers/lessons.ts';
+import { answerOf } from '../lessons/words.ts';
 import { pairRemote } from '../e2e/helpers/remote.ts';
 import { lever, press } from '../e2e/helpers/room.ts';
 import type { Camera, Tour } from './camera.ts';

@@ -1,22 +1,37 @@
-/** A room in one tab: Ana and her bots. */
-import type { BrowserContext, Page } from '@playwright/test';
+/** A real room in one tab: Ana, and bots in the other seats. */
+import type { Page } from '@playwright/test';
 import type { ReplicaAction } from '#lib/controls/actions.ts';
 import { expect } from './expect.ts';
-import { at, fillUpWithBots, openLobby, startEpoch, type RoomOptions } from './room.ts';
+import {
+  chooseProtocol,
+  fillUpWithBots,
+  press,
+  startEpoch,
+  startRoom,
+  type RoomOptions,
+} from './room.ts';
 import { vitals } from './screen.ts';
 
-/** A running room in which Ana has the first seat, and bots have the others. */
-export async function openWithBots(
-  context: BrowserContext,
+/** Ana opens a room, and starts it with bots. Resolves to its code when all replicas run. */
+export async function startWithBots(
+  page: Page,
   seats: number,
-  options: RoomOptions,
-): Promise<Page> {
-  const room = await openLobby(context, 1, options);
-  const { page } = at(room.tabs, 0);
+  { protocol = 'raft', profile = 'wifi' }: Pick<RoomOptions, 'protocol' | 'profile'> = {},
+): Promise<string> {
+  const code = await startRoom(page, 'Ana');
+  await expect(page.getByRole('heading', { name: '1 here' })).toBeVisible();
+  await page.evaluate((pace) => globalThis.synod.screen?.orders.chooseProfile(pace), profile);
+  if (protocol !== 'raft') await chooseProtocol(page, protocol);
   await fillUpWithBots(page, seats);
-  await startEpoch(room);
+  await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await expect(vitals(page)).toContainText(`${seats} heard`);
-  return page;
+  return code;
+}
+
+/** Shows the screen of a member of this tab. */
+export async function showScreenOf(page: Page, name: string): Promise<void> {
+  await press(page.getByRole('radio', { name, exact: true }));
+  await expect(page).toHaveTitle(new RegExp(`^${name} in room`));
 }
 
 /** Acts on the replica or the client of the member of this tab that has the seat `place`, without its screen. */
@@ -35,3 +50,18 @@ export function performAt(page: Page, place: number, action: ReplicaAction): Pro
 /** The client of the seat `place` sends `put key = value`. */
 export const putAt = (page: Page, place: number, key: string, value: string): Promise<void> =>
   performAt(page, place, { type: 'send', command: { op: 'put', key, value } });
+
+/** A member of this tab whose screen is not shown writes, and waits for the answer. */
+export const writeElsewhere = (page: Page, key: string, value: string): Promise<void> =>
+  page.evaluate(
+    (pair) => {
+      const { all, shown } = globalThis.synod.screens;
+      const session = all.find((screen) => screen !== shown)?.session;
+      if (!session?.run) throw new Error('this tab has no other member that runs');
+      const id = session.run.submit({ op: 'put', ...pair });
+      return new Promise<void>((resolve) => {
+        session.listen((news) => news.type === 'settled' && news.id === id && resolve());
+      });
+    },
+    { key, value },
+  );

@@ -3,8 +3,6 @@ import type { Page } from '@playwright/test';
 import type { Lesson } from '#lib/lessons/lesson.ts';
 import { expect } from './expect.ts';
 
-export { actLabel, answerOf, questionOf } from '../../lessons/words.ts';
-
 /** Nothing of the cluster is in the page, and no key opens it. */
 export async function expectHidden(page: Page): Promise<void> {
   await page.keyboard.press('w');

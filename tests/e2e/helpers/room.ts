@@ -4,10 +4,10 @@ import { timingOf, type PaceChoice } from '#protocols/contract/timing.ts';
 import { familyOf, type RoomProtocolName } from '#protocols/registry.ts';
 import { expect } from './expect.ts';
 import { patienceMs } from './patience.ts';
-import { drawMs, leader, memberId, view, vitals } from './screen.ts';
+import { drawMs, leader, memberId, view } from './screen.ts';
 
 /** The first opens the room. */
-export const names = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn', 'Gus'] as const;
+const names = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn', 'Gus'] as const;
 
 /** Names with invisible joiners: an emoji, and a Persian half-space. */
 export const joinedNames = ['👩\u200d🚀 Zoe', 'علی\u200cرضا'] as const;
@@ -54,7 +54,7 @@ export interface RoomOptions {
 }
 
 /** Of the radio buttons in the lobby and for the next epoch. */
-export const paceTitles = { lecture: /Lecture/, wifi: /Wi-Fi/, fast: /Fast/ } as const;
+const paceTitles = { lecture: /Lecture/, wifi: /Wi-Fi/, fast: /Fast/ } as const;
 
 const form = (page: Page, button: string): Locator =>
   page.locator('form', { has: page.getByRole('button', { name: button, exact: true }) });
@@ -104,7 +104,7 @@ export async function joinRoom(page: Page, room: Pick<Room, 'code' | 'url'>, nam
  * Waits until the facilitator's tab knows of `n` members. Seats are in the order of arrival, and a guest who is still
  * making a key could be overtaken by the next.
  */
-export async function expectArrived(page: Page, n: number): Promise<void> {
+async function expectArrived(page: Page, n: number): Promise<void> {
   await page.waitForFunction(
     (count) => globalThis.synod.screen?.session.gossip.members.present().length === count,
     n,
@@ -169,20 +169,6 @@ export async function turnOn(page: Page, title: string): Promise<void> {
 export async function fillUpWithBots(page: Page, seats: number): Promise<void> {
   await press(lever(page, `Fill up to ${seats} seats`));
   await expect(page.getByText(new RegExp(`bots?, ${seats} seats`))).toBeVisible();
-}
-
-/** Runs Raft in one tab, with the replicas of `name`, Bot 1 and Bot 2. Resolves when all have started. */
-export async function runWithBots(page: Page, name: string): Promise<void> {
-  await startRoom(page, name);
-  await fillUpWithBots(page, 3);
-  await startEpoch({ tabs: [{ name, page }] });
-  await expect(vitals(page)).toContainText('3 seats, 3 heard');
-}
-
-/** In a tab with bots: shows the screen of one of its members. */
-export async function showScreenOf(page: Page, name: string): Promise<void> {
-  await press(page.getByRole('radio', { name, exact: true }));
-  await expect(page).toHaveTitle(new RegExp(`^${name} in room`));
 }
 
 /** Opens a folded line of a guest's lobby. */
@@ -337,30 +323,4 @@ export async function closeTab(page: Page, other: Page): Promise<void> {
   const lock = `synod-seat-${await memberId(page)}`;
   await page.close();
   await other.evaluate((name) => navigator.locks.request(name, () => undefined), lock);
-}
-
-interface UntilAnswered {
-  readonly answers: number;
-  readonly inFlight: number;
-  readonly prefix: string;
-}
-
-/** Writes until `answers` writes are answered, at any speed. */
-export async function loadUntil(page: Page, load: UntilAnswered): Promise<void> {
-  await page.evaluate(async ({ answers, inFlight, prefix }) => {
-    let answered = 0;
-    while (answered < answers) {
-      const options = { inFlight, durationMs: 250, prefix };
-      const report = await globalThis.synod.screen?.session.run?.load(options);
-      if (!report) throw new Error('a load needs a running room');
-      answered += report.commands;
-    }
-  }, load);
-}
-
-/** All tabs write at once until each has some answers. */
-export async function loadFromAll(tabs: readonly Tab[]): Promise<void> {
-  await Promise.all(
-    tabs.map(({ name, page }) => loadUntil(page, { answers: 12, inFlight: 4, prefix: name })),
-  );
 }

@@ -119,10 +119,6 @@ export async function expectSameLogs(pages: readonly Page[]): Promise<string[]> 
 /** The list of events. */
 export const events = (page: Page): Locator => page.getByRole('log', { name: 'Events' });
 
-/** Its lines, oldest first, without time and tone. */
-export const eventTexts = async (page: Page): Promise<string[]> =>
-  (await view(page, 'events')).map(({ text }) => text);
-
 /** The outcome of this tab's last request to a leader. */
 export const asked = (page: Page): Locator =>
   page.locator('section', { hasText: 'You asked' }).getByRole('status');

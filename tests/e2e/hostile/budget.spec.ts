@@ -7,7 +7,7 @@ import { textOf } from '#lib/room/recording/text.ts';
 import { codeOf, endless, script, start, wide, withPast } from '../../budget/scripts.ts';
 import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
-import { startWithBots } from '../helpers/bot-room.ts';
+import { startWithBots } from '../helpers/bots.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { holdBack } from '../helpers/hold-back.ts';
 import { loadAnew } from '../helpers/links.ts';

@@ -7,7 +7,8 @@ import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
 import { agendaItems, makeAgenda, startAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { answerOf, jumpToResult, questionOf } from '../helpers/lessons.ts';
+import { jumpToResult } from '../helpers/lessons.ts';
+import { answerOf, questionOf } from '../../lessons/words.ts';
 import { lever, press } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 

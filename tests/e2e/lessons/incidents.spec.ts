@@ -4,7 +4,7 @@ import { present } from '../../setup/present.ts';
 import { makeAgenda } from '../helpers/agenda.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { answerOf } from '../helpers/lessons.ts';
+import { answerOf } from '../../lessons/words.ts';
 import { at, lever, press } from '../helpers/room.ts';
 
 const { text, model, sources } = present(theDiskThatLied.realCase);

@@ -2,7 +2,8 @@
 import { oneList } from '#lib/lessons/content/basics/one-list.ts';
 import { whoTakesOver } from '#lib/lessons/content/crashes/who-takes-over.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { actLabel, answerOf, expectStep, jumpToResult } from '../helpers/lessons.ts';
+import { expectStep, jumpToResult } from '../helpers/lessons.ts';
+import { actLabel, answerOf } from '../../lessons/words.ts';
 import { lever, press } from '../helpers/room.ts';
 
 test('a visitor comes back to where they stopped, and a lesson ends with the next', async ({

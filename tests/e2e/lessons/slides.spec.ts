@@ -9,7 +9,8 @@ import { whoIsHere } from '#lib/lessons/content/practice/who-is-here.ts';
 import type { Lesson } from '#lib/lessons/lesson.ts';
 import { present } from '../../setup/present.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { actLabel, expectHidden } from '../helpers/lessons.ts';
+import { expectHidden } from '../helpers/lessons.ts';
+import { actLabel } from '../../lessons/words.ts';
 import { lever, press, startRoom } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 

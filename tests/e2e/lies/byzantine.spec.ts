@@ -2,7 +2,7 @@
  * The controls for lies in a room of PBFT. Only real tabs show that a tab which the browser has cloned finds the tab that
  * holds its seat, and can become its twin.
  */
-import { openWithBots } from '../helpers/bots.ts';
+import { startWithBots } from '../helpers/bots.ts';
 import { control, order } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { declared, expectLying, lie } from '../helpers/forensics.ts';
@@ -11,9 +11,9 @@ import { commandLine, lever, press, send, write } from '../helpers/room.ts';
 import { expectStanding } from '../helpers/screen.ts';
 
 test('[G13] a replica loads its lie and tells it, until the facilitator forbids lies', async ({
-  context,
+  page,
 }) => {
-  const page = await openWithBots(context, 4, { protocol: 'pbft' });
+  await startWithBots(page, 4, { protocol: 'pbft' });
   await write(page, 'colour', 'teal');
   const release = await holdBack(page, '**/workers/**');
   const loading = expect(page.getByText('Your replica loads its lie')).toBeVisible();
@@ -38,8 +38,8 @@ test('[G13] a replica loads its lie and tells it, until the facilitator forbids 
 test(
   '[G9] a cloned tab is a twin, and is declared as Byzantine',
   { tag: '@tabs' },
-  async ({ context }) => {
-    const page = await openWithBots(context, 4, { protocol: 'pbft' });
+  async ({ context, page }) => {
+    await startWithBots(page, 4, { protocol: 'pbft' });
     const opened = context.waitForEvent('page');
     await page.evaluate(() => void window.open(location.href));
     const copy = await opened;

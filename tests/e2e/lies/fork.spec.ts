@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
-import { openWithBots, performAt, putAt } from '../helpers/bots.ts';
+import { performAt, putAt, startWithBots } from '../helpers/bots.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { lie, verifyTranscript } from '../helpers/forensics.ts';
 import { steadyPace } from '../helpers/room.ts';
@@ -39,9 +39,9 @@ function forgeSignatures(file: string): void {
 }
 
 test('[V2] two ledgers and their two liars are shown in the room, in its transcript, and in its saved run', async ({
-  context,
+  page,
 }) => {
-  const page = await openWithBots(context, 4, { protocol: 'pbft', profile: steadyPace });
+  await startWithBots(page, 4, { protocol: 'pbft', profile: steadyPace });
   const partner = await fork(page);
   const liars = (between: string) => `(Ana${between}${partner}|${partner}${between}Ana)`;
   await expectLedgers(page.getByRole('complementary', { name: 'Controls' }), liars(' and '));

@@ -4,7 +4,7 @@ import { lieLink } from '#lib/ui/own-lie/link.ts';
 import { forkingPbft, lieOf, slowingHotStuff } from '../../lie/solutions.ts';
 import { present } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
-import { startWithBots } from '../helpers/bot-room.ts';
+import { startWithBots } from '../helpers/bots.ts';
 import { control, order } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadAnew } from '../helpers/links.ts';

@@ -5,20 +5,11 @@
 import type { Page } from '@playwright/test';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { present } from '../../setup/present.ts';
+import { startWithBots } from '../helpers/bots.ts';
 import { expectControlsInSight, order } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { patienceMs } from '../helpers/patience.ts';
-import {
-  chooseProtocol,
-  expectEpoch,
-  fillUpWithBots,
-  lever,
-  press,
-  startEpoch,
-  startRoom,
-  stored,
-  write,
-} from '../helpers/room.ts';
+import { expectEpoch, lever, press, stored, write } from '../helpers/room.ts';
 import { vitals } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
@@ -65,10 +56,7 @@ test('every protocol decides in real workers, with its controls in sight and a r
   page,
 }) => {
   test.slow();
-  await startRoom(page, 'Leo');
-  await chooseProtocol(page, 'pbft');
-  await fillUpWithBots(page, 4);
-  await startEpoch({ tabs: [{ name: 'Leo', page }] });
+  await startWithBots(page, 4, { protocol: 'pbft' });
   for (const protocol of protocolNames) {
     await test.step(protocol, async () => {
       await beginEpoch(page, protocol);

@@ -1,15 +1,15 @@
 /** The screen of the store without consensus, in a tab with bots: lost writes, the check of the answers, and the wall. */
 import { expectAccessible } from '../helpers/axe.ts';
-import { openWithBots, performAt } from '../helpers/bots.ts';
+import { performAt, startWithBots } from '../helpers/bots.ts';
 import { healMyLinks, order } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { commandLine, lever, myLinks, press, send, stored, write } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
 test('[NCS1] [NCS2] both sides sell the car: the screen shows the lost write and the violation', async ({
-  context,
+  page,
 }) => {
-  const page = await openWithBots(context, 2, { protocol: 'noconsensus' });
+  await startWithBots(page, 2, { protocol: 'noconsensus' });
   const copies = page.locator('[data-panel="log"]');
   await write(page, 'car', 'free');
   await expect(copies.locator('.cell', { hasText: 'free' })).toHaveCount(2);

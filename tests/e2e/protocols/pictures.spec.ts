@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { screenOf } from '#lib/ui/protocols/registry.ts';
 import { expectAccessible } from '../helpers/axe.ts';
-import { openWithBots } from '../helpers/bots.ts';
+import { startWithBots } from '../helpers/bots.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { lever, press } from '../helpers/room.ts';
 
@@ -101,8 +101,8 @@ test('Viewstamped Replication shows how a new primary chose its log', async ({ p
   await expect(choice).toContainText(/Newest label\?.*chosen.*S\d chose/s);
 });
 
-test('a room of students’ files shows whether a replica has broken a rule', async ({ context }) => {
-  const page = await openWithBots(context, 3, { protocol: 'own' });
+test('a room of students’ files shows whether a replica has broken a rule', async ({ page }) => {
+  await startWithBots(page, 3, { protocol: 'own' });
   const breaches = page.getByRole('region', { name: 'Broken rules' });
   await expect(breaches).toHaveText('No replica reports a broken rule.');
 });

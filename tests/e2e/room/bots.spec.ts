@@ -11,12 +11,12 @@ import {
   lever,
   press,
   send,
-  showScreenOf,
   startEpoch,
   startRoom,
   stored,
   write,
 } from '../helpers/room.ts';
+import { showScreenOf } from '../helpers/bots.ts';
 import { events, expectStanding, view } from '../helpers/screen.ts';
 
 async function seatIds(page: Page): Promise<readonly string[]> {

@@ -1,16 +1,9 @@
-/** The pictures of a disk that lies, in one tab with bots. With Bot 2 down, every commit needs Leo and Bot 1. */
+/** The pictures of a disk that lies, in one tab with bots. With Bot 2 down, every commit needs Ana and Bot 1. */
 import { present } from '../../setup/present.ts';
 import { control, myReplica } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import {
-  commandLine,
-  press,
-  runWithBots,
-  send,
-  showScreenOf,
-  stored,
-  write,
-} from '../helpers/room.ts';
+import { commandLine, press, send, stored, write } from '../helpers/room.ts';
+import { showScreenOf, startWithBots } from '../helpers/bots.ts';
 import { replayed, saveRun } from '../helpers/saved.ts';
 import { expectSameLogs, expectStanding } from '../helpers/screen.ts';
 
@@ -21,11 +14,11 @@ test('[DKS5] the screen shows what a lying disk keeps and loses, and the saved r
     await showScreenOf(page, name);
     await press(control(page, label));
   };
-  await runWithBots(page, 'Leo');
+  await startWithBots(page, 3);
   await write(page, 'lunch', 'tea');
   await expectSameLogs([page]);
   await pressAs('Bot 2', 'Crash');
-  await pressAs('Leo', 'Disk…');
+  await pressAs('Ana', 'Disk…');
   await expect(myReplica(page)).toContainText('a decided value may be lost');
   await press(control(page, 'Make my disk lie'));
   await write(page, 'lunch', 'pizza');
@@ -36,23 +29,23 @@ test('[DKS5] the screen shows what a lying disk keeps and loses, and the saved r
   await page.setViewportSize({ width: 360, height: 640 });
   await expect(myReplica(page).getByRole('group', { name: 'Lying disk' })).toBeInViewport();
   await page.setViewportSize(laptop);
-  await expect(page.getByTitle(/^Leo, .*only in memory: .*pizza/).first()).toBeVisible();
+  await expect(page.getByTitle(/^Ana, .*only in memory: .*pizza/).first()).toBeVisible();
   await expect(page.getByTitle(/^Bot 1, .*only in memory/)).toHaveCount(0);
 
-  for (const name of ['Bot 1', 'Leo']) await pressAs(name, 'Crash');
+  for (const name of ['Bot 1', 'Ana']) await pressAs(name, 'Crash');
   await expect(tray).toContainText(/The crash lost \d+ write/);
-  for (const name of ['Bot 2', 'Leo']) await pressAs(name, 'Restart from its disk');
+  for (const name of ['Bot 2', 'Ana']) await pressAs(name, 'Restart from its disk');
   await send(page, 'get lunch');
   await expect(commandLine(page, 'get lunch')).toContainText('= tea');
   await expect(page.getByRole('group', { name: 'Replicas disagree' })).toBeVisible();
-  await expectStanding(page, 'Leo', /lying disk.*lost writes/);
+  await expectStanding(page, 'Ana', /lying disk.*lost writes/);
 
   const { lives } = await replayed(await saveRun(page));
   expect(lives.map(({ problem, difference }) => problem ?? difference)).toEqual(
     Array(5).fill(null),
   );
   expect(lives.filter(({ head }) => head.hasLostWrites).map(({ head }) => head.name)).toEqual([
-    'Leo',
+    'Ana',
   ]);
   await press(control(page, 'Repair disk'));
   await expect(tray).toBeHidden();

@@ -14,12 +14,12 @@ import {
   joinRoom,
   openLobby,
   press,
-  runWithBots,
   startEpoch,
   unfold,
   waitCommitted,
   write,
 } from '../helpers/room.ts';
+import { startWithBots } from '../helpers/bots.ts';
 import { memberId } from '../helpers/screen.ts';
 import { builtVersion } from '../helpers/upgrade.ts';
 
@@ -98,7 +98,7 @@ test(
 );
 
 test('“Forget me” deletes every key and log of this browser', async ({ page }) => {
-  await runWithBots(page, 'Ana');
+  await startWithBots(page, 3);
   const { hash } = new URL(page.url());
   const lock = `synod-seat-${await memberId(page)}`;
   await loadAnew(page, '/#/about');

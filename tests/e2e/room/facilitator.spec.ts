@@ -12,14 +12,13 @@ import {
   expectEpoch,
   lever,
   press,
-  runWithBots,
   send,
-  showScreenOf,
   startEpoch,
   startRoom,
   stored,
   write,
 } from '../helpers/room.ts';
+import { showScreenOf, startWithBots } from '../helpers/bots.ts';
 import { replayed, saveRun } from '../helpers/saved.ts';
 import { expectStanding, leader, vitals } from '../helpers/screen.ts';
 
@@ -39,9 +38,9 @@ test('the lobby offers every protocol', async ({ page }) => {
 test('a new epoch waits for a quorum and keeps the state; the next is an empty lab with another roster and pace', async ({
   page,
 }) => {
-  await runWithBots(page, 'Leo');
+  await startWithBots(page, 3);
   await write(page, 'kept', 'state');
-  for (const name of ['Bot 1', 'Leo']) {
+  for (const name of ['Bot 1', 'Ana']) {
     await showScreenOf(page, name);
     await press(control(page, 'Crash'));
   }
@@ -56,7 +55,7 @@ test('a new epoch waits for a quorum and keeps the state; the next is an empty l
   await expect(stored(page, 'kept')).toHaveText('state');
 
   const sheet = await planEpoch(page, 3);
-  await sheet.getByRole('checkbox', { name: /^Leo/ }).uncheck();
+  await sheet.getByRole('checkbox', { name: /^Ana/ }).uncheck();
   await press(sheet.getByRole('radio', { name: /Fast/ }));
   await press(sheet.getByRole('radio', { name: /Started empty/ }));
   await press(lever(page, 'Plant a bug in every replica…'));
@@ -76,8 +75,8 @@ test('a new epoch waits for a quorum and keeps the state; the next is an empty l
 });
 
 test('a frozen room says so, and keeps the controls in sight', async ({ page }) => {
-  await startRoom(page, 'Leo');
-  await startEpoch({ tabs: [{ name: 'Leo', page }] });
+  await startRoom(page, 'Ana');
+  await startEpoch({ tabs: [{ name: 'Ana', page }] });
   await freeze(page);
   await expect(page.getByText('Frozen', { exact: true }).first()).toBeVisible();
   await expect(page.getByText(/^The room is frozen: clocks stop/)).toBeVisible();
@@ -88,14 +87,14 @@ test('a frozen room says so, and keeps the controls in sight', async ({ page }) 
 });
 
 test('a person takes steps by hand, and the saved run plays the same', async ({ page }) => {
-  await runWithBots(page, 'Leo');
+  await startWithBots(page, 3);
   await write(page, 'before', 'freeze');
   await freeze(page);
   await order(page, 'Hand time to the people');
   await send(page, 'put by = hand');
   await expect(lever(page, 'Let it expire: Send commands again')).toBeVisible();
   // Of two replicas, at least one does not lead.
-  const candidate = (await leader(page))?.name === 'Leo' ? 'Bot 1' : 'Leo';
+  const candidate = (await leader(page))?.name === 'Ana' ? 'Bot 1' : 'Ana';
   await showScreenOf(page, candidate);
   await press(lever(page, 'Let it expire: Stand for election'));
   await expectStanding(page, 'Bot 2', /\d+ waiting/);
@@ -105,7 +104,7 @@ test('a person takes steps by hand, and the saved run plays the same', async ({ 
   await expectAccessible(page);
   await press(request);
   await expect(request).toBeHidden();
-  await showScreenOf(page, 'Leo');
+  await showScreenOf(page, 'Ana');
   await press(lever(page, 'Unfreeze'));
   await expectDone(page, 'put by = hand');
 

@@ -7,7 +7,7 @@ import { twoAreLeft } from '#lib/lessons/content/crashes/two-are-left.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { enterHall, startHall } from '../helpers/hall.ts';
-import { answerOf } from '../helpers/lessons.ts';
+import { answerOf } from '../../lessons/words.ts';
 import { expectEpoch, lever, press } from '../helpers/room.ts';
 
 const phone = { width: 360, height: 720 };

@@ -9,7 +9,7 @@ import { identity } from '../../signaling/identity.ts';
 import { Tab as Socket } from '../../signaling/live.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { questionOf } from '../helpers/lessons.ts';
+import { questionOf } from '../../lessons/words.ts';
 import {
   expectDone,
   expectLinked,

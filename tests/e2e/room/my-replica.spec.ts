@@ -2,7 +2,8 @@
 import type { Page } from '@playwright/test';
 import { control, healMyLinks, myReplica } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { cutOff, electionMs, myLinks, press, runWithBots, write } from '../helpers/room.ts';
+import { cutOff, electionMs, myLinks, press, write } from '../helpers/room.ts';
+import { startWithBots } from '../helpers/bots.ts';
 import { events, expectStanding, memberId, vitals } from '../helpers/screen.ts';
 
 /** The longest timer in the replica's worker, in true ms. A worker tells its timers only while it is frozen. */
@@ -20,9 +21,9 @@ async function longestTimerMs(page: Page): Promise<number> {
 }
 
 test('a person pauses the replica, cuts it off, and gives a link faults', async ({ page }) => {
-  await runWithBots(page, 'Leo');
+  await startWithBots(page, 3);
   await press(control(page, 'Pause'));
-  await expectStanding(page, 'Leo', /^paused/);
+  await expectStanding(page, 'Ana', /^paused/);
   await press(control(page, 'Wake'));
   await press(control(page, 'Cut'));
   await expect(vitals(page)).toContainText('cannot commit');
@@ -50,20 +51,20 @@ test('a person pauses the replica, cuts it off, and gives a link faults', async 
 test('[CK3] a reload keeps the seat, its log and the slow clock of its worker', async ({
   page,
 }) => {
-  await runWithBots(page, 'Leo');
+  await startWithBots(page, 3);
   await write(page, 'lunch', 'tea');
   await expect(page.getByRole('region', { name: 'Logs' })).toContainText('tea');
   await press(control(page, 'Clock…'));
   await press(myReplica(page).getByRole('radio', { name: '1/100×' }));
   await expect(myReplica(page)).toContainText('a read by lease may be stale');
   await press(control(page, 'Run my clock at 1/100×'));
-  await expectStanding(page, 'Leo', /slow clock 1\/100×/);
+  await expectStanding(page, 'Ana', /slow clock 1\/100×/);
 
   const id = await memberId(page);
   await page.reload();
-  await expect(events(page)).toContainText(/Leo is back with term [1-9]\d* and [1-9]\d* entr/);
+  await expect(events(page)).toContainText(/Ana is back with term [1-9]\d* and [1-9]\d* entr/);
   expect(await memberId(page)).toBe(id);
   expect(await longestTimerMs(page)).toBeGreaterThanOrEqual(25 * electionMs('wifi'));
   await press(control(page, 'Reset clock'));
-  await expectStanding(page, 'Leo', /^(?!.*clock)./);
+  await expectStanding(page, 'Ana', /^(?!.*clock)./);
 });

@@ -9,7 +9,7 @@ import { rightFiles, wrongFiles } from '../../judge/files/index.ts';
 import { hostileFiles, leakPath } from '../../sandbox/hostile-files.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { expectAccessible } from '../helpers/axe.ts';
-import { startWithBots } from '../helpers/bot-room.ts';
+import { startWithBots } from '../helpers/bots.ts';
 import { order } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadAnew } from '../helpers/links.ts';

@@ -8,7 +8,7 @@ import { desk, lastPage, now, tap } from '../helpers/printer.ts';
 import { expectEpoch, lever, press, startRoom } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
-async function startWithBots(page: Page): Promise<void> {
+async function addBotsAndStart(page: Page): Promise<void> {
   await page.evaluate(() => globalThis.synod.screen?.orders.addBots(3));
   await press(page.getByRole('button', { name: /^Start (?!without)/ }));
 }
@@ -27,7 +27,7 @@ test('by keyboard, the facilitator turns fencing on, prints, and puts the printe
 }) => {
   const tabsMax = 40;
   await startRoom(page, 'Ana');
-  await startWithBots(page);
+  await addBotsAndStart(page);
   await expectEpoch(page, 1);
   await order(page, 'Printer');
   await expect(page.getByRole('region', { name: 'Who is here' })).toContainText('4 of 4');
@@ -53,7 +53,7 @@ test('by keyboard, the facilitator turns fencing on, prints, and puts the printe
 test('a wall shows the printer', async ({ page: wall }) => {
   await startRoom(wall, 'Ana');
   await press(wall.getByRole('radio', { name: /Be a screen/ }));
-  await startWithBots(wall);
+  await addBotsAndStart(wall);
   await tap(wall, 'Printer');
   await expect(wall.getByRole('region', { name: 'Who is here' })).toContainText('3 of 3');
   await wall.evaluate(() =>

@@ -1,7 +1,7 @@
 /** The time bar of a running room, in one tab with bots. The stories say what each screen knows of the past. */
 import type { Locator, Page } from '@playwright/test';
 import { present } from '../../setup/present.ts';
-import { showScreenOf, startWithBots, writeElsewhere } from '../helpers/bot-room.ts';
+import { showScreenOf, startWithBots, writeElsewhere } from '../helpers/bots.ts';
 import { control, myReplica } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {

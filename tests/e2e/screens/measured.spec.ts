@@ -1,6 +1,6 @@
 /** The sheet *Measured in this room*, in one tab with bots. The stories have the exact counts of each screen. */
 import type { Locator, Page } from '@playwright/test';
-import { startWithBots, writeElsewhere } from '../helpers/bot-room.ts';
+import { startWithBots, writeElsewhere } from '../helpers/bots.ts';
 import { control } from '../helpers/controls.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { commandLine, press, send, stored, write } from '../helpers/room.ts';

@@ -1,5 +1,5 @@
 /** The diagram of all steps and messages, with the recordings behind it. */
-import { startWithBots } from '../helpers/bot-room.ts';
+import { startWithBots } from '../helpers/bots.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { press } from '../helpers/room.ts';
 import { events } from '../helpers/screen.ts';

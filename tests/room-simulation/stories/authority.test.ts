@@ -9,8 +9,7 @@ import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { write } from './helpers/actions.ts';
-import { namesOn, sessionOf, viewOf } from './helpers/screen.ts';
-import { epochOn } from './helpers/status.ts';
+import { epochOn, namesOn, sessionOf, viewOf } from './helpers/screen.ts';
 import { expectOnScreens, inLobby, inRoom, waitFor } from './helpers/story.ts';
 
 const facilitatorsOn = ({ view }: Person) =>

@@ -4,8 +4,7 @@ import { hereWords } from '#lib/ui/lobby/lobby-words.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import { press, write } from './helpers/actions.ts';
-import { keysOn, viewOf } from './helpers/screen.ts';
-import { epochOn, standingOn, vitalsOn } from './helpers/status.ts';
+import { epochOn, keysOn, standingOn, viewOf, vitalsOn } from './helpers/screen.ts';
 import { expectOnScreens, inLobby, inRoom, people, waitFor } from './helpers/story.ts';
 
 const twoWithBots = { protocol: 'hotstuff', people: people(2), bots: 2 } as const;

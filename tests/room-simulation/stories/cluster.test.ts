@@ -8,17 +8,21 @@ import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { ask, perform, press, send, write } from './helpers/actions.ts';
 import {
+  deviceOn,
   eventsOn,
+  expectSameLogs,
   keysOn,
   lineOn,
+  outlookOn,
   seatOn,
   sessionOf,
+  standingOn,
   storeOn,
   viewOf,
+  vitalsOn,
   waitForLeader,
   without,
 } from './helpers/screen.ts';
-import { deviceOn, expectSameLogs, outlookOn, standingOn, vitalsOn } from './helpers/status.ts';
 import { expectOnScreens, inRoom, people, screensMsMax, waitFor } from './helpers/story.ts';
 
 const five = { people: people(5) };

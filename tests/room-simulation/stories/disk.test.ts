@@ -6,8 +6,7 @@ import { notStoredAt } from '#lib/ui/stage/log/logs.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import { ask, perform, press } from './helpers/actions.ts';
-import { seatOn, storeOn } from './helpers/screen.ts';
-import { deviceOn } from './helpers/status.ts';
+import { deviceOn, seatOn, storeOn } from './helpers/screen.ts';
 import { expectOnScreens, inRoom } from './helpers/story.ts';
 
 const lunchOn = (viewer: Person) => storeOn(viewer)['lunch'];

@@ -6,8 +6,7 @@ import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { perform, write } from './helpers/actions.ts';
 import { giveName, knock, pageOn, SilentSocket } from './helpers/guests.ts';
-import { keysOn, namesOn, sessionOf, viewOf, waitForLeader } from './helpers/screen.ts';
-import { epochOn } from './helpers/status.ts';
+import { epochOn, keysOn, namesOn, sessionOf, viewOf, waitForLeader } from './helpers/screen.ts';
 import { expectOnScreens, inLobby, inRoom, people, waitFor } from './helpers/story.ts';
 
 const alone = { people: people(1) };

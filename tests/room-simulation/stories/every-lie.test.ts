@@ -9,7 +9,7 @@ import { present } from '../../setup/present.ts';
 import { size } from '../../setup/size.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
-import { lie, perform, press, writeFromAll } from './helpers/actions.ts';
+import { lie, load, perform, press } from './helpers/actions.ts';
 import { convictedOn, sessionOf, viewOf, without } from './helpers/screen.ts';
 import { expectOnScreens, inRoom, people } from './helpers/story.ts';
 
@@ -32,10 +32,10 @@ async function endure(room: Classroom, liar: Person, what: string): Promise<bool
   const toldBefore = liesToldBy(liar);
   await lie(room, liar, { what });
   await expectOnScreens(room, honest, declaredOn, [[liar.name, what]]);
-  await writeFromAll(room, room.people, 2);
+  await load(room, room.people, { inFlight: 2 });
   for (let round = 1; round < roundsMax && liesToldBy(liar) === toldBefore; round++) {
     perform(late, { type: 'setLink', fault: { peer: sessionOf(liar).id, delayMs: lateMs } });
-    await writeFromAll(room, room.people, 6);
+    await load(room, room.people, { inFlight: 6 });
   }
   perform(late, { type: 'healLinks' });
   await press(room, liar, 'Stop lying');

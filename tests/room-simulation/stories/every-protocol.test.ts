@@ -4,15 +4,13 @@ import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { isLeading } from '#lib/ui/model/seat.ts';
 import { begunBy } from '#lib/ui/model/instances.ts';
 import { present } from '../../setup/present.ts';
-import { size } from '../../setup/size.ts';
-import type { Classroom } from '../classroom.ts';
 import { propose } from '../fuzzer/acts/controls.ts';
 import type { Person } from '../person.ts';
-import { press, send, write, writeFromAll } from './helpers/actions.ts';
+import { load, press, send, write } from './helpers/actions.ts';
 import {
   convictedOn,
   expectSameScreens,
-  keysOn,
+  expectStored,
   seatOn,
   sessionOf,
   viewOf,
@@ -22,7 +20,6 @@ import { expectOnScreens, expectWithin, inRoom, people, screensMsMax } from './h
 
 const withCommands = protocolNames.filter((name) => !protocolNamed(name).instances);
 const withInstances = protocolNames.filter((name) => protocolNamed(name).instances);
-const writesEach = size({ quick: 1, full: 6 });
 /** A write has left its tab after this time, and is not decided yet. */
 const inFlightMs = 10;
 
@@ -32,35 +29,31 @@ function mostNeeded(among: readonly Person[]): Person {
   return among.find(leads) ?? present(among[1]);
 }
 
-async function expectStored(room: Classroom, viewers: readonly Person[], key: string) {
-  await expectOnScreens(room, viewers, (viewer) => keysOn(viewer).includes(key), true);
-}
-
 describe.each(withCommands)('%s', (protocol) => {
   test('all write at once; the leader crashes during a write, and catches up; then its tab closes for good', () =>
     inRoom(
       async (room) => {
         const all = room.people;
-        await writeFromAll(room, all, writesEach);
+        await load(room, all);
         const crashed = mostNeeded(all);
         const rest = without(all, crashed);
         send(present(rest[0]), 'put during = x');
         await room.pass(inFlightMs);
         await press(room, crashed, 'Crash');
-        await writeFromAll(room, rest, writesEach);
+        await load(room, rest);
         await expectOnScreens(room, all, (one) => seatOn(one, crashed)?.condition, 'crashed');
 
         await press(room, crashed, 'Restart from its disk');
         await write(room, crashed, 'back', screensMsMax);
-        await expectStored(room, [crashed], 'during');
+        await expectStored(room, [crashed], { during: 'x' });
         await expectSameScreens(room, all);
 
         const gone = mostNeeded(all);
         const left = without(all, gone);
         gone.tab.close();
-        await writeFromAll(room, left, writesEach);
+        await load(room, left);
         await write(room, present(left[0]), 'last', screensMsMax);
-        await expectStored(room, left, 'last');
+        await expectStored(room, left, { last: 'x' });
         expect(left.map(convictedOn)).toEqual([[], [], []]);
       },
       { protocol, people: people(4) },

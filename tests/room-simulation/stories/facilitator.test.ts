@@ -8,15 +8,19 @@ import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { ask, orderEpoch, perform, press, send, write } from './helpers/actions.ts';
 import {
+  epochOn,
+  expectSameLogs,
   keysOn,
   lineOn,
+  outlookOn,
   seatOn,
   sessionOf,
+  standingOn,
   viewOf,
+  vitalsOn,
   waitForLeader,
   without,
 } from './helpers/screen.ts';
-import { epochOn, expectSameLogs, outlookOn, standingOn, vitalsOn } from './helpers/status.ts';
 import { expectOnScreens, inRoom, screensMsMax, waitFor } from './helpers/story.ts';
 
 const cannotCommit = 'cannot commit: 1 more must be heard';

@@ -5,8 +5,7 @@ import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { write } from './helpers/actions.ts';
-import { keysOn, namesOn, sessionOf, viewOf } from './helpers/screen.ts';
-import { epochOn } from './helpers/status.ts';
+import { epochOn, keysOn, namesOn, sessionOf, viewOf } from './helpers/screen.ts';
 import { expectOnScreens, inLobby, people, screensMsMax } from './helpers/story.ts';
 
 const five = { people: people(5) };

@@ -11,8 +11,7 @@ import { identity } from '../../signaling/identity.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { inviteAs, pageOn, SilentSocket } from './helpers/guests.ts';
-import { namesOn, sessionOf, storeOn, viewOf } from './helpers/screen.ts';
-import { epochOn } from './helpers/status.ts';
+import { epochOn, namesOn, sessionOf, storeOn, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,

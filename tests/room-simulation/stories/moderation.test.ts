@@ -6,8 +6,7 @@ import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { ask, nextEpoch, perform, write } from './helpers/actions.ts';
 import { inviteAs } from './helpers/guests.ts';
-import { sessionOf, storeOn, viewOf } from './helpers/screen.ts';
-import { epochOn } from './helpers/status.ts';
+import { epochOn, sessionOf, storeOn, viewOf } from './helpers/screen.ts';
 import { expectOnScreens, inLobby, people, screensMsMax, waitFor } from './helpers/story.ts';
 
 const alone = { people: people(1) };

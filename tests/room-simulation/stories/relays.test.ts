@@ -4,8 +4,7 @@ import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { write } from './helpers/actions.ts';
-import { keysOn, sessionOf, without } from './helpers/screen.ts';
-import { epochOn, vitalsOn } from './helpers/status.ts';
+import { epochOn, keysOn, sessionOf, vitalsOn, without } from './helpers/screen.ts';
 import { expectOnScreens, expectWithin, inRoom, people, screensMsMax } from './helpers/story.ts';
 
 const parentOf = (person: Person) => sessionOf(person).relays.messenger.parent;

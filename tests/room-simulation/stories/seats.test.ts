@@ -14,10 +14,10 @@ import {
   expectSameScreens,
   keysOn,
   sessionOf,
+  standingOn,
   viewOf,
   waitForLeader,
 } from './helpers/screen.ts';
-import { standingOn } from './helpers/standing.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -275,7 +275,7 @@ describe('a lost disk', () => {
       expect(viewOf(cleo).header.seated).toBe(false);
       await write(room, cleo, 'stranger', screensMsMax);
       await expectOnScreens(room, [ana, ben], keysOn, ['stranger', 'without']);
-      await expectOnScreens(room, [ana, ben], (one) => /^stale/.test(standingOn(one, cleo)), true);
+      await expectOnScreens(room, [ana, ben], (one) => standingOn(one, cleo), 'stale');
     }));
 
   test('is noticed by a tab that was away meanwhile', () =>

@@ -4,8 +4,14 @@ import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { write } from './helpers/actions.ts';
-import { eventsOn, keysOn, seatOn, sessionOf, waitForLeader } from './helpers/screen.ts';
-import { standingOn } from './helpers/standing.ts';
+import {
+  eventsOn,
+  keysOn,
+  seatOn,
+  sessionOf,
+  standingOn,
+  waitForLeader,
+} from './helpers/screen.ts';
 import { expectOnScreens, inRoom, screensMsMax, waitFor } from './helpers/story.ts';
 
 const role = /^(follower|leader)/;
@@ -19,7 +25,7 @@ test('a stopped tab whose device still answers is slow, not dead', () =>
     const { thread } = present(cleo.tab.page);
     await waitForLeader(room, [ana, ben, cleo]);
     thread.freeze();
-    await waitFor(room, screensMsMax, () => standingOn(ana, cleo).startsWith('slow, not dead: '));
+    await waitFor(room, screensMsMax, () => standingOn(ana, cleo).startsWith('slow, not dead'));
     await waitForEvent(
       room,
       ana,

@@ -1,4 +1,6 @@
 /** What people do on their screens. Each function calls what the component of that control calls. */
+import { expect } from 'vitest';
+import type { ClockRate } from '#protocols/contract/device-clock.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { ReplicaAction } from '#lib/controls/actions.ts';
 import { parseCommand } from '#lib/ui/controls/commands/commands.ts';
@@ -23,6 +25,21 @@ export async function press(room: Classroom, person: Person, label: string): Pro
   perform(person, action);
 }
 
+/** Cuts the links of `person` to `others`, under *My links*. */
+export function cutOff(person: Person, others: readonly Person[]): void {
+  for (const other of others) {
+    const peer = present(seatOn(person, other)).id;
+    perform(person, { type: 'setLink', fault: { peer, cut: 'both' } });
+  }
+}
+
+export const healLinks = (person: Person): void => perform(person, { type: 'healLinks' });
+
+export function setClockRate(owners: readonly Person[], rate: ClockRate): void {
+  for (const owner of owners)
+    perform(owner, { type: 'setDevice', device: { clock: { rate, offsetMs: 0 } } });
+}
+
 /** Types a command, such as `get colour by index`, and does not wait for its answer. */
 export function send(person: Person, typed: string): void {
   const parsed = parseCommand(typed, viewOf(person).header.ways);
@@ -40,26 +57,32 @@ export async function ask(room: Classroom, person: Person, typed: string, msMax 
   });
 }
 
-/** Sends `put key = x`, which must be done within `msMax`. */
-export async function write(room: Classroom, person: Person, key: string, msMax = 5_000) {
-  const { state, outcome } = await ask(room, person, `put ${key} = x`, msMax);
-  if (state !== 'done') throw new Error(`The write of ${key} is ${state}: ${outcome}`);
+/** Sends `put key = value`, which must be done. */
+export async function store(room: Classroom, writer: Person, key: string, value: string) {
+  const line = await ask(room, writer, `put ${key} = ${value}`);
+  expect(line.state).toBe('done');
+  return line;
 }
 
-/** Each of `writers` sends `count` writes at once, and all must be done. */
-export async function writeFromAll(room: Classroom, writers: readonly Person[], count: number) {
-  const sent = writers.flatMap((person) =>
-    Array.from({ length: count }, (_, i) => ({
-      person,
-      typed: `put ${person.name}${i} = ${room.now}`,
-    })),
-  );
-  for (const { person, typed } of sent) send(person, typed);
-  const open = () =>
-    sent
-      .filter(({ person, typed }) => lineOn(person, typed)?.state !== 'done')
-      .map(({ typed }) => typed);
-  await expectWithin(room, 2 * screensMsMax, open, []);
+/** Sends `put key = x`, which must be done within `msMax`. */
+export async function write(room: Classroom, person: Person, key: string, msMax = 5_000) {
+  expect(await ask(room, person, `put ${key} = x`, msMax)).toMatchObject({ state: 'done' });
+}
+
+/** All `writers` keep `inFlight` commands under way, for at least one round. Resolves when all are answered. */
+export async function load(
+  room: Classroom,
+  writers: readonly Person[],
+  { inFlight = 4, durationMs = 100 } = {},
+): Promise<void> {
+  let done = 0;
+  for (const writer of writers) {
+    const options = { inFlight, durationMs, prefix: writer.name };
+    void present(sessionOf(writer).run)
+      .load(options)
+      .then(() => done++);
+  }
+  await waitFor(room, durationMs + screensMsMax, () => done === writers.length);
 }
 
 interface Lie {

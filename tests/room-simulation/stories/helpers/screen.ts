@@ -1,11 +1,17 @@
 /** Reads what the screen of a person shows: the view that its components draw. */
-import { isLeading, type SeatView } from '#lib/ui/model/seat.ts';
+import { expect } from 'vitest';
+import type { ReplicaSummary } from '#protocols/contract/summary.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { batchText } from '#lib/ui/model/batch-text.ts';
+import { isAlive, isLeading, type SeatView } from '#lib/ui/model/seat.ts';
+import { deviceWords, standing } from '#lib/ui/model/seat-words.ts';
 import type { CommandLine } from '#lib/ui/model/story/commands.ts';
+import { outlook, vitalsSentence } from '#lib/ui/status/words.ts';
 import { present } from '../../../setup/present.ts';
 import type { Classroom } from '../../classroom.ts';
 import { differenceOf, pictureOf } from '../../fuzzer/pictures.ts';
 import type { Person } from '../../person.ts';
-import { expectWithin, screensMsMax, waitFor } from './story.ts';
+import { expectOnScreens, expectText, expectWithin, screensMsMax, waitFor } from './story.ts';
 
 /** The session of `person`, who must be a member. */
 export const sessionOf = ({ screen }: Person) => present(screen).session;
@@ -29,6 +35,10 @@ export const namesOn = ({ view }: Person): string[] =>
 export const seatOn = ({ view }: Person, owner: { readonly name: string }): SeatView | undefined =>
   view?.seats.find(({ name }) => name === owner.name);
 
+/** What the replica of `person` says about itself, on that person's screen. */
+export const summaryOf = (person: Person): ReplicaSummary =>
+  present(seatOn(person, person)?.summary);
+
 /** The newest line for a command that this person has typed. */
 export const lineOn = ({ view }: Person, typed: string): CommandLine | undefined =>
   view?.commands.findLast(({ text }) => text === typed);
@@ -39,6 +49,29 @@ export const eventsOn = ({ view }: Person): string[] => view?.events.map(({ text
 /** Everybody whom evidence convicts, each once, sorted. */
 export const convictedOn = ({ view }: Person): string[] =>
   [...new Set(view?.forensics?.convictions.map(({ name }) => name))].sort();
+
+const termsOn = (viewer: Person) => protocolNamed(viewOf(viewer).header.protocol).terms;
+
+export const epochOn = ({ view }: Person) => view?.header.epoch;
+
+/** `5 seats, 4 heard, 3 needed`. */
+export const vitalsOn = ({ view }: Person) => view && vitalsSentence(view.header);
+
+/** What that means while nobody lies: `1 more may crash`. */
+export const outlookOn = (viewer: Person): string =>
+  outlook(viewOf(viewer).header, termsOn(viewer), 0).text;
+
+/** The words below the node of `owner`, without a duration: `leader`, `crashed`, `stale`. */
+export function standingOn(viewer: Person, owner: { readonly name: string }) {
+  const seat = seatOn(viewer, owner);
+  return seat ? standing(seat, termsOn(viewer)).replace(/ \d.*/, '') : '';
+}
+
+/** What is wrong with the clock and the disk of `owner`: `slow clock 1/100×`. */
+export function deviceOn(viewer: Person, owner: Person) {
+  const seat = seatOn(viewer, owner);
+  return seat && deviceWords(seat);
+}
 
 /** The leader or primary; of two, the one with the newer term. */
 function leaderOn({ view }: Person): SeatView | undefined {
@@ -57,6 +90,50 @@ export function waitForLeader(room: Classroom, among: readonly Person[]): Promis
 export function expectSameScreens(room: Classroom, viewers: readonly Person[]): Promise<void> {
   const difference = () => differenceOf(viewers.map((one) => [one.name, pictureOf(viewOf(one))]));
   return expectWithin(room, screensMsMax, difference, null);
+}
+
+/** Waits until the stores of all `viewers` have these values, and maybe others. */
+export function expectStored(
+  room: Classroom,
+  viewers: readonly Person[],
+  values: Readonly<Record<string, string>>,
+): Promise<void> {
+  const look = (viewer: Person) =>
+    Object.fromEntries(Object.entries(storeOn(viewer)).filter(([key]) => key in values));
+  return expectOnScreens(room, viewers, look, values);
+}
+
+/** Waits until the list of events of `viewer` has such a line. */
+export const expectEvent = (room: Classroom, viewer: Person, line: string | RegExp) =>
+  expectText(room, () => eventsOn(viewer).join('\n'), line);
+
+/**
+ * Waits until all `viewers` show one log, which is committed and not empty, for their own seats and all that are alive.
+ * Resolves to its entries, oldest first: `3/2 put a = 1`.
+ */
+export async function expectSameLogs(room: Classroom, viewers: readonly Person[]) {
+  const counts = (seat: SeatView) =>
+    isAlive(seat) || viewers.some(({ name }) => name === seat.name);
+  const logs = () => {
+    const summaries = viewers.flatMap((viewer) =>
+      viewOf(viewer)
+        .seats.filter(counts)
+        .map(({ summary }) => summary),
+    );
+    // A replica that was sent a snapshot never held the entries before it.
+    const compacted = Math.max(...summaries.map((summary) => summary?.snapshotIndex ?? 0));
+    return summaries.map((summary) => {
+      const { log = [], lastIndex = 0, commitIndex = 0 } = summary ?? {};
+      const entries = log
+        .filter(({ index }) => index > compacted)
+        .map(({ index, term, batch }) => `${index}/${term} ${batchText(batch)}`);
+      return { lastIndex, isCommitted: lastIndex === commitIndex && commitIndex > 0, entries };
+    });
+  };
+  const kinds = () => [...new Set(logs().map((log) => JSON.stringify(log)))];
+  await room.until(screensMsMax, () => kinds().length === 1 && logs()[0]?.isCommitted);
+  expect(kinds()).toEqual([expect.stringContaining('"isCommitted":true')]);
+  return present(logs()[0]).entries;
 }
 
 export const without = (all: readonly Person[], ...gone: readonly Person[]): Person[] =>

@@ -1,6 +1,7 @@
 /** Begins a written story about a whole room, and waits in it. All times are milliseconds of virtual time. */
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
+import type { RoomProtocolName } from '#protocols/registry.ts';
 import { Classroom, type RoomSetup } from '../../classroom.ts';
 import { Ledger } from '../../fuzzer/ledger.ts';
 import { Recovery } from '../../fuzzer/recovery.ts';
@@ -47,6 +48,39 @@ export function inLobby(
   });
 }
 
+interface Rules extends Partial<Pick<RoomSetup, 'pace' | 'switches'>> {
+  readonly protocol: RoomProtocolName;
+  /** By default, four. */
+  readonly seats?: number;
+}
+
+/**
+ * Plays `story` in a running room whose seats are in the order Ana, Ben, Cleo, Dan, for protocols whose seats take turns
+ * to lead. All have heard each other.
+ */
+export function inSeats(rules: Rules, story: Story, seed = 1): Promise<void> {
+  const { protocol, pace = 'wifi', switches = [], seats = 4 } = rules;
+  const start: Story = async (room) => {
+    const { founder, orders } = room;
+    const linked = () => founder.view?.members.filter(({ hasLinked }) => hasLinked).length;
+    while (room.people.length < seats) {
+      room.invite();
+      await waitFor(room, screensMsMax, () => linked() === room.people.length);
+    }
+    void orders.chooseProtocol(protocol);
+    void orders.chooseProfile(pace);
+    for (const name of switches) void orders.turnSwitch(name, true);
+    void orders.start();
+    await waitFor(room, screensMsMax, () =>
+      room.people.every(
+        ({ view }) => view?.seats.filter(({ summary }) => summary).length === seats,
+      ),
+    );
+    await story(room, castOf(room));
+  };
+  return inLobby(start, { people: people(1) }, seed);
+}
+
 /** Waits for at most `msMax` until `look` gives `expected`. */
 export async function expectWithin<T>(
   room: Classroom,
@@ -90,4 +124,17 @@ export async function waitFor<T>(
 /** Ends all faults, and checks every promise of the room, as the fuzzer does. */
 export async function expectRecovery(room: Classroom): Promise<void> {
   await expect(new Recovery(room, new Ledger(room)).run()).resolves.toBeDefined();
+}
+
+/** Waits until the text that `look` gives has `expected` in it. */
+export async function expectText(
+  room: Classroom,
+  look: () => string,
+  expected: string | RegExp,
+  msMax = screensMsMax,
+): Promise<void> {
+  const has = (text: string) =>
+    typeof expected === 'string' ? text.includes(expected) : expected.test(text);
+  await room.until(msMax, () => has(look()));
+  expect(look()).toMatch(expected);
 }

@@ -1,18 +1,10 @@
 /** HoneyBadger in a room, with real threshold keys. Their arithmetic takes seconds. */
 import { test } from 'vitest';
 import Batches from '#lib/ui/protocols/honeybadger/Batches.svelte';
-import { lie, press } from '../helpers/actions.ts';
-import {
-  closeUpOn,
-  expectSameLogs,
-  expectStored,
-  expectText,
-  load,
-  store,
-} from '../helpers/replicas.ts';
-import { convictedOn } from '../helpers/screen.ts';
-import { inSeats } from '../helpers/seated.ts';
-import { expectOnScreens } from '../helpers/story.ts';
+import { lie, load, press, store } from '../helpers/actions.ts';
+import { closeUpOn } from '../helpers/components.ts';
+import { convictedOn, expectSameLogs, expectStored } from '../helpers/screen.ts';
+import { expectOnScreens, expectText, inSeats } from '../helpers/story.ts';
 
 test('[HBS3] four replicas commit under load with one liar, convict it, and take back a replica that restarts', () =>
   inSeats({ protocol: 'honeybadger' }, async (room, [ana, ben, cleo, dan]) => {

@@ -6,23 +6,19 @@ import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/size.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';
-import { lie, press, send } from '../helpers/actions.ts';
+import { cutOff, healLinks, lie, load, press, send, store } from '../helpers/actions.ts';
 import { evidenceOn, expectFork, forensicsOn, verifyTranscript } from '../helpers/evidence.ts';
+import { closeUpOn } from '../helpers/components.ts';
 import {
-  closeUpOn,
-  cutOff,
+  convictedOn,
   expectEvent,
   expectSameLogs,
   expectStored,
-  expectText,
-  healLinks,
-  load,
-  store,
   summaryOf,
-} from '../helpers/replicas.ts';
-import { convictedOn, viewOf, without } from '../helpers/screen.ts';
-import { inSeats } from '../helpers/seated.ts';
-import { expectOnScreens, inRoom, people } from '../helpers/story.ts';
+  viewOf,
+  without,
+} from '../helpers/screen.ts';
+import { expectOnScreens, expectText, inRoom, inSeats, people } from '../helpers/story.ts';
 
 const hotstuff = { protocol: 'hotstuff' } as const;
 const fast = { ...hotstuff, pace: 'fast' } as const;

@@ -7,11 +7,17 @@ import { equalitySentence, keyRows, lostWrites } from '#lib/ui/protocols/noconse
 import { present } from '../../../setup/present.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';
-import { lie, nextEpoch, press, send } from '../helpers/actions.ts';
-import { cutOff, expectStored, expectText, healLinks, store, textOf } from '../helpers/replicas.ts';
-import { lineOn, storeOn, viewOf } from '../helpers/screen.ts';
-import { inSeats } from '../helpers/seated.ts';
-import { expectOnScreens, expectWithin, screensMsMax, waitFor } from '../helpers/story.ts';
+import { cutOff, healLinks, lie, nextEpoch, press, send, store } from '../helpers/actions.ts';
+import { textOf } from '../helpers/components.ts';
+import { expectStored, lineOn, storeOn, viewOf } from '../helpers/screen.ts';
+import {
+  expectOnScreens,
+  expectText,
+  expectWithin,
+  inSeats,
+  screensMsMax,
+  waitFor,
+} from '../helpers/story.ts';
 
 const noconsensus = { protocol: 'noconsensus' } as const;
 

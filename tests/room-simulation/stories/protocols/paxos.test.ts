@@ -5,10 +5,8 @@ import { present } from '../../../setup/present.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';
 import { send } from '../helpers/actions.ts';
-import { expectEvent } from '../helpers/replicas.ts';
-import { lineOn, viewOf, waitForLeader } from '../helpers/screen.ts';
-import { inSeats } from '../helpers/seated.ts';
-import { expectOnScreens, expectWithin } from '../helpers/story.ts';
+import { expectEvent, lineOn, viewOf, waitForLeader } from '../helpers/screen.ts';
+import { expectOnScreens, expectWithin, inSeats } from '../helpers/story.ts';
 
 const commandOf = ({ name }: Person): string => `put lunch = ${name}`;
 const firstSlotOn = (viewer: Person) => present(ballotGridOf(viewOf(viewer).seats, 1));

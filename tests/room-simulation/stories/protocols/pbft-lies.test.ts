@@ -3,20 +3,17 @@ import { expect, test } from 'vitest';
 import { detailOf } from '#protocols/pbft/summary.ts';
 import { present } from '../../../setup/present.ts';
 import type { Person } from '../../person.ts';
-import { ask, lie, press, send } from '../helpers/actions.ts';
+import { ask, cutOff, lie, load, press, send, setClockRate, store } from '../helpers/actions.ts';
 import { declaredOn, evidenceOn, expectFork, forensicsOn } from '../helpers/evidence.ts';
 import {
-  cutOff,
+  convictedOn,
   expectStored,
-  expectText,
-  load,
-  setClockRate,
-  store,
+  seatOn,
+  storeOn,
   summaryOf,
-} from '../helpers/replicas.ts';
-import { convictedOn, seatOn, storeOn, viewOf } from '../helpers/screen.ts';
-import { inSeats } from '../helpers/seated.ts';
-import { expectOnScreens, screensMsMax, waitFor } from '../helpers/story.ts';
+  viewOf,
+} from '../helpers/screen.ts';
+import { expectOnScreens, expectText, inSeats, screensMsMax, waitFor } from '../helpers/story.ts';
 
 const pbft = { protocol: 'pbft' } as const;
 

@@ -4,19 +4,26 @@ import { spendingOf } from '#lib/ui/lies/budget.ts';
 import SlotMatrix from '#lib/ui/protocols/pbft/SlotMatrix.svelte';
 import { nonEmpty, present } from '../../../setup/present.ts';
 import type { Person } from '../../person.ts';
-import { ask, nextEpoch, perform, press, send } from '../helpers/actions.ts';
+import { ask, load, nextEpoch, perform, press, send, store } from '../helpers/actions.ts';
 import { declaredOn, forensicsOn, verifyTranscript } from '../helpers/evidence.ts';
+import { closeUpOn } from '../helpers/components.ts';
 import {
-  closeUpOn,
+  convictedOn,
   expectStored,
-  expectText,
-  load,
-  store,
+  sessionOf,
   summaryOf,
-} from '../helpers/replicas.ts';
-import { convictedOn, sessionOf, viewOf, without } from '../helpers/screen.ts';
-import { inSeats } from '../helpers/seated.ts';
-import { expectOnScreens, expectWithin, inLobby, people, screensMsMax } from '../helpers/story.ts';
+  viewOf,
+  without,
+} from '../helpers/screen.ts';
+import {
+  expectOnScreens,
+  expectText,
+  expectWithin,
+  inLobby,
+  inSeats,
+  people,
+  screensMsMax,
+} from '../helpers/story.ts';
 
 const pbft = { protocol: 'pbft' } as const;
 const options = ['tentative-execution', 'read-only'];

@@ -6,19 +6,28 @@ import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/size.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';
-import { ask, lie, perform, send } from '../helpers/actions.ts';
+import { ask, lie, load, perform, send, store } from '../helpers/actions.ts';
 import { forensicsOn } from '../helpers/evidence.ts';
 import {
+  convictedOn,
   expectEvent,
   expectSameLogs,
   expectStored,
-  expectText,
-  load,
-  store,
+  seatOn,
+  storeOn,
   summaryOf,
-} from '../helpers/replicas.ts';
-import { convictedOn, seatOn, storeOn, viewOf, waitForLeader, without } from '../helpers/screen.ts';
-import { expectOnScreens, inRoom, people, screensMsMax, waitFor } from '../helpers/story.ts';
+  viewOf,
+  waitForLeader,
+  without,
+} from '../helpers/screen.ts';
+import {
+  expectOnScreens,
+  expectText,
+  inRoom,
+  people,
+  screensMsMax,
+  waitFor,
+} from '../helpers/story.ts';
 
 const vitalsOn = (viewer: Person): string => vitalsSentence(viewOf(viewer).header);
 

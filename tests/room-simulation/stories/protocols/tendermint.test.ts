@@ -2,22 +2,24 @@
 import { expect, test } from 'vitest';
 import Rounds from '#lib/ui/protocols/tendermint/Rounds.svelte';
 import { present } from '../../../setup/present.ts';
-import { lie, send } from '../helpers/actions.ts';
+import { cutOff, healLinks, lie, load, send, store } from '../helpers/actions.ts';
 import { evidenceOn, expectFork } from '../helpers/evidence.ts';
+import { closeUpOn } from '../helpers/components.ts';
 import {
-  closeUpOn,
-  cutOff,
+  convictedOn,
   expectEvent,
   expectStored,
-  expectText,
-  healLinks,
-  load,
-  store,
+  seatOn,
   summaryOf,
-} from '../helpers/replicas.ts';
-import { convictedOn, seatOn, without } from '../helpers/screen.ts';
-import { inSeats } from '../helpers/seated.ts';
-import { expectOnScreens, expectWithin, screensMsMax } from '../helpers/story.ts';
+  without,
+} from '../helpers/screen.ts';
+import {
+  expectOnScreens,
+  expectText,
+  expectWithin,
+  inSeats,
+  screensMsMax,
+} from '../helpers/story.ts';
 
 const tendermint = { protocol: 'tendermint' } as const;
 

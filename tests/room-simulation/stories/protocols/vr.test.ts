@@ -4,21 +4,17 @@ import { standing } from '#lib/ui/model/seat-words.ts';
 import { screenOf } from '#lib/ui/protocols/registry.ts';
 import LogChoice from '#lib/ui/protocols/vr/LogChoice.svelte';
 import { present } from '../../../setup/present.ts';
-import { perform, press } from '../helpers/actions.ts';
+import { cutOff, healLinks, load, perform, press, store } from '../helpers/actions.ts';
+import { closeUpOn } from '../helpers/components.ts';
+import { expectText, inSeats } from '../helpers/story.ts';
 import {
-  closeUpOn,
-  cutOff,
   expectEvent,
   expectSameLogs,
   expectStored,
-  expectText,
-  healLinks,
-  load,
-  store,
+  seatOn,
   summaryOf,
-} from '../helpers/replicas.ts';
-import { seatOn, waitForLeader } from '../helpers/screen.ts';
-import { inSeats } from '../helpers/seated.ts';
+  waitForLeader,
+} from '../helpers/screen.ts';
 
 test('[VRS2] the primary crashes under load, the next one chooses a log, and the old one catches up', () =>
   inSeats({ protocol: 'vr', seats: 3 }, async (room, [ana, ben, cleo]) => {

@@ -18,23 +18,24 @@ import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/size.ts';
 import type { Classroom } from '../../classroom.ts';
 import type { Person } from '../../person.ts';
-import { lie, nextEpoch, perform, press } from '../helpers/actions.ts';
+import { lie, nextEpoch, perform, press, store } from '../helpers/actions.ts';
 import { verifyTranscript } from '../helpers/evidence.ts';
+import { closeUpOn, textOf } from '../helpers/components.ts';
 import {
-  closeUpOn,
+  convictedOn,
   expectEvent,
   expectStored,
-  expectText,
-  store,
+  seatOn,
+  sessionOf,
   summaryOf,
-  textOf,
-} from '../helpers/replicas.ts';
-import { convictedOn, seatOn, sessionOf, viewOf } from '../helpers/screen.ts';
-import { inSeats } from '../helpers/seated.ts';
+  viewOf,
+} from '../helpers/screen.ts';
 import {
   expectOnScreens,
+  expectText,
   expectWithin,
   inLobby,
+  inSeats,
   people,
   screensMsMax,
   waitFor,

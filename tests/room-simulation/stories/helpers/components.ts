@@ -1,0 +1,25 @@
+/** Draws a component with the view of a simulated screen, for words that only the component has. */
+import type { Component } from 'svelte';
+import { render } from 'svelte/server';
+import type { CloseUpProps } from '#lib/ui/protocols/protocol-screen.ts';
+import { present } from '../../../setup/present.ts';
+import Unexplained from '../../../ui/kit/Unexplained.svelte';
+import type { Person } from '../../person.ts';
+import { viewOf } from './screen.ts';
+
+/** The text of a component. The label of an element stands before its text, in brackets. */
+export function textOf<Props extends object>(component: Component<Props>, props: Props): string {
+  return render(component as Component<object>, { props })
+    .body.replace(/<!--.*?-->/g, '')
+    .replace(/<[^>]*aria-label="([^"]*)"[^>]*>/g, ' [$1] ')
+    .replace(/<\/?(span|strong|b|i)\b[^>]*>/g, '')
+    .replace(/<[^>]*>/g, ' ')
+    .replace(/\s+/g, ' ');
+}
+
+/** The text of a protocol's own picture on the screen of `viewer`. */
+export function closeUpOn(viewer: Person, picture: Component<CloseUpProps>): string {
+  const { seats, header } = viewOf(viewer);
+  const time = present(viewer.screen).lookBack;
+  return textOf(picture, { seats, switches: header.switches, time, Explained: Unexplained });
+}

@@ -14,7 +14,14 @@ import { roomsAddress } from '../world/tab.ts';
 import { orderEpoch } from './helpers/actions.ts';
 import { pairRemote } from './helpers/lessons.ts';
 import { sessionOf, viewOf } from './helpers/screen.ts';
-import { expectOnScreens, inLobby, people, screensMsMax, waitFor } from './helpers/story.ts';
+import {
+  expectOnScreens,
+  expectText,
+  inLobby,
+  people,
+  screensMsMax,
+  waitFor,
+} from './helpers/story.ts';
 
 /** Time for a helper to abort a transfer. */
 const sceneMsMax = 25_000;
@@ -48,15 +55,10 @@ function accountOn(person: Person): string {
 /** The audited sum, and that of the newest balances. */
 const sumsOn = (one: Person) => [banksOn(one)?.board.audits.sum, totalOf(balancesOn(one) ?? [])];
 
-async function expectWords(room: Classroom, look: () => string, words: string): Promise<void> {
-  await room.until(sceneMsMax, () => look().includes(words));
-  expect(look()).toContain(words);
-}
-
 const expectCaption = (room: Classroom, viewer: Person, words: string) =>
-  expectWords(room, () => captionOn(viewer), words);
+  expectText(room, () => captionOn(viewer), words, sceneMsMax);
 const expectTransfer = (room: Classroom, payer: Person, words: string) =>
-  expectWords(room, () => transferOn(payer), words);
+  expectText(room, () => transferOn(payer), words, sceneMsMax);
 
 /** Opens the banks at `scene`, and waits until both work. The second has `protocol`, and the first Raft. */
 async function openBanks(room: Classroom, scene: SceneName, protocol: Offered = 'raft') {

@@ -6,7 +6,7 @@ import type { SeatView } from '#lib/ui/model/seat.ts';
 import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
-import { ask, perform, press, send, write } from './helpers/actions.ts';
+import { ask, cutOff, perform, press, send, write } from './helpers/actions.ts';
 import {
   deviceOn,
   eventsOn,
@@ -80,10 +80,7 @@ test('a 3–2 partition commits on the side of three only, and heals without a l
     const term = termOf(old);
     const few = [old, otherThan(room, old)];
     const many = without(room.people, ...few);
-    for (const person of few) {
-      for (const other of many)
-        perform(person, { type: 'setLink', fault: { peer: sessionOf(other).id, cut: 'both' } });
-    }
+    for (const person of few) cutOff(person, many);
     send(old, 'put few = x');
     const next = await waitForLeader(room, many);
     expect(termOf(next)).toBeGreaterThan(term);

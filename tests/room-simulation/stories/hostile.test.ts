@@ -1,6 +1,5 @@
 /** A guest with a console attacks the room. Bad input is dropped, counted and shown, and the room goes on. */
 import { deflateRawSync } from 'node:zlib';
-import { render } from 'svelte/server';
 import { describe, expect, test, vi } from 'vitest';
 import type { SectionKind } from '#lib/mesh/transport.ts';
 import FloodNote from '#lib/ui/people/FloodNote.svelte';
@@ -21,6 +20,7 @@ import {
   waitForLeader,
   without,
 } from './helpers/screen.ts';
+import { textOf } from './helpers/components.ts';
 import { expectOnScreens, expectWithin, inRoom, people, waitFor } from './helpers/story.ts';
 
 const encode = (text: string) => new TextEncoder().encode(text);
@@ -152,12 +152,7 @@ async function flood(
 /** What the sheet *People* says below the name of `person`; empty if it says nothing. */
 function floodNoteOn(viewer: Person, person: Person): string {
   const flood = viewOf(viewer).people.all.find(({ name }) => name === person.name)?.flood;
-  if (!flood) return '';
-  const { body } = render(FloodNote, { props: { flood, isCovered: false } });
-  return body
-    .replace(/<[^>]*>/g, '')
-    .replace(/\s+/g, ' ')
-    .trim();
+  return flood ? textOf(FloodNote, { flood, isCovered: false }).trim() : '';
 }
 
 describe('floods', () => {

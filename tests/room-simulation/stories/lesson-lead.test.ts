@@ -26,7 +26,7 @@ import {
   waitForNext,
   waitForResult,
 } from './helpers/lessons.ts';
-import { sessionOf } from './helpers/screen.ts';
+import { epochOn, sessionOf } from './helpers/screen.ts';
 import { expectOnScreens, inLobby, people, screensMsMax, waitFor } from './helpers/story.ts';
 
 const question = {
@@ -49,7 +49,6 @@ const onePhone = { people: people(2) };
 
 const agendaOf = (...items: AgendaItem[]): Agenda => ({ version: 1, title: 'Woche 3', items });
 const questionOn = (person: Person) => slideOn(person)?.question?.text;
-const epochOn = ({ view }: Person) => view?.header.epoch;
 
 /** As if the founder had come from the editor, by *Start a room with it*. */
 async function prepare(room: Classroom, agenda: Agenda): Promise<void> {

@@ -9,13 +9,12 @@ import type { Person } from '../person.ts';
 import { perform, write } from './helpers/actions.ts';
 import { replayWordsOf, saveRun, textIn } from './helpers/saved.ts';
 import { convictedOn, keysOn, viewOf, without } from './helpers/screen.ts';
+import { declaredOn } from './helpers/evidence.ts';
 import { expectOnScreens, inRoom, people, waitFor } from './helpers/story.ts';
 
 const fourWithPbft = { protocol: 'pbft', people: people(4) } as const;
 
 const liarOn = (viewer: Person) => present(viewOf(viewer).forensics?.liar);
-const declaredOn = (viewer: Person): string[] =>
-  present(viewOf(viewer).forensics).budget.declared.map(({ name, what }) => `${name} ${what}`);
 
 async function startLying(room: Classroom, liar: Person, source: string): Promise<void> {
   const behaviour = { what: ownLieId, to: null, with: [], when: null, source };

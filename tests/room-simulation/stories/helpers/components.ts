@@ -12,7 +12,7 @@ export function textOf<Props extends object>(component: Component<Props>, props:
   return render(component as Component<object>, { props })
     .body.replace(/<!--.*?-->/g, '')
     .replace(/<[^>]*aria-label="([^"]*)"[^>]*>/g, ' [$1] ')
-    .replace(/<\/?(span|strong|b|i)\b[^>]*>/g, '')
+    .replace(/<\/?(span|strong|bdi|b|i)\b[^>]*>/g, '')
     .replace(/<[^>]*>/g, ' ')
     .replace(/\s+/g, ' ');
 }

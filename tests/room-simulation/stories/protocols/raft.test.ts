@@ -1,7 +1,6 @@
 /** A cluster of Raft changes while it runs: the leader hands over, latecomers vote, and lost members are removed. */
 import { expect, test } from 'vitest';
 import { limits } from '#protocols/contract/limits.ts';
-import { vitalsSentence } from '#lib/ui/status/words.ts';
 import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/size.ts';
 import type { Classroom } from '../../classroom.ts';
@@ -17,6 +16,7 @@ import {
   storeOn,
   summaryOf,
   viewOf,
+  vitalsOn,
   waitForLeader,
   without,
 } from '../helpers/screen.ts';
@@ -28,8 +28,6 @@ import {
   screensMsMax,
   waitFor,
 } from '../helpers/story.ts';
-
-const vitalsOn = (viewer: Person): string => vitalsSentence(viewOf(viewer).header);
 
 /** Presses a button that only the leader's person has. */
 async function lead(room: Classroom, leader: Person, label: string, member: Person) {

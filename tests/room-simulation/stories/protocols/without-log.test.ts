@@ -4,8 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { tossSwitch } from '#protocols/benor/setting.ts';
 import { sharesByHand } from '#protocols/commoncoin/setting.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { replay } from '#lib/replay/replay.ts';
-import { savedRun, type SavedRun } from '#lib/room/recording/saved-run.ts';
 import { begunBy } from '#lib/ui/model/instances.ts';
 import MyCoin from '#lib/ui/protocols/benor/MyCoin.svelte';
 import Votes from '#lib/ui/protocols/benor/Votes.svelte';
@@ -30,6 +28,7 @@ import {
   summaryOf,
   viewOf,
 } from '../helpers/screen.ts';
+import { replayed, saveRun } from '../helpers/saved.ts';
 import {
   expectOnScreens,
   expectText,
@@ -106,17 +105,6 @@ test('Ben-Or: three people flip their coins, agree, and go on after a crash', ()
     },
   ));
 
-/** Saves the run as *Save this run* does, and plays it again. Resolves to the first difference of each life. */
-async function differencesInReplay(room: Classroom) {
-  const options = { anonymous: false, told: () => undefined, signal: new AbortController().signal };
-  let saved: SavedRun | null = null;
-  void savedRun(sessionOf(room.founder), options).then((run) => (saved = run));
-  const { file } = await waitFor(room, screensMsMax, (): SavedRun | null => saved);
-  const outcome = await replay(file, () => undefined);
-  if (!outcome.ok) throw new Error(outcome.error);
-  return outcome.lives.map(({ difference }) => difference);
-}
-
 if (isFullSize) {
   test('[CC7] [CL3] two true shares open the coin, also after a reload; a false one convicts; the run plays again', () =>
     inSeats(
@@ -140,7 +128,8 @@ if (isFullSize) {
         await tossUntilDecided(room, [ben, cleo], cleo);
         await expectOnScreens(room, [ana, ben, cleo], decisionsOn, ['soup']);
         expect((await verifyTranscript(room, ana)).convictions.join()).toMatch(/^\w+: Dan$/);
-        expect(await differencesInReplay(room)).toEqual([null, null, null, null]);
+        const { lives } = await replayed((await saveRun(room, ana)).file);
+        expect(lives.map(({ difference }) => difference)).toEqual([null, null, null, null]);
       },
     ));
 }

@@ -33,6 +33,8 @@ import {
 import { expectStanding, memberId, vitals } from './helpers/screen.ts';
 import { isFullSize } from '../setup/size.ts';
 
+// Each worker opens one room, for half of the tests.
+test.describe.configure({ mode: 'parallel' });
 const begin = epochsOf(4);
 const tags = { tag: ['@quick', '@tabs'] };
 

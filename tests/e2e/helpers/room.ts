@@ -42,7 +42,6 @@ export interface Room {
   readonly code: string;
   /** Of the server, without a slash; empty for the configured one. */
   readonly url: string;
-  readonly profile: PaceChoice;
   /** In the order of the roster. */
   readonly tabs: readonly Tab[];
 }
@@ -123,7 +122,7 @@ export async function openLobby(
   const [first, ...others] = tabs;
   if (!first) throw new Error('a room needs a tab');
   const code = await startRoom(first.page, first.name, url);
-  const room = { code, url, profile, tabs };
+  const room = { code, url, tabs };
   await Promise.all(others.map(({ page }) => openLink(page, room)));
   for (const [i, { page, name }] of others.entries()) {
     await giveName(page, name);

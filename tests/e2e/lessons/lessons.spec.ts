@@ -12,7 +12,7 @@ import { expect, test } from '../helpers/fixtures.ts';
 import { byKeyboard } from '../helpers/keyboard.ts';
 import { expectHidden, jumpToResult } from '../helpers/lessons.ts';
 import { actLabel, answerOf, questionOf } from '../../lessons/words.ts';
-import { at, lever, openLobby, press } from '../helpers/room.ts';
+import { at, lever, openLobby, press, type Tab } from '../helpers/room.ts';
 import { expectStanding } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 import { isFullSize } from '../../setup/size.ts';
@@ -76,7 +76,7 @@ async function beginByName(wall: Page, ben: Page): Promise<void> {
   await tap(wall, 'Lessons');
   await wall.getByLabel('Keep a score').check();
   await press(wall.getByRole('button', { name: whoTakesOver.title }));
-  await vote(ben, answerOf(whoTakesOver, 0, 'wrong'));
+  await vote(ben, answerOf(whoTakesOver, 0, 'right'));
   await tap(wall, 'Results');
   await wall.getByLabel('save answers by name').check();
   await expect(lever(wall, 'Save by person (CSV)')).toBeDisabled();
@@ -119,24 +119,35 @@ async function crash(wall: Page, ben: Page): Promise<void> {
   await expectAccessible(wall);
 }
 
-/** The buttons at a result. */
-async function lookCloser(wall: Page, ben: Page): Promise<void> {
-  await expectHeld(ben, /pizza \(committed\)/);
-  await expectAccessible(ben);
-  await tap(ben, 'My replica’s view');
-  await expectHeld(ben, /Cleo: not known/);
-  await tap(ben, 'My replica’s view');
-  for (const button of ['Controls', 'Crash', 'Back to the lesson']) await tap(ben, button);
+/** The roles are drawn, so either phone may get the button. Resolves to that one, and then the other. */
+async function restartOne(phones: readonly [Tab, Tab]): Promise<readonly [Tab, Tab]> {
+  const label = actLabel(twoAreLeft, 1);
+  const counts = () => Promise.all(phones.map(({ page }) => lever(page, label).count()));
+  await expect.poll(counts).toContain(1);
+  const [first, second] = phones;
+  const ordered = (await counts())[0] === 1 ? phones : ([second, first] as const);
+  await tap(ordered[0].page, label);
+  return ordered;
+}
+
+/** The buttons at a result, on the phone of a replica that has just restarted. `crashed` is still down. */
+async function lookCloser(wall: Page, page: Page, crashed: string): Promise<void> {
+  await expectHeld(page, /pizza \(committed\)/);
+  await expectAccessible(page);
+  await tap(page, 'My replica’s view');
+  await expectHeld(page, new RegExp(`${crashed}: not known`));
+  await tap(page, 'My replica’s view');
+  for (const button of ['Controls', 'Crash', 'Back to the lesson']) await tap(page, button);
   // A replay passes by itself, so the page notes that it has begun.
-  await held(ben).evaluate((region: HTMLElement) => {
+  await held(page).evaluate((region: HTMLElement) => {
     const noteReplay = () => {
       if (region.textContent?.includes('Again, 1 of')) region.dataset['replayed'] = 'yes';
     };
     new MutationObserver(noteReplay).observe(region, { subtree: true, childList: true });
   });
   await tap(wall, 'Show again');
-  await expect(held(ben)).toHaveAttribute('data-replayed', 'yes');
-  await tap(ben, 'Undo changes from outside the lesson');
+  await expect(held(page)).toHaveAttribute('data-replayed', 'yes');
+  await tap(page, 'Undo changes from outside the lesson');
 }
 
 async function saved(button: Locator): Promise<Download> {
@@ -173,7 +184,7 @@ async function readAtHome(file: Page, address: string): Promise<void> {
   file.on('request', (request) => requests.push(request.url()));
   await file.goto(address);
   await expect(file.getByRole('row', { name: `${right} (right) 0 (0 %) 1 (100 %)` })).toBeVisible();
-  await expect(file.getByRole('img', { name: /Ben: crashed/ })).toBeVisible();
+  await expect(file.getByRole('img', { name: /Ben: crashed/ }).first()).toBeVisible();
   expect(requests).toEqual([address]);
   await expectAccessible(file);
   const opened = file.waitForEvent('popup');
@@ -198,8 +209,8 @@ test(
     await voteTwice(wall, ben, cleo);
     await crash(wall, ben);
     await tap(wall, 'Next step');
-    await tap(ben, actLabel(twoAreLeft, 1));
-    await lookCloser(wall, ben);
+    const [back, down] = await restartOne([at(tabs, 1), at(tabs, 2)]);
+    await lookCloser(wall, back.page, down.name);
     await tap(wall, 'See the verdict');
     await says(cleo, twoAreLeft.verdict);
     await expect(wall.getByText('Right answers so far: Ben 1')).toBeVisible();

@@ -22,7 +22,7 @@ async function meet({ contexts, url }: WiFi, words: RegExp): Promise<readonly Ta
   const pages = await Promise.all(contexts.map((context) => context.newPage()));
   const tabs = pages.map((page, i) => ({ name: i === 0 ? 'Ana' : 'Ben', page }));
   const [ana, ben] = tabs as [Tab, Tab];
-  const room: Room = { code: await startRoom(ana.page, 'Ana', url), url, profile: 'wifi', tabs };
+  const room: Room = { code: await startRoom(ana.page, 'Ana', url), url, tabs };
   await joinRoom(ben.page, room, 'Ben');
   await unfold(ben.page, 'Connection');
   for (const { page } of tabs) {

@@ -7,24 +7,15 @@ import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/regi
 import { present } from '../../setup/present.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { expectControlsInSight, order } from '../helpers/controls.ts';
+import { orderEpoch } from '../helpers/epochs.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { patienceMs } from '../helpers/patience.ts';
 import { expectEpoch, lever, press, stored, write } from '../helpers/room.ts';
 import { vitals } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
-/** Gives the order without its buttons, which would take seconds. */
 async function beginEpoch(page: Page, protocol: ProtocolName): Promise<void> {
-  const epoch = await page.evaluate(async (name) => {
-    const { session, orders } = globalThis.synod.screen ?? {};
-    const running = session?.run?.genesis;
-    if (!orders || !running) throw new Error('the facilitator is in no running room');
-    const seats = running.roster.map(({ id }) => id);
-    const plan = { profile: 'wifi', state: 'empty', bug: null, switches: [] } as const;
-    await orders.newEpoch({ ...plan, protocol: name, seats });
-    return running.epoch + 1;
-  }, protocol);
-  await expectEpoch(page, epoch);
+  await expectEpoch(page, await orderEpoch(page, { protocol }));
   // The generals never repeat a message, so all replicas must run before the first input.
   await expect(vitals(page)).toContainText('4 heard');
 }

@@ -69,11 +69,13 @@ test(
     await expect(heading(stranger)).toHaveText('This room is locked');
 
     await openPeople(ana);
-    await press(lever(ana, 'Remove Ben'));
+    // If Ana leads, her own panel has a button of this name too.
+    const remove = ana.getByRole('dialog').getByRole('button', { name: 'Remove Ben' });
+    await press(remove);
     await expect(heading(ben)).toHaveText('The facilitator removed you from this room');
     await expect(ana.getByText(/\d here, .*1 removed/)).toBeVisible();
     await press(ana.getByRole('button', { name: /^Undo the removal/ }));
-    await expect(lever(ana, 'Remove Ben')).toBeVisible();
+    await expect(remove).toBeVisible();
     await ordersSent(ana);
     await press(lever(ben, 'Try again'));
     await expect(ben.getByText('Locked', { exact: true })).toBeVisible();

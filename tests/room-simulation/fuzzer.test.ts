@@ -28,9 +28,9 @@ test('half of the seeds run Raft, PBFT and HotStuff, and the others the rest of 
 });
 
 test('the printed plan of a seed plays the same run again, and another seed plays another', async () => {
-  const run = await playSeed(21, { acts: 6 });
+  const run = await playSeed(7, { acts: 6 });
   const again = await playPlan(planOfText(textOfPlan(run.plan)));
-  const other = await playPlan({ ...run.plan, seed: 22 });
+  const other = await playPlan({ ...run.plan, seed: 8 });
   expect(again.digest).toBe(run.digest);
   expect(other.digest).not.toBe(run.digest);
 });
@@ -85,13 +85,13 @@ if (isFullSize) {
       ...loaders,
       'tests/room-simulation/main.ts',
       '--seeds',
-      '21',
+      '7',
       '--acts',
       '8',
       '--verbose',
     ];
     const printed = execFileSync(process.execPath, args, { encoding: 'utf8' });
-    expect(printed).toContain(`run ${(await playSeed(21, { acts: 8 })).digest}:`);
+    expect(printed).toContain(`run ${(await playSeed(7, { acts: 8 })).digest}:`);
   });
 
   test('a failure is shrunk to the act that causes it', async () => {

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { root } from '#cli/setup/files.mjs';
+import { packageProgram } from '../programs.mjs';
 import { isFullSize } from '../size.ts';
 import { nameOption, optionsOf } from './options.mjs';
 import { playwrightResult, summaryOf, vitestResult } from './results.mjs';
@@ -81,3 +82,13 @@ describe('the end of a run', () => {
     });
   }
 });
+
+if (isFullSize) {
+  test('at most 60 tests need several real tabs, apart from those of the layout', () => {
+    const args = [packageProgram('@playwright/test/cli.js'), 'test', '--list', '--grep=@tabs'];
+    const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+    const count = Number(/^Total: (\d+) tests/m.exec(stdout)?.[1]);
+    expect(count, stdout).toBeGreaterThan(0);
+    expect(count).toBeLessThanOrEqual(60);
+  });
+}

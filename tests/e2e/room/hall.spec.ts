@@ -71,7 +71,8 @@ test(
     await wall.evaluate(() => globalThis.synod.screen?.orders.addBots(3));
     await wall.evaluate(() => globalThis.synod.screen?.orders.start());
     await expectEpoch(ben, 1);
-    expect((await costOf(ben)).made).toEqual(['made RTCPeerConnection', 'made Worker']);
+    const made = async () => (await costOf(ben)).made;
+    await expect.poll(made).toEqual(['made RTCPeerConnection', 'made Worker']);
     await openPeople(wall);
     await tap(wall, 'To the hall: Ben');
     await expect(ben.getByText('What the cluster has agreed on')).toBeVisible();

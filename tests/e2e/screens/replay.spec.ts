@@ -34,6 +34,8 @@ async function runWithCrash(context: BrowserContext): Promise<string> {
   await fillUpWithBots(ana.page, 4);
   await startEpoch({ tabs });
   await write(ana.page, 'before', 'the crash');
+  // Three are a quorum, so Ben's replica may not have taken a step yet.
+  await waitCommitted(tabs, 'before', 'the crash');
   await press(lever(ben.page, 'Crash'));
   await expectStanding(ana.page, 'Ben', /crashed/);
   await write(ana.page, 'with three', 'during the crash');

@@ -160,8 +160,11 @@ export class CharterKeeper {
     return this.#change(change);
   }
 
-  /** Founder only: changes the list of deputies. Does nothing if the list would be too long. */
-  async delegate(change: (before: readonly MemberId[]) => readonly MemberId[]): Promise<void> {
+  /** Founder only: changes the list of deputies, and the charter in the same order. Does nothing if the list would be too long. */
+  async delegate(
+    change: (before: readonly MemberId[]) => readonly MemberId[],
+    changeCharter: Change<Charter> = () => ({}),
+  ): Promise<void> {
     const { seat, founder } = this.#options;
     if (seat.id !== founder) return;
     await this.#change((before) => {
@@ -170,7 +173,8 @@ export class CharterKeeper {
       // A former deputy stays in a locked room, as a guest.
       const former = before.deputies.filter((id) => !deputies.includes(id));
       const admitted = [...new Set([...before.door.admitted, ...former])];
-      return { deputies, door: { ...before.door, admitted } };
+      const charter = { ...before.charter, ...changeCharter(before.charter) };
+      return { deputies, door: { ...before.door, admitted }, charter };
     });
   }
 

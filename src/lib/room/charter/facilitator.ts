@@ -51,13 +51,13 @@ export class Facilitator {
    * bots that have a seat stay until the next epoch, because the quorum may need them.
    */
   async withdraw(deputy: MemberId): Promise<void> {
-    const { gossip, run } = this.#session;
-    await gossip.keeper.delegate((deputies) => deputies.filter((id) => id !== deputy));
-    if (this.#session.facilitators.includes(deputy)) return;
+    const { gossip, run, founder } = this.#session;
+    if (deputy === founder) return;
     const seated = run?.membership.members ?? [];
-    await this.#order(({ bots }) => ({
-      bots: bots.filter(({ id, tab }) => tab !== deputy || seated.includes(id)),
-    }));
+    await gossip.keeper.delegate(
+      (deputies) => deputies.filter((id) => id !== deputy),
+      ({ bots }) => ({ bots: bots.filter(({ id, tab }) => tab !== deputy || seated.includes(id)) }),
+    );
   }
 
   /** `change` is called again if another facilitator's order came between, so it must have no effects. */

@@ -50,6 +50,26 @@ export function seatingOf(visit: Visit): Seating {
     return [...new Set([...voters().filter((id) => !replaced.includes(id)), ...people])];
   }
 
+  /** Guests take up to 20 s to arrive. Meanwhile this note names them, so that the order outlasts a reload. */
+  const awaitedNote = `synod-awaited/${session.options.code}/${session.id}`;
+  const { tabNotes } = session.options.platform;
+
+  async function bringAndSeat(guests: readonly MemberId[]): Promise<string> {
+    tabNotes.set(awaitedNote, guests.join());
+    const arrived = await bringAndLink(visit, guests);
+    const unseated = arrived.filter((id) => !voters().includes(id));
+    const problem = unseated.length > 0 ? await reseat(visit, votersWith(unseated)) : '';
+    tabNotes.drop(awaitedNote);
+    const late = guests.length - arrived.length;
+    return problem || (late > 0 ? `${count(late, 'guest')} did not connect in time.` : '');
+  }
+
+  // For a guest who is still in the hall, the order has had no effect.
+  const awaited = tabNotes.get(awaitedNote)?.split(',') ?? [];
+  tabNotes.drop(awaitedNote);
+  const brought = session.door.hall?.members.filter((id) => awaited.includes(id)) ?? [];
+  if (brought.length > 0) void bringAndSeat(brought);
+
   return {
     setHall: (isOpen) => (isOpen ? door.openHall() : door.closeHall()),
     async giveSeats(guests) {
@@ -58,10 +78,7 @@ export function seatingOf(visit: Visit): Seating {
       if (protocol && votersWith(guests).length > protocol.votersMax) {
         return `${protocol.title} has at most ${protocol.votersMax} seats. Send somebody to the hall first.`;
       }
-      const arrived = await bringAndLink(visit, guests);
-      const problem = arrived.length > 0 ? await reseat(visit, votersWith(arrived)) : '';
-      const late = guests.length - arrived.length;
-      return problem || (late > 0 ? `${count(late, 'guest')} did not connect in time.` : '');
+      return bringAndSeat(guests);
     },
     async sendToHall(member) {
       const others = voters().filter((id) => id !== member);

@@ -1,6 +1,7 @@
 /** The faults end, people undo what they have pressed, and the room must come back by itself. */
 import { protocolNamed } from '#protocols/registry.ts';
 import type { RoomSession } from '#lib/room/session.ts';
+import { hiddenText } from '#lib/ui/model/foreign/filter.ts';
 import { lineOf, put, RoomFailure, type Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { propose } from './acts/controls.ts';
@@ -251,7 +252,7 @@ export class Recovery {
     if (!genesis || protocolNamed(genesis.protocol).instances) return null;
     const stored = this.#room.founder.view?.store.entries.map(({ key }) => key) ?? [];
     // Screens hide what a removed person has written.
-    const hidden = stored.filter((key) => !/^k\d+$/.test(key));
+    const hidden = stored.filter((key) => key.includes(hiddenText));
     const lost = this.#ledger.owedBy(genesis).filter((key) => !stored.includes(key));
     return lost.length > hidden.length ? lost.join(', ') : null;
   }

@@ -121,9 +121,14 @@ export async function waitFor<T>(
   return seen as NonNullable<Exclude<T, false>>;
 }
 
-/** Ends all faults, and checks every promise of the room, as the fuzzer does. */
+/**
+ * Ends all faults, and checks the promises of the room, as the fuzzer does. The writes that must be kept are those that
+ * a screen shows as done now. A reload empties that list.
+ */
 export async function expectRecovery(room: Classroom): Promise<void> {
-  await expect(new Recovery(room, new Ledger(room)).run()).resolves.toBeDefined();
+  const ledger = new Ledger(room);
+  ledger.look();
+  await expect(new Recovery(room, ledger).run()).resolves.toBeDefined();
 }
 
 /** Waits until the text that `look` gives has `expected` in it. */

@@ -10,6 +10,9 @@ delete process.env['NODE_USE_ENV_PROXY'];
 const browserTests = 'tests/**/*.browser.test.ts';
 /** Tests that need more than Node: Redis, nginx, coturn, OpenSSL, a network address or npm's registry. */
 const systemTests = 'tests/**/*.system.test.ts';
+/** Each plays a whole room. Together they take a minute, so `npm test` has them only if a path names them. */
+const storiesLeftOut =
+  process.env['SYNOD_TEST_STORIES'] === 'off' ? ['tests/room-simulation/stories/**'] : [];
 
 /** A test fails if it asserts nothing, or if a missing value would let an assertion pass. */
 const strictMatchers = 'tests/setup/strict-matchers.ts';
@@ -30,6 +33,7 @@ export default defineConfig({
           exclude: [
             '**/node_modules/**',
             browserTests,
+            ...storiesLeftOut,
             ...size({ quick: [systemTests], full: [] }),
           ],
           // Being slow is no failure, so these only end a test that would wait for ever.

@@ -95,6 +95,7 @@ async function main() {
   if (options.asksForHelp) return console.log(help);
   const size = options.isFull ? 'full' : 'quick';
   process.env['SYNOD_TEST_SIZE'] = size;
+  process.env['SYNOD_TEST_STORIES'] = options.isFull || options.paths.length > 0 ? 'on' : 'off';
   process.env['SYNOD_TEST_SEED'] = String(options.seed);
   ensureNode();
   await ensurePackages('test');

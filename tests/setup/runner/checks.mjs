@@ -124,9 +124,6 @@ async function runStage(stage, options, runTests, resultOf) {
   return { ...result, failures: [{ name, command }] };
 }
 
-/** Each plays a whole room. Together they take minutes, so the quick suite has them only if a path names them. */
-const stories = 'tests/room-simulation/stories/**';
-
 /**
  * @param {'unit' | 'browser'} project
  * @param {Options} options
@@ -141,7 +138,6 @@ export function vitest(project, options) {
     '--silent=passed-only',
     ...(process.stdout.isTTY ? [] : ['--no-color']),
     ...['./tests/setup/runner/dots.mjs', 'minimal', 'json'].map((name) => `--reporter=${name}`),
-    ...(options.isFull || options.paths.length > 0 ? [] : [`--exclude=${stories}`]),
     ...(options.name === undefined ? [] : [`--testNamePattern=${options.name}`]),
   ];
   /** @type {(file: string, paths: string[]) => Promise<boolean>} */

@@ -11,7 +11,7 @@ import { identity } from '../../signaling/identity.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { inviteAs, pageOn, SilentSocket } from './helpers/guests.ts';
-import { epochOn, namesOn, sessionOf, storeOn, viewOf } from './helpers/screen.ts';
+import { epochOn, guestOf, namesOn, sessionOf, storeOn, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -23,7 +23,6 @@ import {
 
 const alone = { people: people(1) };
 
-const guestOf = ({ guest }: Person) => present(guest);
 const greetedAs = ({ guest }: Person) => guest?.state.isHostHeard && guest.state.name;
 const hallOn = ({ view }: Person) => ({ here: view?.hall.count, hands: view?.hall.hands.length });
 

@@ -8,6 +8,7 @@ import type { Person } from '../person.ts';
 import {
   goOn,
   lessonsOf,
+  questionOn,
   skipVote,
   slideOn,
   start,
@@ -22,7 +23,6 @@ import { expectOnScreens, inLobby, people, screensMsMax, waitFor } from './helpe
 const highestVersion = 2 ** 50;
 
 const cardOn = (person: Person) => slideOn(person)?.own?.secrets[0];
-const questionOn = (person: Person) => slideOn(person)?.question?.text;
 
 /** From now on, collects the members that tell this tab about their faults. */
 function listenForFaults(person: Person): ReadonlySet<string> {

@@ -6,7 +6,7 @@ import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import { Person } from '../person.ts';
 import { beWall, give, goOn, lessonsOf, pairRemote, start } from './helpers/lessons.ts';
-import { storeOn, viewOf } from './helpers/screen.ts';
+import { guestOf, storeOn, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -19,7 +19,6 @@ import {
 const onlyTheWall = { people: people(1) };
 const withBots = { ...onlyTheWall, bots: 3 };
 
-const guestOf = ({ guest }: Person) => present(guest);
 const nameOn = ({ guest }: Person) => guest?.state.name;
 
 async function openHall(room: Classroom): Promise<void> {

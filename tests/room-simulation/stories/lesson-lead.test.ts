@@ -17,6 +17,7 @@ import {
   lessonsOf,
   pairRemote,
   pictureOn,
+  questionOn,
   slideOn,
   start,
   tryCommand,
@@ -48,7 +49,6 @@ const scenario = {
 const onePhone = { people: people(2) };
 
 const agendaOf = (...items: AgendaItem[]): Agenda => ({ version: 1, title: 'Woche 3', items });
-const questionOn = (person: Person) => slideOn(person)?.question?.text;
 
 /** As if the founder had come from the editor, by *Start a room with it*. */
 async function prepare(room: Classroom, agenda: Agenda): Promise<void> {

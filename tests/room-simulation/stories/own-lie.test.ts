@@ -3,18 +3,15 @@ import { expect, test } from 'vitest';
 import { ownLieId } from '#protocols/checking/behaviour.ts';
 import { failureInWords } from '#protocols/contract/sandbox.ts';
 import { lieOf } from '../../lie/solutions.ts';
-import { present } from '../../setup/present.ts';
 import type { Classroom } from '../classroom.ts';
 import type { Person } from '../person.ts';
 import { perform, write } from './helpers/actions.ts';
 import { replayWordsOf, saveRun, textIn } from './helpers/saved.ts';
-import { convictedOn, keysOn, viewOf, without } from './helpers/screen.ts';
-import { declaredOn } from './helpers/evidence.ts';
+import { convictedOn, keysOn, without } from './helpers/screen.ts';
+import { declaredOn, liarOn } from './helpers/evidence.ts';
 import { expectOnScreens, inRoom, people, waitFor } from './helpers/story.ts';
 
 const fourWithPbft = { protocol: 'pbft', people: people(4) } as const;
-
-const liarOn = (viewer: Person) => present(viewOf(viewer).forensics?.liar);
 
 async function startLying(room: Classroom, liar: Person, source: string): Promise<void> {
   const behaviour = { what: ownLieId, to: null, with: [], when: null, source };

@@ -9,6 +9,9 @@ import { expectOnScreens, screensMsMax, waitFor } from './story.ts';
 
 export const forensicsOn = (viewer: Person) => present(viewOf(viewer).forensics);
 
+/** The lies of this person's own replica. */
+export const liarOn = (viewer: Person) => present(forensicsOn(viewer).liar);
+
 /** The declared faults: `Ben lies (G2)`. */
 export const declaredOn = (viewer: Person): string[] =>
   forensicsOn(viewer).budget.declared.map(({ name, what }) => `${name} ${what}`);

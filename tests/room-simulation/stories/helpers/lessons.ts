@@ -21,6 +21,8 @@ export const lessonsOf = ({ screen }: Person) => present(screen).lessons;
 /** The slide of a member; `null` outside lessons, and during the summary. */
 export const slideOn = ({ screen }: Person): LessonView | null => screen?.lessons.view ?? null;
 
+export const questionOn = (person: Person) => slideOn(person)?.question?.text;
+
 /** The held picture of a result, in the words that a screen reader gets. Empty without one. */
 export function pictureOn(person: Person): string {
   const scene = slideOn(person)?.scene;

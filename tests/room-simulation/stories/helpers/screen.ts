@@ -19,6 +19,9 @@ export const sessionOf = ({ screen }: Person) => present(screen).session;
 /** The view of `person`, who must be a member. */
 export const viewOf = ({ view }: Person) => present(view);
 
+/** The guest of `person`, who must be in the hall. */
+export const guestOf = ({ guest }: Person) => present(guest);
+
 /** The keys in the store, sorted. */
 export const keysOn = ({ view }: Person): string[] =>
   view?.store.entries.map(({ key }) => key).sort() ?? [];

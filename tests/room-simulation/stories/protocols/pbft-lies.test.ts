@@ -4,7 +4,7 @@ import { detailOf } from '#protocols/pbft/summary.ts';
 import { present } from '../../../setup/present.ts';
 import type { Person } from '../../person.ts';
 import { ask, cutOff, lie, load, press, send, setClockRate, store } from '../helpers/actions.ts';
-import { declaredOn, evidenceOn, expectFork, forensicsOn } from '../helpers/evidence.ts';
+import { declaredOn, evidenceOn, expectFork, forensicsOn, liarOn } from '../helpers/evidence.ts';
 import {
   convictedOn,
   expectStored,
@@ -19,7 +19,6 @@ const pbft = { protocol: 'pbft' } as const;
 
 test('[G13] no client believes the wrong answer of a liar; when the facilitator forbids lies, it becomes honest, and nobody can start lying', () =>
   inSeats(pbft, async (room, [, ben, cleo]) => {
-    const liarOn = (viewer: Person) => present(forensicsOn(viewer).liar);
     await store(room, cleo, 'colour', 'teal');
     await lie(room, ben, { what: 'G13' });
     expect((await ask(room, ben, 'get colour')).outcome).toBe('= teal');
